@@ -213,6 +213,7 @@ public final class Simulation implements SimEnvironment {
                             swarm.shards(),
                             swarm.disks().logDirs()),
                     random.split()));
+            hosts.getLast().varyIdleSettings(seed);
         }
     }
 

@@ -14,7 +14,7 @@ final class CleanerOffset {
     private static final String STALE_MARKER = "cleaner-offset-doubt";
 
     private final Disk disk;
-    private final Path staleMarker;
+    private final Path directory;
     private long cleanedTo;
 
     /** While the marker file exists: the highest offset that may have been checkpointed. */
@@ -22,12 +22,12 @@ final class CleanerOffset {
 
     CleanerOffset(Disk disk, Path directory) {
         this.disk = disk;
-        this.staleMarker = directory.resolve(STALE_MARKER);
+        this.directory = directory;
     }
 
     /** Initializes from the checkpointed offset, unless that is stale. */
     void open(long checkpointed, long logStart, long logEnd) throws IOException {
-        boolean stale = checkpointed > 0 && disk.exists(staleMarker);
+        boolean stale = checkpointed > 0 && disk.exists(staleMarker());
         staleBelow = stale ? checkpointed : -1;
         cleanedTo = stale || checkpointed > logEnd ? logStart : Math.max(checkpointed, logStart);
     }
@@ -39,7 +39,7 @@ final class CleanerOffset {
     void advanceTo(long offset) throws IOException {
         cleanedTo = Math.max(cleanedTo, offset);
         if (staleBelow >= 0 && cleanedTo >= staleBelow) {
-            disk.delete(staleMarker);
+            disk.delete(staleMarker());
             staleBelow = -1;
         }
     }
@@ -47,9 +47,13 @@ final class CleanerOffset {
     /** Called before a truncation. The directory is fsynced before the next write. */
     void beforeTruncate(long offset) throws IOException {
         if (offset < cleanedTo) {
-            disk.open(staleMarker, Disk.Mode.CREATE).close();
+            disk.open(staleMarker(), Disk.Mode.CREATE).close();
             staleBelow = Math.max(staleBelow, cleanedTo);
             cleanedTo = offset;
         }
+    }
+
+    private Path staleMarker() {
+        return directory.resolve(STALE_MARKER);
     }
 }

@@ -70,7 +70,7 @@ public final class Cleaning {
         this.rules = rules;
         this.truncations = parts.truncation.count();
         this.cursor = plan.from();
-        this.limits = parts.gate.limits(parts, rules, nowMs);
+        this.limits = parts.gate().limits(parts, rules, nowMs);
         this.keys = new KeyScan(plan, map, limits);
         this.work = new CleanWork(parts.disk, parts.directory, interval(), keys, parts.producers.tail(), rules, nowMs);
     }
@@ -188,10 +188,10 @@ public final class Cleaning {
             if (stalled || parts.segments.baseOffset(first) >= work.to() || first == parts.segments.count() - 1) {
                 parts.cleaned.advanceTo(work.to());
                 if (plan.from() < plan.to()) {
-                    parts.gate.scanned(work.to(), keys, limits);
+                    parts.gate().scanned(work.to(), keys, limits);
                 }
                 if (!stalled) {
-                    parts.gate.withheld(work.lastWithheld());
+                    parts.gate().withheld(work.lastWithheld());
                 }
                 phase = Phase.CLEANUP;
                 return null;

@@ -46,7 +46,7 @@ final class CompactionPlanner {
         }
         CleanPlan.Decision decision = CleanPlan.decide(
                 sealed, from, limit, oldestDirtyMs, parts.config.delivery().applyTo(rules), nowMs);
-        decision = parts.gate.apply(decision, from, Math.min(highWatermark, parts.offsets.flushed()), nowMs);
+        decision = parts.gate().apply(decision, from, Math.min(highWatermark, parts.offsets.flushed()), nowMs);
         if (decision instanceof CleanPlan.NotYet(long recheckAtMs) && activeMs >= 0) {
             return new CleanPlan.NotYet(Math.min(recheckAtMs, activeMs + rules.lagMaxMs() + 1));
         }

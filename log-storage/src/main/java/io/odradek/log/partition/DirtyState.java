@@ -3,7 +3,6 @@ package io.odradek.log.partition;
 import io.odradek.log.segment.Segment;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
@@ -11,8 +10,8 @@ import java.util.Set;
 final class DirtyState {
 
     /** Sealed since the last flush: data and indexes must be synced. */
-    final List<Segment> sealed = new ArrayList<>();
+    final List<Segment> sealed = new ArrayList<>(0);
 
     /** Directories with entries that are not fsynced yet. */
-    final Set<Path> directories = new LinkedHashSet<>();
+    final Set<Path> directories = new SmallSet<>();
 }

@@ -23,7 +23,7 @@ final class EpochHistory {
         }
     }
 
-    private final List<Entry> entries = new ArrayList<>();
+    private final List<Entry> entries = new ArrayList<>(0);
     private long version;
     private long savedVersion;
     private long verifiableFrom;
@@ -134,6 +134,10 @@ final class EpochHistory {
             cachedCopy = copy;
         }
         return copy;
+    }
+
+    void dropCachedCopy() {
+        cachedCopy = null;
     }
 
     /** Below this offset Apache Kafka wrote the log, and its epochs need not match the batches. */

@@ -5,7 +5,6 @@ import io.odradek.log.segment.SegmentFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.TreeSet;
 
 /**
  * An empty file {@code OFFSET.log-start} that is durable before any segment below that offset is deleted. It
@@ -18,7 +17,7 @@ final class LogStartMarker {
 
     private final Disk disk;
     private final Path directory;
-    private final TreeSet<Long> offsets = new TreeSet<>();
+    private final SortedOffsets offsets = new SortedOffsets();
     private int generation;
     private boolean closed;
 
@@ -33,7 +32,7 @@ final class LogStartMarker {
 
     /** -1 without a marker. */
     synchronized long offset() {
-        return offsets.isEmpty() ? -1 : offsets.last();
+        return offsets.last();
     }
 
     synchronized int generation() {
@@ -98,7 +97,7 @@ final class LogStartMarker {
     private void deleteBelow(long offset, int ofGeneration) throws IOException {
         List<Long> outdated;
         synchronized (this) {
-            outdated = ofGeneration == generation ? List.copyOf(offsets.headSet(offset)) : List.of();
+            outdated = ofGeneration == generation ? offsets.between(0, offset) : List.of();
             outdated.forEach(offsets::remove);
         }
         for (long old : outdated) {

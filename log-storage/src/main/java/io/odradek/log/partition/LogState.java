@@ -24,7 +24,6 @@ final class LogState {
     final GapMarker gaps = new GapMarker(this);
     final CompactedByAllMarker compactedByAll = new CompactedByAllMarker(this);
     final TieredMarker tiered = new TieredMarker(this);
-    final CleanerGate gate = new CleanerGate();
     final JournalTicket ticket;
     final PendingTruncation truncation;
     final LogStartMarker startMarker;
@@ -41,6 +40,9 @@ final class LogState {
     @Nullable
     RestartIntent unfinishedRestart;
 
+    /** Null until the log is compacted. */
+    private @Nullable CleanerGate gate;
+
     LogState(Disk disk, Path directory, LogConfig config, @Nullable Journal journal) {
         this.disk = disk;
         this.directory = directory;
@@ -52,5 +54,19 @@ final class LogState {
         this.segments = new SegmentList(disk, directory);
         this.startMarker = new LogStartMarker(disk, directory);
         this.snapshots = new ProducerSnapshotFiles(disk, directory);
+    }
+
+    CleanerGate gate() {
+        if (gate == null) {
+            gate = new CleanerGate();
+        }
+        return gate;
+    }
+
+    /** See {@link CleanerGate#retry}. */
+    void retryCompaction() {
+        if (gate != null) {
+            gate.retry();
+        }
     }
 }

@@ -7,6 +7,7 @@ import io.odradek.log.segment.SegmentFiles;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Removes records from either end of a log: truncation at the end, and retention or DeleteRecords at the start.
@@ -16,7 +17,9 @@ final class LogTrimmer {
 
     private final LogState parts;
     private final SegmentRoller roll;
-    private final RetentionChecker retentionChecker = new RetentionChecker();
+
+    /** Kept only while the log has sealed segments, because it caches nothing about the active one. */
+    private @Nullable RetentionChecker retentionChecker;
 
     LogTrimmer(LogState parts, SegmentRoller roll) {
         this.parts = parts;
@@ -83,7 +86,7 @@ final class LogTrimmer {
             parts.swap = null;
         }
         parts.cleaned.beforeTruncate(offset);
-        parts.gate.retry();
+        parts.retryCompaction();
     }
 
     /**
@@ -273,8 +276,9 @@ final class LogTrimmer {
     long startUnder(Retention retention, long highWatermark, long nowMs, boolean thorough) throws LogException {
         parts.health.requireUsable();
         try {
-            int due = retentionChecker.expiredSegments(
-                    parts.segments, retention, highWatermark, nowMs, parts.config, thorough);
+            RetentionChecker checker = retentionChecker == null ? new RetentionChecker() : retentionChecker;
+            retentionChecker = parts.segments.count() > 1 ? checker : null;
+            int due = checker.expiredSegments(parts.segments, retention, highWatermark, nowMs, parts.config, thorough);
             if (due == 0) {
                 return parts.offsets.logStart();
             }

@@ -37,25 +37,32 @@ public final class PartitionLog {
 
     private final LogState parts;
     private final SegmentList segments;
-    private final LogReader reader;
-    private final TimeLookup times;
     private final SegmentRoller roll;
     private final LogTrimmer trim;
-    private final LogAppender appender;
     private final LogFlusher flusher;
     private final long endOffsetAtOpening;
+
+    private @Nullable Helpers helpers;
+
+    /** The parts without state of their own, which an idle log does not keep. */
+    private record Helpers(LogReader reader, TimeLookup times, LogAppender appender) {}
 
     private PartitionLog(LogState parts, long nowMs) throws IOException {
         this.parts = parts;
         this.segments = parts.segments;
-        this.reader = new LogReader(parts);
-        this.times = new TimeLookup(parts.segments, parts.epochs);
         this.roll = new SegmentRoller(parts, nowMs);
         this.trim = new LogTrimmer(parts, roll);
-        this.appender = new LogAppender(parts, roll, trim);
         this.flusher = new LogFlusher(parts);
         trim.finishRestart();
         this.endOffsetAtOpening = segments.end();
+    }
+
+    private Helpers helpers() {
+        if (helpers == null) {
+            helpers = new Helpers(
+                    new LogReader(parts), new TimeLookup(segments, parts.epochs), new LogAppender(parts, roll, trim));
+        }
+        return helpers;
     }
 
     /**
@@ -175,7 +182,7 @@ public final class PartitionLog {
      * be above the last stable offset.
      */
     public List<AbortedTransaction> aborted(long from, long to) throws LogException {
-        return reader.aborted(from, to);
+        return helpers().reader.aborted(from, to);
     }
 
     /** The last sequence number of an idempotent producer, or -1 if it is not known. */
@@ -247,7 +254,7 @@ public final class PartitionLog {
 
     /** Returns the size of the batches from the one that holds {@code offset} to the log end. */
     public long sizeInBytesFrom(long offset) throws LogException {
-        return reader.sizeFrom(offset);
+        return helpers().reader.sizeFrom(offset);
     }
 
     public LogConfig config() {
@@ -256,7 +263,7 @@ public final class PartitionLog {
 
     public void reconfigure(LogConfig changed) {
         parts.config = changed;
-        parts.gate.retry();
+        parts.retryCompaction();
     }
 
     // ------------------------------------------------------------------ append
@@ -268,7 +275,7 @@ public final class PartitionLog {
      * @param leaderEpoch this leader's epoch, at least {@link #latestEpoch}
      */
     public AppendOutcome appendAsLeader(ByteBuffer records, int leaderEpoch, long nowMs) throws LogException {
-        return appender.appendAsLeader(records, leaderEpoch, nowMs, parts.config.rules());
+        return helpers().appender.appendAsLeader(records, leaderEpoch, nowMs, parts.config.rules());
     }
 
     /**
@@ -276,15 +283,17 @@ public final class PartitionLog {
      * instead of the topic's {@code max.message.bytes}.
      */
     public AppendOutcome appendOwn(ByteBuffer records, int leaderEpoch, long nowMs, int bytesMax) throws LogException {
-        return appender.appendAsLeader(
-                records, leaderEpoch, nowMs, parts.config.rules().withMaxMessageBytes(bytesMax));
+        return helpers()
+                .appender
+                .appendAsLeader(
+                        records, leaderEpoch, nowMs, parts.config.rules().withMaxMessageBytes(bytesMax));
     }
 
     /** Ends a producer's transaction on this partition. */
     public AppendOutcome appendMarker(
             long producerId, short producerEpoch, TransactionMarker marker, int leaderEpoch, long nowMs)
             throws LogException {
-        return appender.appendMarker(producerId, producerEpoch, marker, leaderEpoch, nowMs);
+        return helpers().appender.appendMarker(producerId, producerEpoch, marker, leaderEpoch, nowMs);
     }
 
     /**
@@ -293,7 +302,7 @@ public final class PartitionLog {
      * because DeleteRecords can move the leader's start into a batch.
      */
     public AppendOutcome appendAsFollower(ByteBuffer batches, long nowMs) throws LogException {
-        return appender.appendAsFollower(batches, nowMs);
+        return helpers().appender.appendAsFollower(batches, nowMs);
     }
 
     // ------------------------------------------------------------------ read
@@ -304,13 +313,13 @@ public final class PartitionLog {
      * {@code maxBytes}, unless {@code atLeastOneBatch} is set and the first batch is larger.
      */
     public ReadOutcome read(long offset, int maxBytes, long limitOffset, boolean atLeastOneBatch) throws LogException {
-        return reader.read(offset, maxBytes, limitOffset, atLeastOneBatch);
+        return helpers().reader.read(offset, maxBytes, limitOffset, atLeastOneBatch);
     }
 
     /** Like {@link #read}, but in a compacted topic it skips leading empty batches if any records follow. */
     public ReadOutcome readRecords(long offset, int maxBytes, long limitOffset, boolean atLeastOneBatch)
             throws LogException {
-        return reader.readRecords(offset, maxBytes, limitOffset, atLeastOneBatch);
+        return helpers().reader.readRecords(offset, maxBytes, limitOffset, atLeastOneBatch);
     }
 
     /**
@@ -319,7 +328,7 @@ public final class PartitionLog {
      */
     public ReadOutcome readMessages(long offset, int maxBytes, long limitOffset, boolean atLeastOneBatch)
             throws LogException {
-        return reader.readMessages(offset, maxBytes, limitOffset, atLeastOneBatch);
+        return helpers().reader.readMessages(offset, maxBytes, limitOffset, atLeastOneBatch);
     }
 
     /**
@@ -327,7 +336,7 @@ public final class PartitionLog {
      * on an I/O thread; null if that part is empty.
      */
     public @Nullable HeldSegment hold(long offset, long limitOffset) throws LogException {
-        return reader.hold(offset, limitOffset);
+        return helpers().reader.hold(offset, limitOffset);
     }
 
     /** Returns the end offset of the segment that holds {@code offset}. */
@@ -363,7 +372,7 @@ public final class PartitionLog {
     public List<TimestampedOffset> segmentStarts() throws LogException {
         parts.health.requireUsable();
         try {
-            return times.segmentStarts(parts.offsets.logStart(), parts.config.indexIntervalBytes());
+            return helpers().times.segmentStarts(parts.offsets.logStart(), parts.config.indexIntervalBytes());
         } catch (IOException e) {
             throw parts.health.failed(e, "list the segments of");
         }
@@ -389,8 +398,9 @@ public final class PartitionLog {
     public Optional<TimestampedOffset> firstAtOrAfter(long timestampMs, long from) throws LogException {
         parts.health.requireUsable();
         try {
-            return times.firstReaching(
-                    timestampMs, Math.max(from, logStartOffset()), parts.config.indexIntervalBytes());
+            return helpers()
+                    .times
+                    .firstReaching(timestampMs, Math.max(from, logStartOffset()), parts.config.indexIntervalBytes());
         } catch (IOException e) {
             throw parts.health.failed(e, "look up a timestamp in");
         }
@@ -403,8 +413,10 @@ public final class PartitionLog {
     public Optional<TimestampedOffset> firstAppendedAfter(long timeMs, long from) throws LogException {
         parts.health.requireUsable();
         try {
-            return times.firstAppendedAfter(
-                    timeMs, Math.max(from, parts.offsets.logStart()), parts.config.indexIntervalBytes());
+            return helpers()
+                    .times
+                    .firstAppendedAfter(
+                            timeMs, Math.max(from, parts.offsets.logStart()), parts.config.indexIntervalBytes());
         } catch (IOException e) {
             throw parts.health.failed(e, "look up a timestamp in");
         }
@@ -419,7 +431,7 @@ public final class PartitionLog {
     public Optional<TimestampedOffset> maxTimestamp(long from) throws LogException {
         parts.health.requireUsable();
         try {
-            return times.latestTimestamp(Math.max(from, logStartOffset()), parts.config.indexIntervalBytes());
+            return helpers().times.latestTimestamp(Math.max(from, logStartOffset()), parts.config.indexIntervalBytes());
         } catch (IOException e) {
             throw parts.health.failed(e, "look up the latest timestamp in");
         }
@@ -583,10 +595,10 @@ public final class PartitionLog {
         try {
             parts.health.requireUsable();
             parts.compactedByAll.raiseTo(Math.min(offset, logEndOffset()));
-            parts.gate.removableBelow(offset);
+            parts.gate().removableBelow(offset);
         } catch (IOException _) {
             // The next call retries, and the next append or flush reports a failed disk.
-            parts.gate.removableBelow(Math.min(offset, compactedByAll()));
+            parts.gate().removableBelow(Math.min(offset, compactedByAll()));
         }
     }
 
@@ -646,9 +658,11 @@ public final class PartitionLog {
         parts.producers.expire(nowMs, parts.config.producerIdExpirationMs(), ProducerEntry::lastTimestamp);
     }
 
-    /** Releases the file handles and segment caches of an idle log. They are reloaded on demand. */
+    /** Releases the file handles and caches of an idle log. They are restored on demand. */
     public void releaseHandles() throws LogException {
         parts.health.requireUsable();
+        helpers = null;
+        parts.epochs.dropCachedCopy();
         try {
             segments.releaseSealed(parts.dirty.sealed);
             if (!needsFlush()) {

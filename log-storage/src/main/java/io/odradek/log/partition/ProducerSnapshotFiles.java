@@ -8,8 +8,6 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.NavigableSet;
-import java.util.TreeSet;
 
 /**
  * Manages the {@code .snapshot} files of a log, each of which holds the producer state as of one offset. One is written
@@ -22,7 +20,7 @@ final class ProducerSnapshotFiles {
 
     private final Disk disk;
     private final Path directory;
-    private final NavigableSet<Long> offsets = new TreeSet<>();
+    private final SortedOffsets offsets = new SortedOffsets();
 
     /** Some were deleted, and a crash could still bring them back. */
     private boolean hasUnsyncedDeletions;
@@ -41,7 +39,7 @@ final class ProducerSnapshotFiles {
     }
 
     List<Long> between(long from, long to) {
-        return List.copyOf(offsets.subSet(from, to));
+        return offsets.between(from, to);
     }
 
     /** The producers of a snapshot; none if it is missing or torn. Any thread may call it. */
@@ -53,7 +51,7 @@ final class ProducerSnapshotFiles {
 
     /** Whether the latest snapshot has a producer that has ended a transaction. */
     boolean showsTransactions() throws IOException {
-        return !offsets.isEmpty()
+        return offsets.last() >= 0
                 && read(disk, directory, offsets.last()).stream()
                         .anyMatch(producer -> producer.coordinatorEpoch() >= 0);
     }
@@ -68,14 +66,13 @@ final class ProducerSnapshotFiles {
      */
     long loadAtMost(long offset, ProducerStateTable table) throws IOException {
         table.clear();
-        Long at = offsets.floor(offset);
-        while (at != null) {
+        long at = offsets.floor(offset);
+        while (at >= 0) {
             if (load(disk, directory, at, table)) {
                 table.restoredAt(at);
                 return at;
             }
             delete(at); // torn by a crash; the state is rebuilt from the log
-            offsets.remove(at);
             at = offsets.floor(offset);
         }
         return -1;
@@ -142,12 +139,13 @@ final class ProducerSnapshotFiles {
 
     private void delete(long at) throws IOException {
         disk.delete(path(directory, at));
+        offsets.remove(at);
         hasUnsyncedDeletions = true;
     }
 
     /** Returns whether snapshots exist above {@code offset}, or could reappear there after a crash. */
     boolean mayExistAbove(long offset) {
-        return hasUnsyncedDeletions || offsets.higher(offset) != null;
+        return hasUnsyncedDeletions || offsets.last() > offset;
     }
 
     /**
@@ -155,11 +153,11 @@ final class ProducerSnapshotFiles {
      * because a crash could otherwise bring back one of these or one deleted earlier.
      */
     boolean deleteAbove(long offset) throws IOException {
-        NavigableSet<Long> above = offsets.tailSet(offset, false);
-        for (Long at : above) {
-            delete(at);
+        if (offsets.last() > offset) {
+            for (long at : offsets.between(offset + 1, Long.MAX_VALUE)) {
+                delete(at);
+            }
         }
-        above.clear();
         boolean sync = hasUnsyncedDeletions;
         hasUnsyncedDeletions = false;
         return sync;
@@ -172,11 +170,9 @@ final class ProducerSnapshotFiles {
      */
     void deleteBelow(long offset, List<Long> bases) throws IOException {
         bases.forEach(offsets::remove);
-        NavigableSet<Long> below = offsets.headSet(offset, false);
-        for (Long at : below) {
+        for (long at : offsets.between(0, offset)) {
             delete(at);
         }
-        below.clear();
     }
 
     /** Deletes the snapshots at {@code bases}, which are no longer segment base offsets. */
@@ -190,13 +186,10 @@ final class ProducerSnapshotFiles {
 
     /** After a checkpoint at {@code latest}, deletes older snapshots that are not at a segment's base offset. */
     void deleteSuperseded(long latest, SegmentList segments) throws IOException {
-        var older = offsets.headSet(latest, false).iterator();
-        while (older.hasNext()) {
-            long at = older.next();
+        for (long at : offsets.between(0, latest)) {
             int segment = segments.floor(at);
             if (segment < 0 || segments.baseOffset(segment) != at) {
                 delete(at);
-                older.remove();
             }
         }
     }

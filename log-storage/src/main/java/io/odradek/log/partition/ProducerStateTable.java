@@ -7,13 +7,10 @@ import io.odradek.log.batch.Sequences;
 import io.odradek.log.batch.TransactionMarker;
 import io.odradek.log.clean.ProducerTail;
 import io.odradek.log.segment.AbortedTransaction;
-import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.TreeSet;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -23,21 +20,22 @@ import org.jspecify.annotations.Nullable;
  */
 final class ProducerStateTable {
 
-    private static final int ENDED_MAX = 32;
+    private final Map<Long, ProducerEntry> entries = new HashMap<>(2);
 
-    private final Map<Long, ProducerEntry> entries = new HashMap<>();
-    private final TreeSet<Long> openTransactions = new TreeSet<>();
-
-    /** Ended, but their markers may not be committed yet; in the order of the markers. */
-    private final Deque<EndedTransaction> endedTransaction = new ArrayDeque<>();
+    /** Null while there are none, as in most logs. */
+    private @Nullable UndecidedTransactions transactions;
 
     private @Nullable ProducerEntry latest;
 
     /** No marker came after this offset. */
     private long lastMarker = -1;
 
-    /** A transaction from its first record to its marker. */
-    private record EndedTransaction(long first, long marker) {}
+    private UndecidedTransactions transactions() {
+        if (transactions == null) {
+            transactions = new UndecidedTransactions();
+        }
+        return transactions;
+    }
 
     private @Nullable ProducerEntry find(long producerId) {
         ProducerEntry cached = latest;
@@ -153,7 +151,7 @@ final class ProducerStateTable {
                 batch.lastSequence(), batch.lastOffset(), batch.lastOffsetDelta(), batch.maxTimestamp()));
         if (batch.isTransactional() && entry.transactionStart() < 0) {
             entry.transactionStart(batch.baseOffset());
-            openTransactions.add(batch.baseOffset());
+            transactions().begin(batch.baseOffset());
         }
     }
 
@@ -171,24 +169,10 @@ final class ProducerStateTable {
         if (start < 0) {
             return null;
         }
-        openTransactions.remove(start);
         entry.transactionStart(-1);
-        remember(new EndedTransaction(start, batch.baseOffset()));
-        long stable = openTransactions.isEmpty() ? batch.nextOffset() : openTransactions.first();
+        transactions().end(start, batch.baseOffset());
+        long stable = firstUnstableOffset() < 0 ? batch.nextOffset() : firstUnstableOffset();
         return marker.commit() ? null : new AbortedTransaction(id, start, batch.baseOffset(), stable);
-    }
-
-    /**
-     * If there are too many, merges the two oldest, which holds back the last stable offset slightly longer than
-     * necessary.
-     */
-    private void remember(EndedTransaction transaction) {
-        endedTransaction.add(transaction);
-        if (endedTransaction.size() > ENDED_MAX) {
-            EndedTransaction first = endedTransaction.removeFirst();
-            EndedTransaction second = endedTransaction.removeFirst();
-            endedTransaction.addFirst(new EndedTransaction(Math.min(first.first, second.first), second.marker));
-        }
     }
 
     /**
@@ -202,7 +186,9 @@ final class ProducerStateTable {
         }
         entries.values().removeIf(e -> e.knownSince() >= end);
         entries.values().forEach(e -> e.rollBack(end));
-        openTransactions.tailSet(end).clear();
+        if (transactions != null) {
+            transactions.removeOpenFrom(end);
+        }
         latest = null;
         return true;
     }
@@ -211,7 +197,7 @@ final class ProducerStateTable {
     void restore(ProducerEntry entry) {
         entries.put(entry.producerId(), entry);
         if (entry.transactionStart() >= 0) {
-            openTransactions.add(entry.transactionStart());
+            transactions().begin(entry.transactionStart());
         }
     }
 
@@ -233,13 +219,16 @@ final class ProducerStateTable {
 
     /** The first offset of the oldest open transaction, or -1. */
     long firstUnstableOffset() {
-        return openTransactions.isEmpty() ? -1 : openTransactions.first();
+        return transactions == null ? -1 : transactions.firstOpenOffset();
     }
 
     /** Markers below {@code highWatermark} cannot be truncated, so their transactions are decided. */
     void committed(long highWatermark) {
-        while (!endedTransaction.isEmpty() && endedTransaction.getFirst().marker < highWatermark) {
-            endedTransaction.removeFirst();
+        if (transactions != null) {
+            transactions.committed(highWatermark);
+            if (transactions.isEmpty()) {
+                transactions = null;
+            }
         }
     }
 
@@ -248,11 +237,7 @@ final class ProducerStateTable {
      * {@code Long.MAX_VALUE} if there is none.
      */
     long firstUndecidedOffset() {
-        long first = openTransactions.isEmpty() ? Long.MAX_VALUE : openTransactions.first();
-        for (EndedTransaction transaction : endedTransaction) {
-            first = Math.min(first, transaction.first);
-        }
-        return first;
+        return transactions == null ? Long.MAX_VALUE : transactions.firstOffset();
     }
 
     /** The last sequence number of a producer, or -1. */
@@ -285,8 +270,7 @@ final class ProducerStateTable {
 
     void clear() {
         entries.clear();
-        openTransactions.clear();
-        endedTransaction.clear();
+        transactions = null;
         latest = null;
         lastMarker = -1;
     }

@@ -54,7 +54,7 @@ final class SegmentList {
 
     private final Disk disk;
     private final Path directory;
-    private final List<Entry> entries = new ArrayList<>();
+    private final List<Entry> entries = new ArrayList<>(1);
     private long endOfUnopened;
 
     SegmentList(Disk disk, Path directory) {

@@ -45,9 +45,9 @@ final class IndexFile {
         this.written = written;
     }
 
-    /** For a new segment. The file is created by the first {@link #writeTail}. */
-    static IndexFile fresh(Disk disk, Supplier<Path> path, int entryBytes) {
-        return new IndexFile(disk, path, entryBytes, 0);
+    /** For a file whose size is known. It is opened on demand; a new one is created by the first {@link #writeTail}. */
+    static IndexFile unopened(Disk disk, Supplier<Path> path, int entryBytes, int written) {
+        return new IndexFile(disk, path, entryBytes, written);
     }
 
     /** Opens an existing file. A missing file has no entries, and a torn last entry is ignored. */
@@ -84,6 +84,11 @@ final class IndexFile {
         }
         tail = buffer;
         return buffer;
+    }
+
+    /** Whether some entries are only in memory. */
+    boolean hasTail() {
+        return count() > written;
     }
 
     /** Whether {@link #writeTail} is due. */

@@ -22,9 +22,9 @@ final class OffsetIndex {
         this.entries = entries;
     }
 
-    static OffsetIndex fresh(Disk disk, Path directory, long baseOffset, String suffix) {
+    static OffsetIndex unopened(Disk disk, Path directory, long baseOffset, String suffix, int entries) {
         Supplier<Path> path = () -> SegmentFiles.of(directory, baseOffset, SegmentFiles.OFFSET_INDEX + suffix);
-        return new OffsetIndex(baseOffset, IndexFile.fresh(disk, path, ENTRY_BYTES));
+        return new OffsetIndex(baseOffset, IndexFile.unopened(disk, path, ENTRY_BYTES, entries));
     }
 
     static OffsetIndex existing(Disk disk, Path directory, long baseOffset) throws IOException {

@@ -7,20 +7,17 @@ import java.util.Arrays;
  * lookup or scan. Not thread-safe.
  */
 final class RecentBatches {
-
     private static final int SIZE = 16;
-    private static final long[] NONE = new long[0];
 
-    private long[] offsets = NONE;
-    private int[] positions = new int[0];
+    private final long[] offsets = new long[SIZE];
+    private final int[] positions = new int[SIZE];
     private int next;
 
+    RecentBatches() {
+        Arrays.fill(offsets, -1);
+    }
+
     void add(long baseOffset, int position) {
-        if (offsets.length == 0) {
-            offsets = new long[SIZE];
-            Arrays.fill(offsets, -1);
-            positions = new int[SIZE];
-        }
         offsets[next] = baseOffset;
         positions[next] = position;
         next = (next + 1) % SIZE;
@@ -44,11 +41,5 @@ final class RecentBatches {
             }
         }
         return -1;
-    }
-
-    void clear() {
-        offsets = NONE;
-        positions = new int[0];
-        next = 0;
     }
 }

@@ -31,15 +31,17 @@ public final class Segment {
     private final Disk disk;
     private final Path directory;
     private final long baseOffset;
-    private final Path path;
+    private final String suffix;
     private final int indexIntervalBytes;
-    private final RecentBatches recent = new RecentBatches();
-    private OffsetIndex offsets;
-    private TimeIndex times;
+
+    // These are created on demand and dropped with the file handles: a broker may have 100,000 idle segments.
+    private @Nullable Path path;
+    private @Nullable RecentBatches recent;
+    private @Nullable SegmentIndexes indexes;
     private @Nullable SharedFile file;
 
-    /** Loaded lazily. */
-    private @Nullable TransactionIndex aborted;
+    /** Valid while {@link #indexes} is null. */
+    private IndexSizes indexSizes = IndexSizes.EMPTY;
 
     private int size;
     private long nextOffset;
@@ -61,20 +63,10 @@ public final class Segment {
         this.directory = directory;
         this.baseOffset = baseOffset;
         this.indexIntervalBytes = indexIntervalBytes;
-        this.path = SegmentFiles.of(directory, baseOffset, SegmentFiles.LOG + suffix);
+        this.suffix = suffix;
         this.nextOffset = baseOffset;
         this.offsetOfMaxTimestamp = baseOffset;
-        this.offsets = existing
-                ? OffsetIndex.existing(disk, directory, baseOffset)
-                : OffsetIndex.fresh(disk, directory, baseOffset, suffix);
-        try {
-            this.times = existing
-                    ? TimeIndex.existing(disk, directory, baseOffset)
-                    : TimeIndex.fresh(disk, directory, baseOffset, suffix);
-        } catch (IOException e) {
-            offsets.entries().closeHandle();
-            throw e;
-        }
+        this.indexes = existing ? SegmentIndexes.existing(disk, directory, baseOffset) : null;
     }
 
     /** Creates the segment's log file; the directory is not synced. */
@@ -88,14 +80,13 @@ public final class Segment {
             throws IOException {
         Segment segment = new Segment(disk, directory, baseOffset, indexIntervalBytes, false, suffix);
         return segment.openOrClose(() -> {
-            SharedFile file = new SharedFile(disk.open(segment.path, Disk.Mode.CREATE));
+            SharedFile file = new SharedFile(disk.open(segment.path(), Disk.Mode.CREATE));
             segment.file = file;
             if (file.file().size() > 0) {
                 file.file().truncate(0); // left over from a roll that failed half way
             }
-            segment.offsets.entries().truncate(0);
-            segment.times.entries().truncate(0);
-            segment.aborted = TransactionIndex.fresh(disk, directory, baseOffset, suffix);
+            segment.offsetIndex().entries().truncate(0);
+            segment.timeIndex().entries().truncate(0);
         });
     }
 
@@ -126,12 +117,19 @@ public final class Segment {
         return new Segment(disk, directory, baseOffset, indexIntervalBytes, true, "");
     }
 
+    private SegmentIndexes indexes() {
+        if (indexes == null) {
+            indexes = SegmentIndexes.unopened(disk, directory, baseOffset, suffix, indexSizes);
+        }
+        return indexes;
+    }
+
     OffsetIndex offsetIndex() {
-        return offsets;
+        return indexes().offsets;
     }
 
     TimeIndex timeIndex() {
-        return times;
+        return indexes().times;
     }
 
     void setEnd(int position, long offset) {
@@ -145,7 +143,7 @@ public final class Segment {
     }
 
     void clearRecentBatches() {
-        recent.clear();
+        recent = null;
     }
 
     // ------------------------------------------------------------------ state
@@ -166,7 +164,7 @@ public final class Segment {
     public int fileSize() throws IOException {
         long bytes = log().size();
         if (bytes > Integer.MAX_VALUE) {
-            throw new IOException(path + " has " + bytes + " bytes; a segment has at most 2 GiB");
+            throw new IOException(path() + " has " + bytes + " bytes; a segment has at most 2 GiB");
         }
         return (int) bytes;
     }
@@ -177,12 +175,13 @@ public final class Segment {
 
     /** Returns the file's modification time; empty if the disk does not record it. */
     public OptionalLong writtenMs() throws IOException {
-        return disk.writtenMs(path);
+        return disk.writtenMs(path());
     }
 
     /** Returns the size of the larger of the two indexes. */
     public int indexBytes() {
-        return Math.max(offsets.count() * OffsetIndex.ENTRY_BYTES, times.count() * TimeIndex.ENTRY_BYTES);
+        return Math.max(
+                offsetIndex().count() * OffsetIndex.ENTRY_BYTES, timeIndex().count() * TimeIndex.ENTRY_BYTES);
     }
 
     /** The last offset of the first batch that has {@link #maxTimestamp}. */
@@ -204,14 +203,19 @@ public final class Segment {
     }
 
     public Path path() {
-        return path;
+        Path known = path;
+        if (known == null) {
+            known = SegmentFiles.of(directory, baseOffset, SegmentFiles.LOG + suffix);
+            path = known;
+        }
+        return known;
     }
 
     /** The open log file; the caller does not own it. */
     public SharedFile sharedFile() throws IOException {
         SharedFile shared = file;
         if (shared == null) {
-            shared = new SharedFile(disk.open(path, Disk.Mode.READ_WRITE));
+            shared = new SharedFile(disk.open(path(), Disk.Mode.READ_WRITE));
             file = shared;
         }
         return shared;
@@ -224,8 +228,11 @@ public final class Segment {
     /** Writes the buffered index entries, and returns the files that must be fsynced to make the segment durable. */
     public List<SharedFile> filesForCheckpoint() throws IOException {
         sealIndexes();
-        List<SharedFile> files = new ArrayList<>(
-                List.of(sharedFile(), offsets.entries().open(), times.entries().open()));
+        List<SharedFile> files = new ArrayList<>(List.of(
+                sharedFile(),
+                offsetIndex().entries().open(),
+                timeIndex().entries().open()));
+        TransactionIndex aborted = indexes().aborted;
         if (aborted != null) {
             files.addAll(aborted.seal());
         }
@@ -234,10 +241,10 @@ public final class Segment {
 
     /** Returns the transaction index, which the first call loads. */
     public TransactionIndex aborted() throws IOException {
-        TransactionIndex known = aborted;
+        TransactionIndex known = indexes().aborted;
         if (known == null) {
             known = TransactionIndex.existing(disk, directory, baseOffset);
-            aborted = known;
+            indexes().aborted = known;
         }
         return known;
     }
@@ -255,18 +262,19 @@ public final class Segment {
      */
     public void prepareAppend() throws IOException {
         log();
-        if (offsets.entries().isTailFull()) {
-            offsets.entries().writeTail();
+        if (offsetIndex().entries().isTailFull()) {
+            offsetIndex().entries().writeTail();
         }
-        if (times.entries().isTailFull()) {
-            times.entries().writeTail();
+        if (timeIndex().entries().isTailFull()) {
+            timeIndex().entries().writeTail();
         }
         aborted().prepareAppend();
     }
 
     /** Records an aborted transaction whose marker was just passed to {@link #index}. Performs no I/O. */
     public void aborted(AbortedTransaction transaction) {
-        Invariants.check(aborted != null, "prepareAppend must be called first: " + path);
+        TransactionIndex aborted = indexes().aborted;
+        Invariants.check(aborted != null, "prepareAppend must be called first: " + path());
         if (aborted != null) {
             aborted.add(transaction);
         }
@@ -290,11 +298,14 @@ public final class Segment {
                 batch.baseOffset(),
                 nextOffset);
         int position = size;
+        if (recent == null) {
+            recent = new RecentBatches();
+        }
         recent.add(batch.baseOffset(), position);
         updateBounds(batch);
         if (bytesSinceIndexEntry > indexIntervalBytes) {
-            offsets.append(batch.lastOffset(), position);
-            times.maybeAppend(maxTimestamp, offsetOfMaxTimestamp);
+            offsetIndex().append(batch.lastOffset(), position);
+            timeIndex().maybeAppend(maxTimestamp, offsetOfMaxTimestamp);
             bytesSinceIndexEntry = 0;
         }
         bytesSinceIndexEntry += batch.sizeInBytes();
@@ -318,18 +329,19 @@ public final class Segment {
 
     /** Completes the time index and writes the buffered index entries, without an fsync. */
     public void sealIndexes() throws IOException {
-        times.maybeAppend(maxTimestamp, offsetOfMaxTimestamp);
-        offsets.entries().writeTail();
-        times.entries().writeTail();
+        timeIndex().maybeAppend(maxTimestamp, offsetOfMaxTimestamp);
+        offsetIndex().entries().writeTail();
+        timeIndex().entries().writeTail();
+        TransactionIndex aborted = indexes().aborted;
         if (aborted != null) {
             var _ = aborted.seal();
         }
     }
 
     void loadMaxTimestamp() {
-        if (times.count() > 0) {
-            maxTimestamp = times.lastTimestamp();
-            offsetOfMaxTimestamp = times.lastOffset();
+        if (timeIndex().count() > 0) {
+            maxTimestamp = timeIndex().lastTimestamp();
+            offsetOfMaxTimestamp = timeIndex().lastOffset();
         }
     }
 
@@ -340,18 +352,18 @@ public final class Segment {
         if (offset >= nextOffset) {
             return size;
         }
-        int known = recent.positionOf(offset);
+        int known = recent == null ? -1 : recent.positionOf(offset);
         if (known >= 0) {
             return known;
         }
-        int entry = offsets.entryFor(offset);
-        HeaderScan scan = headersFrom(entry < 0 ? 0 : offsets.position(entry));
-        long lastAtLeast = entry < 0 ? baseOffset : offsets.offset(entry);
+        int entry = offsetIndex().entryFor(offset);
+        HeaderScan scan = headersFrom(entry < 0 ? 0 : offsetIndex().position(entry));
+        long lastAtLeast = entry < 0 ? baseOffset : offsetIndex().offset(entry);
         long baseAtLeast = baseOffset;
         while (scan.next()) {
             // No checksum covers a base offset. One that became smaller would hide its batch from readers.
             if (scan.header().baseOffset() < baseAtLeast || scan.header().lastOffset() < lastAtLeast) {
-                throw new CorruptSegmentException(path, scan.position());
+                throw new CorruptSegmentException(path(), scan.position());
             }
             baseAtLeast = scan.header().nextOffset();
             if (scan.header().lastOffset() >= offset) {
@@ -367,7 +379,7 @@ public final class Segment {
         if (position >= size) {
             return size;
         }
-        int from = Math.max(start, offsets.positionAtMost(position));
+        int from = Math.max(start, offsetIndex().positionAtMost(position));
         HeaderScan scan = headersFrom(from);
         int boundary = from;
         while (scan.next() && scan.nextPosition() <= position) {
@@ -381,7 +393,7 @@ public final class Segment {
      * none.
      */
     public long offsetAt(int position, long fallback) throws IOException {
-        long known = recent.offsetAt(position);
+        long known = recent == null ? -1 : recent.offsetAt(position);
         if (known >= 0) {
             return known;
         }
@@ -404,7 +416,7 @@ public final class Segment {
         ByteBuffer header = readFully(position, BatchFormat.RECORDS);
         int batchBytes = new RecordBatchView().wrap(header, 0).sizeInBytes();
         if (batchBytes < BatchFormat.RECORDS || batchBytes > size - position) {
-            throw new CorruptSegmentException(path, position);
+            throw new CorruptSegmentException(path(), position);
         }
         return new RecordBatchView().wrap(readFully(position, batchBytes), 0);
     }
@@ -414,7 +426,7 @@ public final class Segment {
         ByteBuffer buffer = ByteBuffer.allocate(bytes);
         while (buffer.hasRemaining()) {
             if (log().read(buffer, position + buffer.position()) < 0) {
-                throw new CorruptSegmentException(path, position);
+                throw new CorruptSegmentException(path(), position);
             }
         }
         return buffer.flip();
@@ -422,13 +434,13 @@ public final class Segment {
 
     /** Headers from the first batch that may reach {@code timestamp}, and does not end before {@code offset}. */
     public HeaderScan headersReaching(long timestamp, long offset) throws IOException {
-        return headersFrom(positionOf(Math.max(offset, times.offsetFor(timestamp))));
+        return headersFrom(positionOf(Math.max(offset, timeIndex().offsetFor(timestamp))));
     }
 
     /** Throws if a scan stopped before the end of the segment, which means that the file is corrupt. */
     private void requireEnd(HeaderScan scan) throws IOException {
         if (scan.nextPosition() != size) {
-            throw new CorruptSegmentException(path, scan.nextPosition());
+            throw new CorruptSegmentException(path(), scan.nextPosition());
         }
     }
 
@@ -440,12 +452,12 @@ public final class Segment {
      */
     public long truncateTo(long offset) throws IOException {
         int keepBytes = positionOf(offset);
-        recent.clear();
+        recent = null;
         log().truncate(keepBytes);
-        offsets.truncate(offsets.entriesBelow(keepBytes));
-        int kept = offsets.count();
+        offsetIndex().truncate(offsetIndex().entriesBelow(keepBytes));
+        int kept = offsetIndex().count();
         long trusted = keepBytes == 0 ? baseOffset : offset;
-        times.truncate(times.entriesBelow(trusted));
+        timeIndex().truncate(timeIndex().entriesBelow(trusted));
         aborted().truncateTo(trusted);
         size = 0;
         nextOffset = baseOffset;
@@ -455,14 +467,14 @@ public final class Segment {
         firstIsKnown = false;
         firstIsPending = false;
         loadMaxTimestamp();
-        int start = kept == 0 ? 0 : offsets.position(kept - 1);
+        int start = kept == 0 ? 0 : offsetIndex().position(kept - 1);
         size = start;
         HeaderScan scan = new HeaderScan(log(), start, keepBytes);
         while (scan.next()) {
             updateBounds(scan.header());
         }
         if (size != keepBytes) {
-            throw new CorruptSegmentException(path, size);
+            throw new CorruptSegmentException(path(), size);
         }
         bytesSinceIndexEntry = size - start;
         return nextOffset;
@@ -470,15 +482,19 @@ public final class Segment {
 
     // ------------------------------------------------------------------ closing
 
-    /** Closes the file handles. They are reopened on demand. */
+    /** Closes the file handles and drops the caches. They are restored on demand. */
     public void closeHandles() throws IOException {
         SharedFile shared = file;
+        SegmentIndexes open = indexes;
         file = null;
-        TransactionIndex index = aborted;
+        path = null;
+        recent = null;
+        if (open != null && !open.hasBufferedEntries()) {
+            indexSizes = open.sizes();
+            indexes = null;
+        }
         // A failure to close one file must not leave the others open.
-        try (Closeable _ = index == null ? null : index::closeHandle;
-                Closeable _ = times.entries()::closeHandle;
-                Closeable _ = offsets.entries()::closeHandle) {
+        try (Closeable _ = open == null ? null : open::closeHandles) {
             if (shared != null) {
                 shared.release();
             }
@@ -487,6 +503,6 @@ public final class Segment {
 
     @Override
     public String toString() {
-        return path + " [" + baseOffset + ", " + nextOffset + ")";
+        return path() + " [" + baseOffset + ", " + nextOffset + ")";
     }
 }

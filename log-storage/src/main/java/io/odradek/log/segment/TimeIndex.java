@@ -24,9 +24,12 @@ final class TimeIndex {
         this.entries = entries;
     }
 
-    static TimeIndex fresh(Disk disk, Path directory, long baseOffset, String suffix) {
+    static TimeIndex unopened(Disk disk, Path directory, long baseOffset, String suffix, IndexSizes sizes) {
         Supplier<Path> path = () -> SegmentFiles.of(directory, baseOffset, SegmentFiles.TIME_INDEX + suffix);
-        return new TimeIndex(baseOffset, IndexFile.fresh(disk, path, ENTRY_BYTES));
+        TimeIndex index = new TimeIndex(baseOffset, IndexFile.unopened(disk, path, ENTRY_BYTES, sizes.timeEntries()));
+        index.lastTimestamp = sizes.lastTimestamp();
+        index.lastOffset = sizes.lastTimestampOffset();
+        return index;
     }
 
     static TimeIndex existing(Disk disk, Path directory, long baseOffset) throws IOException {

@@ -24,8 +24,9 @@ public final class TransactionIndex {
         this.entries = entries;
     }
 
-    static TransactionIndex fresh(Disk disk, Path directory, long baseOffset, String suffix) {
-        return new TransactionIndex(IndexFile.fresh(disk, () -> path(directory, baseOffset, suffix), ENTRY_BYTES));
+    static TransactionIndex unopened(Disk disk, Path directory, long baseOffset, String suffix, int entries) {
+        return new TransactionIndex(
+                IndexFile.unopened(disk, () -> path(directory, baseOffset, suffix), ENTRY_BYTES, entries));
     }
 
     static TransactionIndex existing(Disk disk, Path directory, long baseOffset) throws IOException {
@@ -104,6 +105,10 @@ public final class TransactionIndex {
         }
         entries.writeTail();
         return List.of(entries.open());
+    }
+
+    boolean hasTail() {
+        return entries.hasTail();
     }
 
     void closeHandle() throws IOException {

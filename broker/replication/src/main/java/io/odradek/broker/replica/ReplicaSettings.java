@@ -3,6 +3,7 @@ package io.odradek.broker.replica;
 import io.odradek.broker.config.BrokerConfig;
 import io.odradek.broker.limit.HeapBudget;
 import io.odradek.broker.replica.follow.ReplicaFetchSettings;
+import io.odradek.broker.replica.partition.IdleSettings;
 import io.odradek.broker.replica.repair.ScrubSettings;
 import io.odradek.broker.replica.rules.Durability;
 import io.odradek.broker.replica.rules.ReplicationPolicy;
@@ -26,6 +27,7 @@ import java.util.concurrent.TimeUnit;
  * @param quotaWindows the number of windows over which the throttled replication rate is measured
  * @param scrubSettings the settings for re-reading records to detect disk corruption
  * @param openLogsMax how many idle logs may keep their files open
+ * @param idle when an unused replica releases its memory and files
  * @param recentBytes how many of the most recently written bytes are assumed to be in the page cache
  * @param producerBudget the heap budget for producer state, shared by all event loops
  * @param heapBytes the maximum size of the Java heap
@@ -41,6 +43,7 @@ public record ReplicaSettings(
         long quotaWindowNanos,
         ScrubSettings scrubSettings,
         int openLogsMax,
+        IdleSettings idle,
         long recentBytes,
         HeapBudget producerBudget,
         long heapBytes,
@@ -65,6 +68,7 @@ public record ReplicaSettings(
                 quotaWindowNanos,
                 scrubSettings.perShard(shards),
                 openLogsMax / shards + 1,
+                idle,
                 recentBytes / shards,
                 producerBudget,
                 heapBytes,
@@ -102,6 +106,7 @@ public record ReplicaSettings(
                 TimeUnit.SECONDS.toNanos(config.get(ReplicationKeys.QUOTA_WINDOW_SECONDS)),
                 ScrubSettings.of(config),
                 (int) Math.min(limits.openFiles() / 2 / FILES_PER_LOG, Integer.MAX_VALUE),
+                limits.idle(),
                 limits.memoryBytes() / PAGE_CACHE_DIVISOR,
                 HeapBudget.of(LimitKeys.PRODUCERS, config.given(), limits.heapBytes()),
                 limits.heapBytes(),

@@ -12,6 +12,7 @@ import io.odradek.broker.replica.partition.DeleteRecordsSink;
 import io.odradek.broker.replica.partition.EndOfIterationQueue;
 import io.odradek.broker.replica.partition.FetchWatch;
 import io.odradek.broker.replica.partition.HostedPartition;
+import io.odradek.broker.replica.partition.IdleReplicaSweeper;
 import io.odradek.broker.replica.partition.LeadershipListener;
 import io.odradek.broker.replica.partition.OpenLogCache;
 import io.odradek.broker.replica.partition.PartitionAccess;
@@ -109,6 +110,7 @@ public final class ShardReplicas {
                 new ReplicaTicker(loop),
                 new CheckpointScheduler(loop),
                 new OpenLogCache(settings.openLogsMax()),
+                new IdleReplicaSweeper(loop, settings.idle()),
                 new ShardCompactionCandidates(loop));
         this.recompression = new RecompressionQueue(loop, conversions);
         // Responses on a connection arrive in order, so calls that wait for replication get their own connections and
@@ -459,7 +461,7 @@ public final class ShardReplicas {
     void enforceRetention() {
         for (AssignedPartition assigned : partitions.all()) {
             if (assigned.hosted != null) {
-                assigned.hosted.deleter().enforceRetention(() -> assigned.settings.retention());
+                assigned.hosted.enforceRetention(() -> assigned.settings.retention());
                 assigned.hosted.expireProducers();
             }
         }

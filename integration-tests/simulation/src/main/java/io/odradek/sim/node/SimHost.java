@@ -5,6 +5,7 @@ import io.odradek.broker.app.MetadataCatchUp;
 import io.odradek.broker.config.BrokerConfig;
 import io.odradek.broker.config.NodeTopology;
 import io.odradek.broker.replica.HostLimits;
+import io.odradek.broker.replica.partition.IdleSettings;
 import io.odradek.common.history.HistorySink;
 import io.odradek.common.objectstore.ObjectStore;
 import io.odradek.config.TieredStorageKeys;
@@ -54,6 +55,13 @@ public final class SimHost {
     /** Tight limits, so that logs close their files often and many reads miss the page cache. */
     private static final HostLimits LIMITS = new HostLimits(36, 256 << 10);
 
+    /** Mostly short, so that replicas are deactivated between any two steps of a protocol. */
+    private static final List<IdleSettings> IDLE_SETTINGS = List.of(
+            IdleSettings.DEFAULT,
+            new IdleSettings(0, 30_000_000),
+            new IdleSettings(0, 200_000_000),
+            new IdleSettings(2, 1_000_000_000));
+
     /** The methods in which an event loop may block on the disk. Each runs only after a failure. */
     private static final Set<String> MAY_BLOCK = Set.of("truncateTo", "rebuild");
 
@@ -63,6 +71,7 @@ public final class SimHost {
     private final SimDisk disk;
     private final Drives drives;
     private final Set<UUID> incarnations = new HashSet<>();
+    private IdleSettings idle = IdleSettings.DEFAULT;
     private int maintenanceHolds;
     private long ioNanosMax;
     private long ioDelayNanos;
@@ -79,6 +88,16 @@ public final class SimHost {
         this.drives = Drives.of(plan.id(), disk, plan.logDirs());
         this.ioNanosMax = plan.ioNanosMax();
         disk.onColdRead(this::onBlockingRead);
+    }
+
+    /** Sets when its replicas are deactivated, from the next start on. */
+    public void setIdleSettings(IdleSettings settings) {
+        idle = settings;
+    }
+
+    /** Chooses the {@link #setIdleSettings idle settings} by the seed of a run. */
+    public void varyIdleSettings(long seed) {
+        idle = IDLE_SETTINGS.get(Math.floorMod(seed, IDLE_SETTINGS.size()));
     }
 
     private void onBlockingRead(Path file) {
@@ -429,7 +448,7 @@ public final class SimHost {
                                     world.streams(), world.bugs(), id(), process, control, plan.controllers()),
                             new SimPeerTransport(world.streams(), world.bugs(), id(), process),
                             random.split(),
-                            LIMITS,
+                            new HostLimits(LIMITS.openFiles(), LIMITS.memoryBytes(), LIMITS.heapBytes(), idle),
                             HistorySink.NONE,
                             this::fatal,
                             config.get(TieredStorageKeys.SYSTEM_ENABLE) ? openStore() : null));

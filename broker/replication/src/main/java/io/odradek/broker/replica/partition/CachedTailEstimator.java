@@ -9,6 +9,7 @@ import java.util.ArrayDeque;
  */
 final class CachedTailEstimator {
     private static final int CHUNK_BYTES = 1 << 20;
+    private static final int NEGLIGIBLE_BYTES = 16 << 10;
     private static final long FRESH_NANOS = 4_000_000_000L;
 
     /**
@@ -59,6 +60,12 @@ final class CachedTailEstimator {
     boolean isCold(long offset) {
         evictOld();
         return chunks.isEmpty() || offset < chunks.getFirst().offset();
+    }
+
+    /** Whether so little is cached that treating all of it as cold costs nothing. */
+    boolean isIdle() {
+        evictOld();
+        return chunks.isEmpty() || (chunks.size() == 1 && bytesInChunk <= NEGLIGIBLE_BYTES);
     }
 
     private void evictOld() {

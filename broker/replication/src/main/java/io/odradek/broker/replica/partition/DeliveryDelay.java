@@ -124,4 +124,9 @@ final class DeliveryDelay {
             timer = null;
         }
     }
+
+    /** Whether there is no delay, and no work left from an earlier one. */
+    boolean isIdle() {
+        return delayMs == 0 && timer == null && !prefetching;
+    }
 }

@@ -175,6 +175,10 @@ public final class FetchWatch {
         return reader;
     }
 
+    void dropReader() {
+        reader = null;
+    }
+
     public UUID topicId() {
         return topicId;
     }

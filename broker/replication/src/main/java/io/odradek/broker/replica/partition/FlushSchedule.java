@@ -62,4 +62,13 @@ final class FlushSchedule {
             timer = null;
         }
     }
+
+    /** Whether neither config is in effect. */
+    boolean isIdle() {
+        return timer == null && !isInEffect(messages, intervalMs);
+    }
+
+    static boolean isInEffect(long messages, long intervalMs) {
+        return messages != Long.MAX_VALUE || intervalMs <= INTERVAL_MAX_MS;
+    }
 }

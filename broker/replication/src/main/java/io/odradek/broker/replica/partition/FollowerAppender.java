@@ -33,10 +33,6 @@ public final class FollowerAppender {
     private final PartitionReplica replica;
     private long leaderHighWatermark;
     private boolean throttled;
-    private boolean inSync;
-
-    /** Whether the log was emptied or in sync since it was opened, so that it cannot be an outdated copy. */
-    private boolean current;
 
     FollowerAppender(
             ManagedReplica host,
@@ -64,11 +60,6 @@ public final class FollowerAppender {
         this.replica = access.replica();
     }
 
-    /** Sets whether the metadata lists this replica in the ISR. */
-    void setInSync(boolean inSync) {
-        this.inSync = inSync;
-    }
-
     /** Sets whether the topic's configs list this replica in {@code follower.replication.throttled.replicas}. */
     void setThrottled(boolean throttled) {
         this.throttled = throttled;
@@ -87,7 +78,7 @@ public final class FollowerAppender {
 
     /** Whether its fetches count against the follower replication quota, if one is set. */
     public boolean isThrottled() {
-        return throttled && !inSync;
+        return throttled && !host.inSync;
     }
 
     /** The log end offset that a follower reports as its progress. */
@@ -107,7 +98,7 @@ public final class FollowerAppender {
             return false;
         }
         maintenance.files().touch(host);
-        if (!inSync) {
+        if (!host.inSync) {
             producers.catchingUp(context.wallClockMs());
         }
         traffic.replicatedIn(batches.remaining());
@@ -199,7 +190,12 @@ public final class FollowerAppender {
      * may. The tombstones and markers for its records may be gone. The caller must then empty the log.
      */
     public boolean missedCompaction(long cleanedByAll) {
-        current |= inSync || log.logStartOffset() == log.logEndOffset();
-        return !current && log.logEndOffset() < cleanedByAll;
+        host.knownCurrent |= host.inSync || log.logStartOffset() == log.logEndOffset();
+        return !host.knownCurrent && log.logEndOffset() < cleanedByAll;
+    }
+
+    /** Whether no quota is configured, and the log has what the leader has committed. */
+    boolean isIdle() {
+        return !throttled && leaderHighWatermark <= log.logEndOffset();
     }
 }

@@ -10,12 +10,14 @@ import io.odradek.broker.replica.throttle.ThrottledReplicas;
 import io.odradek.broker.tier.PartitionTier;
 import io.odradek.broker.tier.read.RemoteWaiter;
 import io.odradek.controller.image.PartitionImage;
+import io.odradek.log.clean.CleanRules;
 import io.odradek.log.io.NonBlockingReader;
 import io.odradek.log.io.PageCacheMissException;
-import io.odradek.log.partition.AppendOutcome;
 import io.odradek.log.partition.LogException;
 import io.odradek.log.partition.PartitionLog;
-import java.nio.ByteBuffer;
+import io.odradek.log.partition.Retention;
+import java.util.OptionalLong;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,8 +25,12 @@ import org.jspecify.annotations.Nullable;
  * {@link PartitionReplica}, and connects the replica's parts: {@link LeaderAppender} and {@link FollowerAppender} write,
  * {@link PartitionReader} reads, {@link GroupCommit} fsyncs, and {@link RecordDeleter} and {@link PartitionCleaner}
  * remove records. Confined to its event loop.
+ *
+ * <p>Only an <i>active</i> replica has its {@link ActiveParts} and open files. Any use activates it, without I/O, and the
+ * {@link IdleReplicaSweeper} deactivates it. An inactive replica still changes roles, and stays in fetch sessions and the ISR.
  */
-public final class HostedPartition extends ManagedReplica implements FetchWatch.WatchedReplica {
+public final class HostedPartition extends ManagedReplica
+        implements FetchWatch.WatchedReplica, IdleReplicaSweeper.Deactivatable {
     private final ShardContext context;
     private final ShardMaintenance maintenance;
     private final ReplicaServices shared;
@@ -32,19 +38,14 @@ public final class HostedPartition extends ManagedReplica implements FetchWatch.
     private final PartitionKey key;
     private final PartitionLog log;
     private final PartitionReplica replica;
-    private final PendingAcks acks;
-    private final FlushSchedule flushes;
+    private final TopicTraffic traffic;
     private final PartitionFetchWatchers watches;
-    private final DeliveryDelay delay;
-    private final PartitionReader reads;
-    private final GroupCommit groupCommit;
-    private final PartitionCleaner compaction;
-    private final TransactionVerificationGate transactions;
-    private final LeadershipNotifier leadership;
     private final ProducerLimit producers;
-    private final RecordDeleter deleter;
-    private final LeaderAppender leader;
-    private final FollowerAppender follower;
+    private @Nullable ActiveParts parts;
+
+    /** Null until the topic is compacted. */
+    private @Nullable PartitionCleaner compaction;
+
     private long lastWatermark;
     private long lastStableOffset;
     private long lastLogEnd;
@@ -68,10 +69,7 @@ public final class HostedPartition extends ManagedReplica implements FetchWatch.
         this.replica = new PartitionReplica(context.rules(), context.brokers(), new ReplicaLogAdapter(log), watermark);
         this.access = new PartitionAccess(key, topic, replica, log);
         log.whenUnusable(this::onLogFailed);
-        TopicTraffic traffic = shared.traffic().addPartition(topic);
-        this.flushes = new FlushSchedule(log, context.loop(), this::flush);
-        this.acks = new PendingAcks(access, context.durability(), flushes);
-        CachedTailEstimator tail = new CachedTailEstimator(shared.recentWriteWindow());
+        this.traffic = shared.traffic().addPartition(topic);
         this.watches = new PartitionFetchWatchers(
                 this,
                 access,
@@ -79,43 +77,6 @@ public final class HostedPartition extends ManagedReplica implements FetchWatch.
                 context.disk(),
                 shared.leaderThrottle(),
                 context.rules().rackAwareReads());
-        this.delay = new DeliveryDelay(
-                access, context, this::touchFiles, () -> context.iteration().queueNotification(this));
-        this.reads = new PartitionReader(
-                access,
-                context,
-                shared.leaderThrottle(),
-                traffic,
-                watches,
-                tail,
-                delay,
-                this::touchFiles,
-                this::afterStateChange);
-        this.groupCommit = new GroupCommit(this, access, maintenance, context.disk(), this::onFlushed);
-        this.compaction = new PartitionCleaner(access, context.loop(), context.disk(), this::flush, this::onCompacted);
-        this.transactions = new TransactionVerificationGate(access, context.loop(), shared.transactions());
-        this.deleter = new RecordDeleter(
-                this,
-                access,
-                context,
-                maintenance,
-                watches,
-                () -> shared.onProgress().accept(key));
-        this.leadership = new LeadershipNotifier(
-                access,
-                shared.leaderships(),
-                this::appendInternal,
-                deleter::deleteInternalRecords,
-                transactions,
-                offset -> shared.verify().accept(access, offset));
-        this.leader = new LeaderAppender(
-                this, access, context, maintenance, shared, traffic, tail, producers, acks, transactions, leadership);
-        this.follower = new FollowerAppender(
-                this, access, context, maintenance, shared, traffic, tail, producers, flushes, deleter);
-    }
-
-    private AppendOutcome appendInternal(ByteBuffer batch, int bytesMax) throws LogException {
-        return leader.appendInternal(batch, bytesMax);
     }
 
     private void onLogFailed(LogException cause) {
@@ -142,12 +103,8 @@ public final class HostedPartition extends ManagedReplica implements FetchWatch.
         return log;
     }
 
-    public PartitionCleaner compaction() {
-        return compaction;
-    }
-
     public boolean isCompacted() {
-        return compaction.isEnabled();
+        return compaction != null && compaction.isEnabled();
     }
 
     public PartitionReplica replica() {
@@ -155,11 +112,11 @@ public final class HostedPartition extends ManagedReplica implements FetchWatch.
     }
 
     public LeaderAppender asLeader() {
-        return leader;
+        return active().leader;
     }
 
     public FollowerAppender asFollower() {
-        return follower;
+        return active().follower;
     }
 
     public ShardContext context() {
@@ -172,7 +129,64 @@ public final class HostedPartition extends ManagedReplica implements FetchWatch.
     }
 
     public RecordDeleter deleter() {
-        return deleter;
+        return active().deleter;
+    }
+
+    /** See {@link RecordDeleter#enforceRetention}. An inactive replica stays inactive, unless there is work to do. */
+    public void enforceRetention(Supplier<Retention> retention) {
+        if (parts != null) {
+            parts.deleter.enforceRetention(retention);
+        } else if (replica.isLeader()) {
+            active().deleter.enforceRetention(retention);
+            if (deactivate()) {
+                maintenance.idle().forget(this);
+            }
+        }
+    }
+
+    // ------------------------------------------------------------------ activity
+
+    private ActiveParts active() {
+        ActiveParts current = parts;
+        if (current == null) {
+            var owner = new ActiveParts.Owner(this, access, traffic, producers, watches);
+            current = new ActiveParts(owner, context, maintenance, shared, this::onFlushed);
+            parts = current;
+            if (!closed) {
+                maintenance.idle().add(this);
+            }
+        }
+        return current;
+    }
+
+    /** Registers a replica that has come online. A new log's files are still open. */
+    public void start() {
+        maintenance.files().opened(this);
+        maintenance.idle().add(this);
+    }
+
+    @Override
+    public boolean takeUsed() {
+        boolean wasUsed = used;
+        used = false;
+        return wasUsed;
+    }
+
+    @Override
+    public boolean deactivate() {
+        if (closed) {
+            return true;
+        }
+        if (parts != null && !parts.isIdle()) {
+            return false;
+        }
+        parts = null;
+        watches.dropReaders();
+        // Otherwise the flush, at the latest that of the next checkpoint, activates the replica again.
+        if (!log.needsFlush() && releaseFiles()) {
+            maintenance.files().released(this);
+        }
+        return true;
     }
 
     // ------------------------------------------------------------------ role
@@ -181,16 +195,18 @@ public final class HostedPartition extends ManagedReplica implements FetchWatch.
     public void setTier(@Nullable PartitionTier tier) {
         access.setTier(tier);
         if (tier != null) {
-            tier.addListener(reads.newHeadListener());
+            tier.addListener(active().reads.newHeadListener());
         }
-        compaction.onTierChange();
+        if (compaction != null) {
+            compaction.onTierChange();
+        }
         changed();
     }
 
     public void apply(PartitionImage image, int minIsr) {
         PartitionReplica.RoleChange roleChange = replica.apply(image, minIsr, context.now());
         if (roleChange != PartitionReplica.RoleChange.NONE) {
-            follower.setInSync(image.isr().contains(context.rules().brokerId()));
+            inSync = image.isr().contains(context.rules().brokerId());
         }
         if (roleChange == PartitionReplica.RoleChange.NEW_EPOCH) {
             onRoleEnded();
@@ -198,19 +214,23 @@ public final class HostedPartition extends ManagedReplica implements FetchWatch.
                 if (context.durability() == Durability.SYNC) {
                     flush();
                 }
-                leadership.onBecomeLeader();
-                leader.writeDeferredMarkers();
+                if (shared.leaderships().containsKey(topic())) {
+                    active().leadership.onBecomeLeader();
+                }
+                if (parts != null
+                        || !DeferredMarkers.of(context.brokers().image(), key, log)
+                                .isEmpty()) {
+                    active().leader.writeDeferredMarkers();
+                }
             }
         }
         afterStateChange();
     }
 
     private void onRoleEnded() {
-        follower.onRoleEnded();
-        leadership.onResign();
-        transactions.onRoleEnded();
-        acks.onRoleEnded();
-        deleter.onRoleEnded();
+        if (parts != null) {
+            parts.onRoleEnded();
+        }
         watches.fireAll();
     }
 
@@ -233,11 +253,15 @@ public final class HostedPartition extends ManagedReplica implements FetchWatch.
     @Override
     void afterStateChange() {
         producers.update();
-        acks.completeCommitted();
-        if (compaction.isEnabled() && replica.isLeader()) {
+        if (parts != null) {
+            parts.acks.completeCommitted();
+        }
+        if (compaction != null && compaction.isEnabled() && replica.isLeader()) {
             cleanedByAll(compaction.cleanedTo());
         }
-        deleter.completePending();
+        if (parts != null) {
+            parts.deleter.completePending();
+        }
         @Nullable IsrProposal proposal = replica.takeProposal();
         if (proposal != null) {
             shared.isr().propose(key, proposal, result -> context.loop().execute(() -> onAlterPartitionResult(result)));
@@ -261,17 +285,23 @@ public final class HostedPartition extends ManagedReplica implements FetchWatch.
         if (!ticking && needsTicks()) {
             maintenance.replicaTicker().start(this);
         }
-        leadership.onHighWatermark();
+        if (parts != null) {
+            parts.leadership.onHighWatermark();
+        }
         if (watches.anyThrottled()) {
-            watches.release(watch -> !reads.isThrottled(watch));
+            watches.release(watch -> !active().reads.isThrottled(watch));
         }
     }
 
     /** Sets whether the topic's configs throttle this replica as a leader and as a follower. */
     public void setThrottled(ThrottledReplicas asLeader, ThrottledReplicas asFollower) {
         int self = context.rules().brokerId();
-        reads.setThrottled(asLeader.covers(key.partition(), self));
-        follower.setThrottled(asFollower.covers(key.partition(), self));
+        boolean leaderThrottled = asLeader.covers(key.partition(), self);
+        boolean followerThrottled = asFollower.covers(key.partition(), self);
+        if (parts != null || leaderThrottled || followerThrottled) {
+            active().reads.setThrottled(leaderThrottled);
+            active().follower.setThrottled(followerThrottled);
+        }
         afterStateChange();
     }
 
@@ -295,7 +325,7 @@ public final class HostedPartition extends ManagedReplica implements FetchWatch.
 
     @Override
     public PartitionReadResult read(FetchWatch.ReadRequest request) throws PageCacheMissException {
-        return reads.read(request);
+        return active().reads.read(request);
     }
 
     /** See {@link PartitionReader#readBetween}. */
@@ -308,12 +338,12 @@ public final class HostedPartition extends ManagedReplica implements FetchWatch.
             NonBlockingReader reader,
             RemoteWaiter waiter)
             throws PageCacheMissException {
-        return reads.readBetween(leaderEpoch, first, last, bytesMax, minOneBatch, reader, waiter);
+        return active().reads.readBetween(leaderEpoch, first, last, bytesMax, minOneBatch, reader, waiter);
     }
 
     /** Sets how long after its append a record becomes visible to consumers. */
     public void setDeliveryDelay(long delayMs) {
-        if (delay.set(delayMs)) {
+        if ((parts != null || delayMs != 0) && active().delay.set(delayMs)) {
             watches.invalidateReadAhead();
         }
     }
@@ -325,7 +355,7 @@ public final class HostedPartition extends ManagedReplica implements FetchWatch.
 
     @Override
     void notifyWatchers() {
-        watches.notifyNewData(lastLogEnd, lastWatermark, lastStableOffset, delay);
+        watches.notifyNewData(lastLogEnd, lastWatermark, lastStableOffset, active().delay);
     }
 
     @Override
@@ -339,7 +369,7 @@ public final class HostedPartition extends ManagedReplica implements FetchWatch.
 
     public void followerLogStart(FetchWatch watch, int requestEpoch, long offset) {
         replica.followerLogStart(watch.follower(), watch.brokerEpoch(), requestEpoch, offset);
-        if (deleter.hasPending()) {
+        if (parts != null && parts.deleter.hasPending()) {
             afterStateChange();
         }
     }
@@ -348,15 +378,16 @@ public final class HostedPartition extends ManagedReplica implements FetchWatch.
 
     /** Sets {@code flush.messages} and {@code flush.ms}. The sync policy flushes every append anyway. */
     public void setFlushIntervals(long messages, long intervalMs) {
-        if (context.durability() == Durability.PAGE_CACHE) {
-            flushes.configure(messages, intervalMs);
+        if (context.durability() == Durability.PAGE_CACHE
+                && (parts != null || FlushSchedule.isInEffect(messages, intervalMs))) {
+            active().flushes.configure(messages, intervalMs);
             scheduleFlush();
         }
     }
 
     @Override
     void scheduleFlush() {
-        if (context.durability() == Durability.SYNC || flushes.appended()) {
+        if (context.durability() == Durability.SYNC || active().flushes.appended()) {
             context.iteration().queueFlush(this);
         }
     }
@@ -385,19 +416,23 @@ public final class HostedPartition extends ManagedReplica implements FetchWatch.
 
     @Override
     void flush() {
-        groupCommit.flush();
+        if (parts != null || log.needsFlush()) {
+            active().groupCommit.flush();
+        }
     }
 
     @Override
     public boolean checkpoint() {
-        groupCommit.checkpoint();
+        if (parts != null || log.recoveryPoint() < log.logEndOffset()) {
+            active().groupCommit.checkpoint();
+        }
         return log.isFlushing();
     }
 
     /** Called after a completed fsync. */
     private void onFlushed() {
-        acks.onFlushed();
-        deleter.resumeLocalDeletion();
+        active().acks.onFlushed();
+        active().deleter.resumeLocalDeletion();
         replica.logChanged(context.now());
         afterStateChange();
         shared.onProgress().accept(key);
@@ -416,8 +451,16 @@ public final class HostedPartition extends ManagedReplica implements FetchWatch.
                 log.segmentCount(),
                 log.producerCount(),
                 lastWatermark - lastStableOffset,
-                follower.lag(),
-                compaction.hasFailed());
+                followerLag(),
+                compaction != null && compaction.hasFailed());
+    }
+
+    /** A follower that lags stays active. */
+    private OptionalLong followerLag() {
+        if (parts != null) {
+            return parts.follower.lag();
+        }
+        return replica.isFollower() ? OptionalLong.of(0) : OptionalLong.empty();
     }
 
     /** The replica's current checkpoint values. */
@@ -433,9 +476,25 @@ public final class HostedPartition extends ManagedReplica implements FetchWatch.
 
     // ------------------------------------------------------------------ compaction
 
+    /** @param rules null if the topic is not compacted */
+    public void setCompaction(@Nullable CleanRules rules) {
+        if (rules != null || compaction != null) {
+            maintenance.compaction().configured(compaction(), rules);
+        }
+    }
+
+    public PartitionCleaner compaction() {
+        if (compaction == null) {
+            compaction = new PartitionCleaner(access, context.loop(), context.disk(), this::flush, this::onCompacted);
+        }
+        return compaction;
+    }
+
     @Override
     public void changed() {
-        maintenance.compaction().changed(compaction);
+        if (compaction != null) {
+            maintenance.compaction().changed(compaction);
+        }
     }
 
     private void onCompacted() {
@@ -449,7 +508,7 @@ public final class HostedPartition extends ManagedReplica implements FetchWatch.
      * tombstone.
      */
     public void pauseCompaction(boolean paused) {
-        compaction.pause(paused);
+        compaction().pause(paused);
         changed();
     }
 
@@ -488,10 +547,18 @@ public final class HostedPartition extends ManagedReplica implements FetchWatch.
         producers.close();
         onRoleEnded();
         watches.releaseAll();
-        delay.close();
-        flushes.cancel();
         shared.truncations().forget(access);
-        compaction.requestStop();
-        groupCommit.whenIdle(() -> compaction.stop(callback));
+        PartitionCleaner cleaner = compaction;
+        if (cleaner != null) {
+            cleaner.requestStop();
+        }
+        Runnable whenFlushed = cleaner == null ? callback : () -> cleaner.stop(callback);
+        if (parts == null) {
+            whenFlushed.run();
+        } else {
+            parts.delay.close();
+            parts.flushes.cancel();
+            parts.groupCommit.whenIdle(whenFlushed);
+        }
     }
 }

@@ -246,4 +246,9 @@ public final class LeaderAppender {
                 : null;
         return PartitionAppendResult.failed(error, message, replica.leader(), replica.leaderEpoch());
     }
+
+    /** Whether no deferred marker is still to be written. */
+    boolean isIdle() {
+        return !markersDue;
+    }
 }

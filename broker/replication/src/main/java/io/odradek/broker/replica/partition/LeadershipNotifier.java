@@ -169,4 +169,9 @@ final class LeadershipNotifier {
             return partition.log().producer(producerId);
         }
     }
+
+    /** Whether no listener is using the partition. */
+    boolean isIdle() {
+        return handle == null;
+    }
 }

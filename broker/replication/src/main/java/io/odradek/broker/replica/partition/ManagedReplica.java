@@ -22,6 +22,15 @@ abstract class ManagedReplica {
     /** For {@link OpenLogCache}: whether its files were used since the last sweep. */
     boolean filesUsed;
 
+    /** For {@link IdleReplicaSweeper}: whether its files were used since it was last checked. */
+    boolean used;
+
+    /** For {@link FollowerAppender}: whether the metadata lists this replica in the ISR. */
+    boolean inSync;
+
+    /** For {@link FollowerAppender}: whether the log was emptied or in sync since it was opened, so that it cannot be an outdated copy. */
+    boolean knownCurrent;
+
     /**
      * Runs after every change of the replica state: completes acknowledgements, sends ISR proposals, and schedules
      * notifications and checkpoints.

@@ -23,6 +23,7 @@ public final class OpenLogCache {
     /** Marks the log as recently used. */
     void touch(ManagedReplica partition) {
         partition.filesUsed = true;
+        partition.used = true;
         if (!partition.filesOpen) {
             opened(partition);
         }
@@ -60,6 +61,12 @@ public final class OpenLogCache {
         } finally {
             evicting = false;
         }
+    }
+
+    /** The log has closed its files itself. */
+    void released(ManagedReplica partition) {
+        partition.filesOpen = false;
+        open.remove(partition);
     }
 
     void forget(ManagedReplica partition) {

@@ -20,7 +20,7 @@ final class PartitionFetchWatchers implements RemoteWaiter {
     private final ShardIoScheduler disk;
     private final ShardThrottle throttle;
     private final boolean pushesWatermark;
-    private final List<FetchWatch> watches = new ArrayList<>(2);
+    private final List<FetchWatch> watches = new ArrayList<>(0);
     private int throttledCount;
 
     /**
@@ -250,6 +250,11 @@ final class PartitionFetchWatchers implements RemoteWaiter {
         } else {
             notifyWithRead(watch, armed);
         }
+    }
+
+    /** The replica is idle, so what the readers know about the page cache is outdated. */
+    void dropReaders() {
+        watches.forEach(FetchWatch::dropReader);
     }
 
     /** The replica is closed; a session that outlives it must not retain its log. */

@@ -484,4 +484,9 @@ final class PartitionReader {
                 logRead.aborted,
                 0);
     }
+
+    /** Whether no quota is configured. */
+    boolean isIdle() {
+        return !throttled;
+    }
 }

@@ -98,4 +98,9 @@ final class PendingAcks {
                 PartitionAppendResult.failed(error, message, replica.leader(), replica.leaderEpoch());
         waiters.releaseAll(pending -> pending.finish(result));
     }
+
+    /** Whether no request is waiting. */
+    boolean isIdle() {
+        return awaitingCommit.isEmpty() && awaitingFsync.isEmpty() && awaitingFsyncThenCommit.isEmpty();
+    }
 }

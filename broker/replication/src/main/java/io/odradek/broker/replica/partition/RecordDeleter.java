@@ -249,4 +249,9 @@ public final class RecordDeleter {
         wantedLocalStart = 0;
         deletions.onRoleEnded();
     }
+
+    /** Whether no deletion is waiting for followers or for the disk. */
+    boolean isIdle() {
+        return !retentionPending && deletions.isEmpty();
+    }
 }

@@ -216,4 +216,9 @@ final class TransactionVerificationGate {
         all.forEach(verification ->
                 verification.waiter.forEach(waiting -> waiting.callback.accept(ErrorCode.NOT_LEADER_OR_FOLLOWER)));
     }
+
+    /** Whether no transaction is being verified, or has begun in this leader epoch and is still open. */
+    boolean isIdle() {
+        return verifications.isEmpty() && startTimes.isEmpty();
+    }
 }

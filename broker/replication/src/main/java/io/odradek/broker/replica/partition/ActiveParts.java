@@ -1,0 +1,111 @@
+package io.odradek.broker.replica.partition;
+
+import io.odradek.log.partition.AppendOutcome;
+import io.odradek.log.partition.LogException;
+import java.nio.ByteBuffer;
+
+/**
+ * The parts of a replica that read, write and flush. A {@link HostedPartition} creates them when it is used, and drops
+ * them when they are {@link #isIdle idle}. Confined to its event loop.
+ *
+ * <p>A part's state is lost then. State that must last belongs in the replica, or must be checked by {@link #isIdle}.
+ */
+final class ActiveParts {
+    final FlushSchedule flushes;
+    final PendingAcks acks;
+    final DeliveryDelay delay;
+    final PartitionReader reads;
+    final GroupCommit groupCommit;
+    final RecordDeleter deleter;
+    final LeadershipNotifier leadership;
+    final LeaderAppender leader;
+    final FollowerAppender follower;
+    private final PartitionAccess access;
+    private final CachedTailEstimator tail;
+    private final TransactionVerificationGate transactions;
+
+    /** The parts' view of the replica that owns them. */
+    record Owner(
+            ManagedReplica host,
+            PartitionAccess access,
+            TopicTraffic traffic,
+            ProducerLimit producers,
+            PartitionFetchWatchers watches) {}
+
+    /** @param onFlushed called after each completed fsync */
+    ActiveParts(
+            Owner owner,
+            ShardContext context,
+            ShardMaintenance maintenance,
+            ReplicaServices shared,
+            Runnable onFlushed) {
+        ManagedReplica host = owner.host();
+        TopicTraffic traffic = owner.traffic();
+        ProducerLimit producers = owner.producers();
+        Runnable touchFiles = () -> maintenance.files().touch(host);
+        this.access = owner.access();
+        this.flushes = new FlushSchedule(access.log(), context.loop(), host::flush);
+        this.acks = new PendingAcks(access, context.durability(), flushes);
+        this.tail = new CachedTailEstimator(shared.recentWriteWindow());
+        this.delay = new DeliveryDelay(
+                access, context, touchFiles, () -> context.iteration().queueNotification(host));
+        this.reads = new PartitionReader(
+                access,
+                context,
+                shared.leaderThrottle(),
+                traffic,
+                owner.watches(),
+                tail,
+                delay,
+                touchFiles,
+                host::afterStateChange);
+        this.groupCommit = new GroupCommit(host, access, maintenance, context.disk(), onFlushed);
+        this.transactions = new TransactionVerificationGate(access, context.loop(), shared.transactions());
+        this.deleter = new RecordDeleter(
+                host,
+                access,
+                context,
+                maintenance,
+                owner.watches(),
+                () -> shared.onProgress().accept(access.key()));
+        this.leadership = new LeadershipNotifier(
+                access,
+                shared.leaderships(),
+                this::appendInternal,
+                deleter::deleteInternalRecords,
+                transactions,
+                offset -> shared.verify().accept(access, offset));
+        this.leader = new LeaderAppender(
+                host, access, context, maintenance, shared, traffic, tail, producers, acks, transactions, leadership);
+        this.follower = new FollowerAppender(
+                host, access, context, maintenance, shared, traffic, tail, producers, flushes, deleter);
+    }
+
+    private AppendOutcome appendInternal(ByteBuffer batch, int bytesMax) throws LogException {
+        return leader.appendInternal(batch, bytesMax);
+    }
+
+    void onRoleEnded() {
+        follower.onRoleEnded();
+        leadership.onResign();
+        transactions.onRoleEnded();
+        acks.onRoleEnded();
+        deleter.onRoleEnded();
+    }
+
+    /** Whether new parts would behave the same: nothing waits, no callback refers to these, and their settings are the defaults. */
+    boolean isIdle() {
+        return access.tier() == null
+                && !access.log().isFlushing()
+                && flushes.isIdle()
+                && acks.isIdle()
+                && tail.isIdle()
+                && delay.isIdle()
+                && reads.isIdle()
+                && transactions.isIdle()
+                && deleter.isIdle()
+                && leadership.isIdle()
+                && leader.isIdle()
+                && follower.isIdle();
+    }
+}
