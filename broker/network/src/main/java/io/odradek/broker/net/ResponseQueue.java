@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 final class ResponseQueue {
     private final SocketServerContext port;
     private final ResponseWriter writer;
-    private final ArrayDeque<InFlightRequest> inFlight = new ArrayDeque<>();
+    private final ArrayDeque<InFlightRequest> inFlight = new ArrayDeque<>(1);
     private final IntPredicate reserveMemory = this::tryReserveMemory;
     private long copiedBytes;
     private boolean awaitsSocket;

@@ -17,7 +17,6 @@ import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.message.FetchRequest;
 import io.odradek.wire.message.FetchResponse;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -48,6 +47,7 @@ public final class FetchSessionCache {
     private final Map<Integer, FetchSession> byId = new LinkedHashMap<>(16, 0.75f, true);
     private final FetchTrace trace;
     private int partitions;
+    private int consumers;
     private long evictions;
 
     /**
@@ -168,6 +168,7 @@ public final class FetchSessionCache {
         session.submit(call);
         if (keep) {
             byId.put(id, session);
+            consumers += session.isFollower() ? 0 : 1;
             partitions += session.size();
         }
     }
@@ -217,6 +218,7 @@ public final class FetchSessionCache {
         @Nullable FetchSession session = byId.remove(id);
         if (session != null) {
             partitions -= session.size();
+            consumers -= session.isFollower() ? 0 : 1;
             session.close();
         }
     }
@@ -238,20 +240,20 @@ public final class FetchSessionCache {
         }
     }
 
-    /** Follower sessions are always cached: there is only one per peer and event loop. */
+    /**
+     * Follower sessions are always cached: there is only one per peer and event loop. Every fetch of a consumer that
+     * found no slot comes here, so this visits only the least recently used sessions.
+     */
     private boolean evictIdleAndCheckCapacity(boolean follower) {
         long now = shard.nanoTime();
-        List<FetchSession> idle = new ArrayList<>();
-        int consumers = 0;
-        for (FetchSession session : byId.values()) {
-            if (now - session.lastUsedNanos() > EVICTABLE_NANOS) {
-                idle.add(session);
-            } else if (!session.isFollower()) {
-                consumers++;
+        while (!byId.isEmpty()) {
+            FetchSession eldest = byId.values().iterator().next();
+            if (now - eldest.lastUsedNanos() <= EVICTABLE_NANOS) {
+                break;
             }
+            closeSession(eldest.id());
+            evictions++;
         }
-        idle.forEach(session -> closeSession(session.id()));
-        evictions += idle.size();
         return follower || (consumers < consumersMax && partitions < PARTITIONS_MAX);
     }
 

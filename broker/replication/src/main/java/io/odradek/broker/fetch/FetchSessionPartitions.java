@@ -25,8 +25,9 @@ final class FetchSessionPartitions {
     private final FetchWatch.FetcherInfo fetcher;
     private final boolean byTopicId;
     private final boolean supportsZstd;
-    private final Map<ClientKey, FetchSessionPartition> byName = new HashMap<>();
-    private final Set<ClientKey> needsResolve = new LinkedHashSet<>();
+    private final Map<ClientKey, FetchSessionPartition> byName = HashMap.newHashMap(1);
+    /** Null while empty, as it is in nearly every session. */
+    private @Nullable Set<ClientKey> needsResolve;
 
     /**
      * @param session receives change notifications
@@ -74,7 +75,7 @@ final class FetchSessionPartitions {
         ResolvedPartition resolved =
                 sessions.resolve(clientKey.topic, clientKey.topicId, clientKey.partition, byTopicId, supportsZstd);
         if (resolved.error() != ErrorCode.NONE) {
-            needsResolve.add(clientKey);
+            markForResolve(clientKey);
             return new FetchSessionPartition(
                     clientKey.topic, clientKey.topicId, clientKey.partition, null, -1, resolved.error());
         }
@@ -85,16 +86,23 @@ final class FetchSessionPartitions {
 
     /** Its topic name may refer to a different topic by the next request. */
     void markForResolve(FetchSessionPartition partition) {
-        needsResolve.add(new ClientKey(partition.topic(), partition.topicId(), partition.partition()));
+        markForResolve(new ClientKey(partition.topic(), partition.topicId(), partition.partition()));
+    }
+
+    private void markForResolve(ClientKey clientKey) {
+        if (needsResolve == null) {
+            needsResolve = new LinkedHashSet<>();
+        }
+        needsResolve.add(clientKey);
     }
 
     /** Resolves the marked partitions against the current metadata, and returns their new entries. */
     List<FetchSessionPartition> resolveAgain() {
-        if (needsResolve.isEmpty()) {
+        if (needsResolve == null) {
             return List.of();
         }
         List<ClientKey> names = List.copyOf(needsResolve);
-        needsResolve.clear();
+        needsResolve = null;
         List<FetchSessionPartition> replaced = new ArrayList<>(names.size());
         for (ClientKey clientKey : names) {
             @Nullable FetchSessionPartition old = byName.get(clientKey);

@@ -10,7 +10,7 @@ import java.util.List;
  * event loop.
  */
 final class ReadyPartitionQueue {
-    private final ArrayDeque<FetchSessionPartition> queue = new ArrayDeque<>();
+    private final ArrayDeque<FetchSessionPartition> queue = new ArrayDeque<>(1);
     private boolean someSkipped;
 
     boolean isEmpty() {
