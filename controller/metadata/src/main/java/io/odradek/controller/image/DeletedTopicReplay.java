@@ -68,7 +68,7 @@ final class DeletedTopicReplay {
                 value.getExpiresMs(),
                 value.getDeletionOffset(),
                 value.getPartitionsList().stream()
-                        .map(PartitionRecordReplay::of)
+                        .map(new PartitionRecordReplay()::of)
                         .toList(),
                 Map.copyOf(configs),
                 List.copyOf(value.getFormerNamesList()),

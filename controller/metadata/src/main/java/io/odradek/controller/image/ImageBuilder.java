@@ -30,6 +30,7 @@ import org.pcollections.TreePVector;
 public final class ImageBuilder {
     private final ClusterImage before;
     private final ImageChangeTracker changes = new ImageChangeTracker();
+    private final PartitionRecordReplay partitionReplay = new PartitionRecordReplay();
     private String clusterId;
     private PMap<Integer, BrokerImage> brokers;
     private PMap<UUID, TopicImage> topics;
@@ -94,7 +95,7 @@ public final class ImageBuilder {
                     throw inconsistentRecord("a change to partition " + change.getPartition(), topic.name());
                 }
                 PartitionImage old = topic.partitions().get(change.getPartition());
-                put(topic, PartitionRecordReplay.change(old, change));
+                put(topic, partitionReplay.change(old, change));
             }
             case CONFIG -> {
                 if (TokenRecords.isToken(record.getConfig())) {
@@ -235,7 +236,7 @@ public final class ImageBuilder {
     }
 
     private void partition(PartitionRecord record) {
-        put(existing(fromProto(record.getTopicId())), PartitionRecordReplay.of(record));
+        put(existing(fromProto(record.getTopicId())), partitionReplay.of(record));
     }
 
     private void put(TopicImage topic, PartitionImage partition) {

@@ -3,30 +3,38 @@ package io.odradek.controller.image;
 import io.odradek.wire.control.metadata.IntList;
 import io.odradek.wire.control.metadata.PartitionChangeRecord;
 import io.odradek.wire.control.metadata.PartitionRecord;
+import io.odradek.wire.control.metadata.Uuid;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.UUID;
 
-/** Converts between partition records and {@link PartitionImage}s. */
+/**
+ * Converts partition records to {@link PartitionImage}s. The partitions of one batch or snapshot share equal lists of
+ * brokers and directories, which would otherwise take two thirds of their heap. Not thread-safe.
+ */
 final class PartitionRecordReplay {
-    private PartitionRecordReplay() {}
+    private final Map<List<Integer>, List<Integer>> brokerLists = new HashMap<>();
+    private final Map<List<UUID>, List<UUID>> directoryLists = new HashMap<>();
 
-    static PartitionImage of(PartitionRecord record) {
+    PartitionImage of(PartitionRecord record) {
         return new PartitionImage(
                 record.getPartition(),
-                List.copyOf(record.getReplicasList()),
-                List.copyOf(record.getIsrList()),
-                List.copyOf(record.getEligibleLeaderReplicasList()),
-                List.copyOf(record.getLastKnownElrList()),
-                List.copyOf(record.getAddingReplicasList()),
-                List.copyOf(record.getRemovingReplicasList()),
+                brokers(record.getReplicasList()),
+                brokers(record.getIsrList()),
+                brokers(record.getEligibleLeaderReplicasList()),
+                brokers(record.getLastKnownElrList()),
+                brokers(record.getAddingReplicasList()),
+                brokers(record.getRemovingReplicasList()),
                 record.getLeader(),
                 record.getLeaderEpoch(),
                 record.getPartitionEpoch(),
                 record.getLeaderRecoveryState() != 0,
-                Uuids.fromProto(record.getDirectoriesList()),
+                directories(record.getDirectoriesList()),
                 record.getUncleanLeaderEpoch());
     }
 
-    static PartitionImage change(PartitionImage old, PartitionChangeRecord change) {
+    PartitionImage change(PartitionImage old, PartitionChangeRecord change) {
         int leader = change.hasLeader() ? change.getLeader() : old.leader();
         boolean newEpoch = leader != old.leader() || change.getLeaderEpochBump();
         int leaderEpoch = newEpoch ? old.leaderEpoch() + 1 : old.leaderEpoch();
@@ -45,13 +53,19 @@ final class PartitionRecordReplay {
                 leaderEpoch,
                 old.partitionEpoch() + 1,
                 change.hasLeaderRecoveryState() ? change.getLeaderRecoveryState() != 0 : old.recovering(),
-                change.hasDirectories()
-                        ? Uuids.fromProto(change.getDirectories().getValuesList())
-                        : old.directories(),
+                change.hasDirectories() ? directories(change.getDirectories().getValuesList()) : old.directories(),
                 change.getLeaderRecoveryState() != 0 ? leaderEpoch : old.uncleanLeaderEpoch());
     }
 
-    private static List<Integer> or(boolean present, IntList changed, List<Integer> old) {
-        return present ? List.copyOf(changed.getValuesList()) : old;
+    private List<Integer> or(boolean present, IntList changed, List<Integer> old) {
+        return present ? brokers(changed.getValuesList()) : old;
+    }
+
+    private List<Integer> brokers(List<Integer> ids) {
+        return ids.isEmpty() ? List.of() : brokerLists.computeIfAbsent(List.copyOf(ids), list -> list);
+    }
+
+    private List<UUID> directories(List<Uuid> ids) {
+        return directoryLists.computeIfAbsent(Uuids.fromProto(ids), list -> list);
     }
 }
