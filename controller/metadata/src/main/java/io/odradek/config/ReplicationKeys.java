@@ -44,6 +44,13 @@ public final class ReplicationKeys {
             0,
             "The percentage of a broker's preferred partitions that other brokers may lead before"
                     + " preferred leader election starts.");
+    public static final ConfigKey<Integer> FENCING_BATCH_PARTITIONS = ofInt(
+                    "broker.fencing.batch.partitions",
+                    1_000,
+                    1,
+                    "How many idle partitions the controller moves off a failed broker at a time. Partitions that clients use"
+                            + " move first, and all at once.")
+            .with(ConfigKey.Trait.ODRADEK_ONLY);
     public static final ConfigKey<Boolean> DELETE_TOPIC =
             ofBoolean("delete.topic.enable", true, "Whether topics may be deleted.");
     public static final ConfigKey<Long> LAG_MS = ofLong(
@@ -173,6 +180,7 @@ public final class ReplicationKeys {
             AUTO_REBALANCE,
             IMBALANCE_CHECK_SECONDS,
             IMBALANCE_PERCENT,
+            FENCING_BATCH_PARTITIONS,
             DELETE_TOPIC,
             LAG_MS,
             FETCH_WAIT_MS,

@@ -7,6 +7,7 @@ import io.odradek.controller.state.ControllerState;
 import io.odradek.log.shard.Shard;
 import io.odradek.wire.control.HealthReport;
 import io.odradek.wire.control.HealthVerdict;
+import io.odradek.wire.control.UsageReport;
 import java.util.HashSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -168,6 +169,20 @@ public final class BrokerLivenessMonitor implements ControllerLoop.LeadershipLis
         return state.sessions().health().verdict();
     }
 
+    /**
+     * Records the usage report of a heartbeat that was just submitted, if it had one. The report, or the heartbeat's
+     * metadata offset, may let a gradual fencing take its next step.
+     */
+    public void usageReported(@Nullable UsageReport report) {
+        @Nullable ControllerState state = loop.state();
+        if (state != null) {
+            state.usageReported(report, loop.nowMs());
+            if (state.sessions().anyDraining()) {
+                fenceExpired();
+            }
+        }
+    }
+
     private void moveOffDemotedBrokers() {
         @Nullable ControllerState state = loop.state();
         if (state == null) {
@@ -193,7 +208,7 @@ public final class BrokerLivenessMonitor implements ControllerLoop.LeadershipLis
         @Nullable ControllerState state = loop.state();
         if (state != null && state.hasExpired(loop.nowMs())) {
             // If Raft is too busy to accept the batch, the next tick retries.
-            loop.submit(ControllerState.fenceExpired(), _ -> {});
+            loop.submit(ControllerState.fenceExpiredGradually(), _ -> {});
         }
     }
 

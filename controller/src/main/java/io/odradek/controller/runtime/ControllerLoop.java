@@ -14,6 +14,7 @@ import io.odradek.controller.state.ControllerState;
 import io.odradek.controller.state.ControllerState.Command;
 import io.odradek.controller.state.Decision;
 import io.odradek.controller.state.MetadataInvariants;
+import io.odradek.controller.state.PartitionIndex;
 import io.odradek.log.shard.Shard;
 import io.odradek.raft.Raft;
 import io.odradek.raft.RaftConfig;
@@ -45,7 +46,7 @@ public final class ControllerLoop implements StateMachine {
     private static final Logger LOG = LoggerFactory.getLogger(ControllerLoop.class);
 
     /** Memory for recent changes, which serve subscribers that lag slightly or reconnect. */
-    private static final int RECENT_BYTES = 32 << 20;
+    private static final int RECENT_BYTES = 8 << 20;
 
     private static final long BOOTSTRAP_RETRY_NANOS = 100_000_000;
 
@@ -76,6 +77,9 @@ public final class ControllerLoop implements StateMachine {
 
     /** Present while active. */
     private @Nullable ControllerState state;
+
+    /** Of the committed image; present on a standby. */
+    private @Nullable PartitionIndex standbyIndex = PartitionIndex.of(ClusterImage.EMPTY);
 
     private int term;
     private long lastIndex;
@@ -404,7 +408,11 @@ public final class ControllerLoop implements StateMachine {
         } else {
             ImageBuilder builder = new ImageBuilder(committed).replay(batch.getRecordsList());
             ClusterImage next = builder.build(index, entryTerm);
-            MetadataInvariants.check(builder.delta(next));
+            ImageDelta delta = builder.delta(next);
+            MetadataInvariants.check(delta);
+            if (standbyIndex != null) {
+                standbyIndex.update(delta);
+            }
             committed = next;
         }
         history.applied(committed);
@@ -414,7 +422,9 @@ public final class ControllerLoop implements StateMachine {
         if (batch.getAnsweredCount() > 0) {
             propagationBarrier.awaitOffset(index);
         }
-        publisher.committed(committed, batch);
+        // The brokers' confirmations pace a gradual fencing.
+        boolean draining = state != null && state.sessions().anyDraining();
+        publisher.committed(committed, batch, batch.getAnsweredCount() > 0 || draining);
         events.committed(before, committed, batch);
         if (own != null) {
             own.waiters().forEach(w -> runSafely(w.onCommit()));
@@ -447,7 +457,9 @@ public final class ControllerLoop implements StateMachine {
         events.elected(predecessorId, leaderId, newTerm, committed.offset());
         term = newTerm;
         lastIndex = raft().status().lastIndex();
-        state = new ControllerState(committed, settings, random, nowMs());
+        PartitionIndex partitionIndex = standbyIndex == null ? PartitionIndex.of(committed) : standbyIndex;
+        standbyIndex = null;
+        state = new ControllerState(committed, partitionIndex, settings, random, nowMs());
         state.setVoterTieringLevels(() -> tieringLevels.levelsOf(voters, leaderId));
         bootstrap();
         List.copyOf(listeners).forEach(l -> l.onLeadershipGained(newTerm));
@@ -474,6 +486,7 @@ public final class ControllerLoop implements StateMachine {
         propagationBarrier.checkAndRelease();
         publisher.redirectAll(leaderId, leaderTerm);
         List.copyOf(listeners).forEach(l -> l.onLeadershipLost(oldTerm));
+        standbyIndex = PartitionIndex.of(committed);
     }
 
     @Override
@@ -525,6 +538,7 @@ public final class ControllerLoop implements StateMachine {
         ImageBuilder builder = new ImageBuilder(ClusterImage.EMPTY);
         builder.replay(batch.getRecordsList());
         committed = builder.build(index, entryTerm);
+        standbyIndex = state == null ? PartitionIndex.of(committed) : null;
         history.applied(committed);
         securityLevel.applied(committed);
         tieringLevels.applied(committed);

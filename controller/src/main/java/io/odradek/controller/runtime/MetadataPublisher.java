@@ -53,9 +53,14 @@ final class MetadataPublisher {
         this.recent = new RecentMetadataChanges(-1, recentBytes);
     }
 
-    /** Publishes a committed batch; {@code image} includes it. */
-    void committed(ClusterImage image, MetadataBatch batch) {
+    /**
+     * Publishes a committed batch; {@code image} includes it.
+     *
+     * @param awaited whether brokers should confirm it immediately
+     */
+    void committed(ClusterImage image, MetadataBatch batch, boolean awaited) {
         committed = image;
+        snapshot = null;
         recent.add(
                 image.offset(),
                 MetadataUpdate.newBuilder()
@@ -65,7 +70,7 @@ final class MetadataPublisher {
                                 .addAllRecords(batch.getRecordsList())
                                 .setTimestampMs(batch.getTimestampMs())
                                 .setCause(batch.getCause())
-                                .setAwaited(batch.getAnsweredCount() > 0))
+                                .setAwaited(awaited))
                         .build());
         for (MetadataSubscriber subscriber : List.copyOf(cursors.keySet())) {
             pump(subscriber);
@@ -130,12 +135,12 @@ final class MetadataPublisher {
                 continue;
             }
             // A position beyond the last change is valid: entries without records may follow that change.
-            var change = recent.after(cursor.position);
+            @Nullable MetadataUpdate change = recent.after(cursor.position);
             if (change == null) {
                 return;
             }
-            subscriber.send(change.getValue());
-            cursor.position = change.getKey();
+            subscriber.send(change);
+            cursor.position = change.getChange().getOffset();
         }
     }
 

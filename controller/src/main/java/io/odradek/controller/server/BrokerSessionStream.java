@@ -105,6 +105,12 @@ final class BrokerSessionStream implements StreamObserver<SessionRequest> {
                         ? request.getHeartbeat().getHealth()
                         : null;
                 loop.submit(ControllerState.heartbeat(heartbeat), result -> onHeartbeatResult(result, health));
+                if (brokerId != NONE) {
+                    livenessMonitor.usageReported(
+                            request.getHeartbeat().hasUsage()
+                                    ? request.getHeartbeat().getUsage()
+                                    : null);
+                }
                 livenessMonitor.recoverReplicas();
             }
             // Its controlled shutdown is complete or disabled: either way the broker exits now.

@@ -34,6 +34,7 @@ public final class BrokerSessionTracker {
     private final Map<Integer, SessionState> byBroker = new HashMap<>();
     private final ReportedReplicas reported = new ReportedReplicas();
     private final BrokerHealth health = new BrokerHealth();
+    private final RecentUsage usage;
     private long lastCheckMs;
     private long awakeSinceMs;
 
@@ -56,6 +57,9 @@ public final class BrokerSessionTracker {
         Cause lost;
 
         boolean timedOut;
+        /** Whether the session has expired, and {@link GradualFencing} has begun to move the broker's partitions. */
+        boolean draining;
+
         long resumedMs;
         long metadataOffset = -1;
         long shutdownOffset = -1;
@@ -76,8 +80,9 @@ public final class BrokerSessionTracker {
         void onHeartbeat(long nowMs) {
             long sinceHeartbeatMs = nowMs - lastHeartbeatMs;
             lastHeartbeatMs = nowMs;
-            if (timedOut) {
+            if (timedOut || draining) {
                 timedOut = false;
+                draining = false;
                 resumedMs = nowMs;
                 if (sinceHeartbeatMs < 2 * suspectMs) {
                     suspectMs = Math.min(2 * suspectMs, sessionTimeouts.sessionMs());
@@ -88,13 +93,17 @@ public final class BrokerSessionTracker {
         }
 
         boolean isAttached() {
-            return !streams.isEmpty() && lost == null && !timedOut;
+            return !streams.isEmpty() && lost == null && !timedOut && !draining;
         }
+    }
+
+    private BrokerSessionTracker(long nowMs) {
+        this.usage = new RecentUsage(nowMs);
     }
 
     /** The initial state of a new leader, which knows only which brokers were unfenced. */
     static BrokerSessionTracker forNewLeader(ClusterImage image, BrokerSessionTimeouts sessionTimeouts, long nowMs) {
-        BrokerSessionTracker sessions = new BrokerSessionTracker();
+        BrokerSessionTracker sessions = new BrokerSessionTracker(nowMs);
         sessions.lastCheckMs = nowMs;
         sessions.awakeSinceMs = nowMs;
         for (BrokerImage broker : image.brokers().values()) {
@@ -109,6 +118,7 @@ public final class BrokerSessionTracker {
         SessionState session = new SessionState(epoch, sessionTimeouts, nowMs);
         session.streams.add(stream);
         @Nullable SessionState old = byBroker.put(brokerId, session);
+        electionsDue |= old != null && old.draining;
         if (old != null && old.epoch == epoch) {
             session.streams.addAll(old.streams);
             session.metadataOffset = old.metadataOffset;
@@ -132,6 +142,8 @@ public final class BrokerSessionTracker {
             return false;
         }
         session.streams.headSet(stream).clear();
+        // The response renews its lease, so the fencing must end here. It may have left partitions without a leader.
+        electionsDue |= session.draining;
         session.onHeartbeat(nowMs);
         session.metadataOffset = Math.max(session.metadataOffset, metadataOffset);
         return true;
@@ -247,11 +259,37 @@ public final class BrokerSessionTracker {
     /** {@code brokerId} was fenced after its session expired. While its stream is open, it may resume heartbeats. */
     void onFenced(int brokerId) {
         @Nullable SessionState session = byBroker.get(brokerId);
+        if (session != null) {
+            session.draining = false;
+        }
         if (session != null && session.isAttached()) {
             session.timedOut = true;
         } else {
             byBroker.remove(brokerId);
         }
+    }
+
+    /** {@code brokerId} counts as inactive until it is fenced, sends a heartbeat or registers. */
+    void onDraining(int brokerId) {
+        @Nullable SessionState session = byBroker.get(brokerId);
+        if (session != null) {
+            session.draining = true;
+        }
+    }
+
+    boolean isDraining(int brokerId) {
+        @Nullable SessionState session = byBroker.get(brokerId);
+        return session != null && session.draining;
+    }
+
+    /** Whether a {@link GradualFencing} is in progress. */
+    public boolean anyDraining() {
+        for (SessionState session : byBroker.values()) {
+            if (session.draining) {
+                return true;
+            }
+        }
+        return false;
     }
 
     void remove(int brokerId) {
@@ -273,7 +311,7 @@ public final class BrokerSessionTracker {
             boolean heartbeatsMissed = !session.timedOut
                     && (nowMs - session.lastHeartbeatMs >= session.sessionTimeouts.sessionMs()
                             || isSuspect(session, nowMs));
-            if (session.lost != null || heartbeatsMissed) {
+            if (session.lost != null || session.draining || heartbeatsMissed) {
                 expired.add(id);
             }
         });
@@ -306,6 +344,10 @@ public final class BrokerSessionTracker {
         return health;
     }
 
+    RecentUsage usage() {
+        return usage;
+    }
+
     ReportedReplicas reported() {
         return reported;
     }
@@ -317,7 +359,7 @@ public final class BrokerSessionTracker {
         int others = 0;
         int responsive = 0;
         for (SessionState session : byBroker.values()) {
-            if (session != suspect && !session.timedOut) {
+            if (session != suspect && !session.timedOut && !session.draining) {
                 others++;
                 responsive += session.isAttached() && isOnTime(session, nowMs) ? 1 : 0;
             }

@@ -35,17 +35,25 @@ final class BrokerStateChanges {
      */
     static <R> Decision<R> fence(
             CommandContext context, SortedSet<Integer> brokers, R reply, Consumer<BrokerSessionTracker> onFenced) {
-        return removeFromIsrs(context, brokers, DepartingReplicas.of(brokers), reply, (last, partitionChanges) -> {
-            List<MetadataRecord> records = new ArrayList<>();
-            for (int id : brokers) {
-                @Nullable BrokerImage broker = last.image().brokers().get(id);
-                if (broker != null && !broker.fenced()) {
-                    records.add(MetadataRecords.fenced(id, broker.epoch()));
-                }
-            }
-            records.addAll(partitionChanges);
-            return Decision.of(records, reply).andThen(onFenced);
-        });
+        Set<TopicPartition> touched = new LinkedHashSet<>();
+        brokers.forEach(id -> touched.addAll(context.index().inIsr(id)));
+        return removeFromIsrs(
+                context, DepartingReplicas.of(brokers), new ArrayList<>(touched), reply, (last, partitionChanges) -> {
+                    List<MetadataRecord> records = new ArrayList<>();
+                    for (int id : brokers) {
+                        @Nullable BrokerImage broker = last.image().brokers().get(id);
+                        if (broker != null && !broker.fenced()) {
+                            records.add(MetadataRecords.fenced(id, broker.epoch()));
+                        }
+                    }
+                    records.addAll(partitionChanges);
+                    return Decision.of(records, reply).andThen(onFenced);
+                });
+    }
+
+    /** Fences brokers whose sessions have expired; replies with their ids. */
+    static Decision<SortedSet<Integer>> fenceExpired(CommandContext context, SortedSet<Integer> expired) {
+        return fence(context, expired, expired, sessions -> expired.forEach(sessions::onFenced));
     }
 
     /**
@@ -159,7 +167,17 @@ final class BrokerStateChanges {
             FinalBatch<R> finalBatch) {
         Set<TopicPartition> touched = new LinkedHashSet<>();
         brokers.forEach(id -> touched.addAll(context.index().of(id)));
-        return removeFromIsrs(context, departing, new ArrayList<>(touched), 0, reply, finalBatch);
+        return removeFromIsrs(context, departing, new ArrayList<>(touched), reply, finalBatch);
+    }
+
+    /** The same, for the {@code touched} partitions only. */
+    static <R> Decision<R> removeFromIsrs(
+            CommandContext context,
+            DepartingReplicas departing,
+            List<TopicPartition> touched,
+            R reply,
+            FinalBatch<R> finalBatch) {
+        return removeFromIsrs(context, departing, touched, 0, reply, finalBatch);
     }
 
     private static <R> Decision<R> removeFromIsrs(

@@ -28,9 +28,9 @@ record CommandContext(
         long nextOffset,
         Supplier<Map<Integer, OptionalInt>> voterTieringLevels) {
 
-    /** Whether the broker may lead and be in an ISR: it is registered, unfenced and not shutting down. */
+    /** Whether the broker may lead and be in an ISR: it is registered, unfenced, not shutting down and not being fenced. */
     boolean isActive(int brokerId) {
-        return isActive(image, brokerId);
+        return isActive(image, brokerId) && !sessions.isDraining(brokerId);
     }
 
     static boolean isActive(ClusterImage image, int brokerId) {
@@ -40,7 +40,7 @@ record CommandContext(
 
     /** Whether a replica in that log directory of the broker may lead and be in an ISR. */
     boolean isActive(int brokerId, UUID directory) {
-        return isActive(image, brokerId, directory);
+        return isActive(image, brokerId, directory) && !sessions.isDraining(brokerId);
     }
 
     static boolean isActive(ClusterImage image, int brokerId, UUID directory) {

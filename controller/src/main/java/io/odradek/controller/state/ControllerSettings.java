@@ -85,6 +85,10 @@ public record ControllerSettings(
         return ReplicationKeys.REPLICATION_FACTOR.in(staticConfigs);
     }
 
+    int fencingBatchPartitions() {
+        return ReplicationKeys.FENCING_BATCH_PARTITIONS.in(staticConfigs);
+    }
+
     public boolean autoLeaderRebalance() {
         return ReplicationKeys.AUTO_REBALANCE.in(staticConfigs);
     }

@@ -8,11 +8,13 @@ import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.ImageBuilder;
 import io.odradek.controller.image.ImageDelta;
 import io.odradek.controller.image.TieringImage;
+import io.odradek.wire.control.UsageReport;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +34,7 @@ public final class ControllerState {
     private final BrokerSessionTracker sessions;
     private final PartitionIndex index;
     private final PreferredLeaderRebalance rebalance = new PreferredLeaderRebalance();
+    private final GradualFencing gradualFencing = new GradualFencing();
     private ClusterImage image;
     private Supplier<Map<Integer, OptionalInt>> voterTieringLevels = Map::of;
 
@@ -42,11 +45,21 @@ public final class ControllerState {
     }
 
     public ControllerState(ClusterImage committed, ControllerSettings settings, RandomGenerator random, long nowMs) {
+        this(committed, PartitionIndex.of(committed), settings, random, nowMs);
+    }
+
+    /** @param index of {@code committed}; this state takes it over */
+    public ControllerState(
+            ClusterImage committed,
+            PartitionIndex index,
+            ControllerSettings settings,
+            RandomGenerator random,
+            long nowMs) {
         this.image = committed;
         this.settings = settings;
         this.random = random;
         this.sessions = BrokerSessionTracker.forNewLeader(committed, settings.sessionTimeouts(), nowMs);
-        this.index = PartitionIndex.of(committed);
+        this.index = index;
     }
 
     CommandContext context(long nowMs, long nextOffset) {
@@ -136,15 +149,26 @@ public final class ControllerState {
 
     /** Fences every broker whose session stream ended or whose heartbeats timed out; replies with their ids. */
     public static Command<SortedSet<Integer>> fenceExpired() {
-        return (state, now, next) -> {
-            SortedSet<Integer> expired = CorrelatedFailures.toFence(state.context(now, next));
-            Map<Integer, Cause> causes = new TreeMap<>();
-            expired.forEach(id -> causes.put(id, state.sessions.expiryCause(state.image, id, now)));
-            return BrokerStateChanges.fence(
-                            state.context(now, next), expired, expired, sessions -> expired.forEach(sessions::onFenced))
-                    .becauseOfBrokers(causes)
-                    .because(causes.values().stream().findFirst().orElse(Cause.UNKNOWN));
-        };
+        return (state, now, next) -> fence(state.context(now, next), BrokerStateChanges::fenceExpired);
+    }
+
+    /**
+     * Like {@link #fenceExpired}, but takes only the next step for brokers with many partitions. Repeat it while {@link
+     * #hasExpired} holds.
+     */
+    public static Command<SortedSet<Integer>> fenceExpiredGradually() {
+        return (state, now, next) -> fence(state.context(now, next), state.gradualFencing::decide);
+    }
+
+    private static Decision<SortedSet<Integer>> fence(
+            CommandContext context,
+            BiFunction<CommandContext, SortedSet<Integer>, Decision<SortedSet<Integer>>> fencing) {
+        SortedSet<Integer> expired = CorrelatedFailures.toFence(context);
+        Map<Integer, Cause> causes = new TreeMap<>();
+        expired.forEach(id -> causes.put(id, context.sessions().expiryCause(context.image(), id, context.nowMs())));
+        return fencing.apply(context, expired)
+                .becauseOfBrokers(causes)
+                .because(causes.values().stream().findFirst().orElse(Cause.UNKNOWN));
     }
 
     public static Command<AlterPartitions.Reply> alterPartitions(AlterPartitions request) {
@@ -277,6 +301,11 @@ public final class ControllerState {
     public boolean reviewHealth(long nowMs) {
         return sessions.health().review(context(nowMs, image.offset() + 1))
                 && !sessions.health().demoted().isEmpty();
+    }
+
+    /** Notes what clients use, according to a heartbeat; {@code report} is null if it had none. */
+    public void usageReported(@Nullable UsageReport report, long nowMs) {
+        sessions.usage().receive(report, image, nowMs);
     }
 
     /** Checks whether a preferred leader election is due. */

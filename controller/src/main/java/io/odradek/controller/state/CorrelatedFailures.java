@@ -1,5 +1,6 @@
 package io.odradek.controller.state;
 
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -42,12 +43,9 @@ final class CorrelatedFailures {
             return successors;
         }
         unresponsive.addAll(leaving);
-        for (int id : leaving) {
-            for (TopicPartition tp : context.index().of(id)) {
-                List<Integer> isr = BrokerStateChanges.partition(context, tp).isr();
-                if (isr.contains(id) && unresponsive.containsAll(isr)) {
-                    successors.addAll(isr);
-                }
+        for (List<Integer> isr : context.index().isrs()) {
+            if (unresponsive.containsAll(isr) && !Collections.disjoint(leaving, isr)) {
+                successors.addAll(isr);
             }
         }
         successors.removeAll(leaving);

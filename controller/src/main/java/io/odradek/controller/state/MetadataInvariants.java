@@ -133,7 +133,7 @@ public final class MetadataInvariants {
     static void checkLeftIsrs(ImageDelta delta, PartitionIndex index) {
         for (int id : delta.brokers()) {
             if (!CommandContext.isActive(delta.after(), id) || lostDirectories(delta, id)) {
-                for (TopicPartition tp : index.of(id)) {
+                for (TopicPartition tp : index.inIsr(id)) {
                     @Nullable
                     PartitionImage p = delta.after()
                             .partition(tp.topicId(), tp.partition())

@@ -8,7 +8,7 @@ import io.odradek.controller.image.PartitionImage;
 import io.odradek.controller.image.TopicImage;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
@@ -16,13 +16,18 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Indexes partitions by broker, log directory and leader state, so that a broker's state change costs in proportion to
- * its own partitions. Updated from the deltas of the speculative image. Confined to its owner.
+ * its own partitions. Updated from the deltas of the speculative image, and on a standby controller from those of the
+ * committed one, so that a takeover need not visit every partition. Confined to its owner.
  */
-final class PartitionIndex {
+public final class PartitionIndex {
     private final Map<Integer, Set<TopicPartition>> byReplica = new HashMap<>();
-    private final Set<TopicPartition> leaderless = new LinkedHashSet<>();
-    private final Set<TopicPartition> notPreferred = new LinkedHashSet<>();
-    private final Set<TopicPartition> withElr = new LinkedHashSet<>();
+    private final Map<Integer, PartitionSet> byIsrMember = new HashMap<>();
+    /** How many partitions have each ISR. */
+    private final Map<List<Integer>, Integer> isrCounts = new HashMap<>();
+
+    private final Set<TopicPartition> leaderless = new PartitionSet();
+    private final Set<TopicPartition> notPreferred = new PartitionSet();
+    private final Set<TopicPartition> withElr = new PartitionSet();
 
     /** How many replicas are in each log directory. */
     private final Map<UUID, Integer> byDirectory = new HashMap<>();
@@ -35,7 +40,9 @@ final class PartitionIndex {
     private final Map<Integer, Integer> ledByOthers = new HashMap<>();
     private final Map<Integer, Set<TopicPartition>> preferredElectable = new HashMap<>();
 
-    static PartitionIndex of(ClusterImage image) {
+    private PartitionIndex() {}
+
+    public static PartitionIndex of(ClusterImage image) {
         PartitionIndex index = new PartitionIndex();
         for (TopicImage topic : image.topics().values()) {
             topic.partitions().forEach(p -> index.update(new TopicPartition(topic.id(), p.partition()), null, p));
@@ -43,7 +50,7 @@ final class PartitionIndex {
         return index;
     }
 
-    void update(ImageDelta delta) {
+    public void update(ImageDelta delta) {
         for (TopicDelta topic : delta.topics().values()) {
             for (PartitionDelta partition : topic.partitions()) {
                 update(new TopicPartition(topic.id(), partition.index()), partition.before(), partition.after());
@@ -57,6 +64,7 @@ final class PartitionIndex {
                 || current == null
                 || !old.replicas().equals(current.replicas())
                 || !old.directories().equals(current.directories());
+        updateIsr(tp, old == null ? List.of() : old.isr(), current == null ? List.of() : current.isr());
         if (old != null) {
             removeLeadership(tp, old);
             if (placementChanged) {
@@ -71,9 +79,29 @@ final class PartitionIndex {
         }
     }
 
+    private void updateIsr(TopicPartition tp, List<Integer> old, List<Integer> current) {
+        if (old.equals(current)) {
+            return;
+        }
+        isrCounts.computeIfPresent(old, (_, n) -> n == 1 ? null : n - 1);
+        if (!current.isEmpty()) {
+            isrCounts.merge(current, 1, Integer::sum);
+        }
+        for (Integer member : old) {
+            if (!current.contains(member)) {
+                remove(byIsrMember, member, tp);
+            }
+        }
+        for (Integer member : current) {
+            if (!old.contains(member)) {
+                byIsrMember.computeIfAbsent(member, _ -> new PartitionSet()).add(tp);
+            }
+        }
+    }
+
     private void addPlacement(TopicPartition tp, PartitionImage partition) {
         for (int replica : partition.replicas()) {
-            byReplica.computeIfAbsent(replica, _ -> new LinkedHashSet<>()).add(tp);
+            byReplica.computeIfAbsent(replica, _ -> new PartitionSet()).add(tp);
         }
         partition.directories().forEach(id -> byDirectory.merge(id, 1, Integer::sum));
         preferredCount.merge(partition.replicas().getFirst(), 1, Integer::sum);
@@ -90,7 +118,7 @@ final class PartitionIndex {
             ledByOthers.merge(preferred, 1, Integer::sum);
             if (partition.isr().contains(preferred)) {
                 preferredElectable
-                        .computeIfAbsent(preferred, _ -> new LinkedHashSet<>())
+                        .computeIfAbsent(preferred, _ -> new PartitionSet())
                         .add(tp);
             }
         }
@@ -126,7 +154,7 @@ final class PartitionIndex {
         withElr.remove(tp);
     }
 
-    private static void remove(Map<Integer, Set<TopicPartition>> sets, int broker, TopicPartition tp) {
+    private static <S extends Set<TopicPartition>> void remove(Map<Integer, S> sets, int broker, TopicPartition tp) {
         sets.computeIfPresent(broker, (_, set) -> {
             set.remove(tp);
             return set.isEmpty() ? null : set;
@@ -156,6 +184,17 @@ final class PartitionIndex {
     /** Partitions with a replica on {@code brokerId}. */
     Set<TopicPartition> of(int brokerId) {
         return Collections.unmodifiableSet(byReplica.getOrDefault(brokerId, Set.of()));
+    }
+
+    /** Partitions with {@code brokerId} in their ISR. The caller must not change the set. */
+    PartitionSet inIsr(int brokerId) {
+        @Nullable PartitionSet partitions = byIsrMember.get(brokerId);
+        return partitions == null ? new PartitionSet() : partitions;
+    }
+
+    /** The distinct ISRs, except the empty one. */
+    Set<List<Integer>> isrs() {
+        return Collections.unmodifiableSet(isrCounts.keySet());
     }
 
     /** How many replicas are in a log directory. */

@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
@@ -30,11 +31,16 @@ final class ReplicaPlacement {
      * @param isCordoned whether a broker accepts no new replicas
      */
     ReplicaPlacement(ClusterImage image, RandomGenerator random, Predicate<BrokerImage> isCordoned) {
+        this(image, random, isCordoned, id -> CommandContext.isActive(image, id));
+    }
+
+    private ReplicaPlacement(
+            ClusterImage image, RandomGenerator random, Predicate<BrokerImage> isCordoned, IntPredicate isActive) {
         this.cordoned = image.brokers().values().stream().filter(isCordoned).count();
         Map<Boolean, List<BrokerImage>> byActivity = image.brokers().values().stream()
                 .filter(isCordoned.negate())
                 .sorted(Comparator.comparingInt(BrokerImage::id))
-                .collect(Collectors.partitioningBy(b -> CommandContext.isActive(image, b.id())));
+                .collect(Collectors.partitioningBy(b -> isActive.test(b.id())));
         this.ring = interleave(byActivity.getOrDefault(true, List.of()));
         this.down = interleave(byActivity.getOrDefault(false, List.of()));
         this.start = ring.isEmpty() ? 0 : random.nextInt(ring.size());
@@ -42,7 +48,10 @@ final class ReplicaPlacement {
 
     static ReplicaPlacement of(CommandContext context) {
         return new ReplicaPlacement(
-                context.image(), context.random(), broker -> LogDirPlacement.isCordoned(context, broker));
+                context.image(),
+                context.random(),
+                broker -> LogDirPlacement.isCordoned(context, broker),
+                context::isActive);
     }
 
     /** Orders the brokers so that racks alternate. */

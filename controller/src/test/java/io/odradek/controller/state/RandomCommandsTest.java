@@ -70,26 +70,40 @@ final class RandomCommandsTest {
             this.disks = new SimulatedLogDirs(random.split(), random.nextInt(1, 4));
             this.logs = new LogModel(disks);
             this.harness = new ControllerHarness(
-                    Map.of("min.insync.replicas", Integer.toString(random.nextInt(1, 4))),
+                    Map.of(
+                            "min.insync.replicas",
+                            Integer.toString(random.nextInt(1, 4)),
+                            "broker.fencing.batch.partitions",
+                            seed % 2 == 0 ? "1" : "1000"),
                     random.split(),
                     random.nextBoolean() ? 1 << 20 : 100);
         }
 
         int run() {
             for (int i = 0; i < COMMANDS; i++) {
-                ClusterImage before = harness.image();
-                logs.write(before, configs(before));
-                uncleanRequested = false;
-                step();
-                if (harness.image().offset() != before.offset()) {
-                    records += harness.last.size();
-                    check(before);
-                    logs.follow(before, harness.image(), configs(harness.image()), uncleanRequested);
+                boolean wasDraining = harness.state.sessions().anyDraining();
+                runAndCheck(this::step);
+                // What the controller's next tick does after a gradual fencing was interrupted.
+                if (wasDraining && harness.state.electionsDue()) {
+                    runAndCheck(() -> harness.run(ControllerState.electMissingLeaders()));
                 }
+                assertEligibleReplicasAreElected(harness.image());
             }
             expireAllSessions();
             restartAllBrokers();
             return records;
+        }
+
+        private void runAndCheck(Runnable commands) {
+            ClusterImage before = harness.image();
+            logs.write(before, configs(before));
+            uncleanRequested = false;
+            commands.run();
+            if (harness.image().offset() != before.offset()) {
+                records += harness.last.size();
+                check(before);
+                logs.follow(before, harness.image(), configs(harness.image()), uncleanRequested);
+            }
         }
 
         private EffectiveConfigs configs(ClusterImage image) {
@@ -99,6 +113,11 @@ final class RandomCommandsTest {
         private void step() {
             int id = random.nextInt(brokers);
             boolean known = harness.image().brokers().containsKey(id);
+            if (harness.state.sessions().anyDraining() && random.nextInt(3) == 0) {
+                harness.nowMs += random.nextInt(500);
+                harness.run(ControllerState.fenceExpiredGradually());
+                return;
+            }
             switch (random.nextInt(20)) {
                 case 0, 1 -> register(id);
                 case 2, 3 -> {
@@ -141,7 +160,7 @@ final class RandomCommandsTest {
             if (random.nextInt(4) > 0) {
                 harness.die(id);
             } else if (harness.state.streamEnded(id, harness.stream(id))) {
-                harness.run(ControllerState.fenceExpired());
+                harness.run(ControllerState.fenceExpiredGradually());
             }
         }
 
@@ -350,7 +369,7 @@ final class RandomCommandsTest {
                 }
                 case 1 -> {
                     harness.nowMs += random.nextInt(10_000);
-                    harness.run(ControllerState.fenceExpired());
+                    harness.run(ControllerState.fenceExpiredGradually());
                 }
                 case 2 -> {
                     int id = random.nextInt(brokers);
@@ -376,14 +395,16 @@ final class RandomCommandsTest {
             assertTrue(delta.brokers().containsAll(difference.brokers()));
             assertTrue(delta.configs().containsAll(difference.configs()));
             checkIndex(PartitionIndex.of(now), harness.state.index());
-            assertEligibleReplicasAreElected(now);
+
             assertCompletedReassignmentsEnded(now);
         }
 
         private void checkIndex(PartitionIndex fresh, PartitionIndex kept) {
             for (int id = 0; id < brokers; id++) {
                 assertEquals(fresh.of(id), kept.of(id));
+                assertEquals(fresh.inIsr(id), kept.inIsr(id));
             }
+            assertEquals(fresh.isrs(), kept.isrs());
             assertEquals(fresh.leaderless(), kept.leaderless());
             assertEquals(fresh.notPreferred(), kept.notPreferred());
             assertEquals(fresh.withElr(), kept.withElr());
@@ -408,12 +429,14 @@ final class RandomCommandsTest {
         }
 
         /** No partition is leaderless while an eligible replica is active. */
-        private static void assertEligibleReplicasAreElected(ClusterImage image) {
+        private void assertEligibleReplicasAreElected(ClusterImage image) {
             for (TopicImage topic : image.topics().values()) {
                 for (PartitionImage p : topic.partitions()) {
                     assertTrue(
                             p.leader() >= 0
                                     || p.eligibleLeaderReplicas().stream()
+                                            .filter(id ->
+                                                    !harness.state.sessions().isDraining(id))
                                             .noneMatch(id -> CommandContext.isActive(image, id, p.directory(id))),
                             () -> topic.name() + " has no leader: " + p);
                 }

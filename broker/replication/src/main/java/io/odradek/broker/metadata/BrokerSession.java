@@ -63,6 +63,7 @@ public final class BrokerSession implements ActiveControllerSearch.SearchListene
     private ControlTransport.@Nullable Stream<SessionRequest> stream;
     private volatile long brokerEpoch = NO_EPOCH;
     private @Nullable HealthExchange health;
+    private @Nullable UsageTracker usage;
     private long heartbeatNanos;
     private long unfenceAtOffset = Long.MAX_VALUE;
     private long registerByNanos;
@@ -115,6 +116,11 @@ public final class BrokerSession implements ActiveControllerSearch.SearchListene
     /** Adds health reports to the heartbeats. Call it before {@link #start}. */
     public void reportHealth(HealthExchange exchange) {
         health = exchange;
+    }
+
+    /** Adds usage reports to the heartbeats. Call it before {@link #start}. */
+    public void reportUsage(UsageTracker tracker) {
+        usage = tracker;
     }
 
     /** Starts registering. */
@@ -279,6 +285,9 @@ public final class BrokerSession implements ActiveControllerSearch.SearchListene
         }
         attached = true;
         reports.resendAll();
+        if (usage != null) {
+            usage.resendAll();
+        }
         if (!response.getHistoryId().isEmpty()) {
             servedOffsetStore.setHistory(response.getHistoryId());
         }
@@ -445,7 +454,8 @@ public final class BrokerSession implements ActiveControllerSearch.SearchListene
         startResponseTimer();
         heartbeatNanos = shard.nanoTime();
         upToDateReported = true;
-        stream.send(requests.heartbeat(brokerEpoch, view, fenced, stopping, health));
+        stream.send(requests.heartbeat(
+                brokerEpoch, view, fenced, stopping, health, usage == null ? null : usage.nextReport(heartbeatNanos)));
     }
 
     @Override

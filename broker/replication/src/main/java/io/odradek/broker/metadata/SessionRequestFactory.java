@@ -8,6 +8,7 @@ import io.odradek.wire.control.Goodbye;
 import io.odradek.wire.control.Heartbeat;
 import io.odradek.wire.control.Register;
 import io.odradek.wire.control.SessionRequest;
+import io.odradek.wire.control.UsageReport;
 import io.odradek.wire.control.metadata.Endpoint;
 import java.util.List;
 import java.util.UUID;
@@ -84,8 +85,16 @@ final class SessionRequestFactory {
      * offset.
      */
     SessionRequest heartbeat(
-            long brokerEpoch, MetadataView view, boolean fenced, boolean stopping, @Nullable HealthExchange health) {
+            long brokerEpoch,
+            MetadataView view,
+            boolean fenced,
+            boolean stopping,
+            @Nullable HealthExchange health,
+            @Nullable UsageReport usage) {
         Heartbeat.Builder heartbeat = Heartbeat.newBuilder();
+        if (usage != null) {
+            heartbeat.setUsage(usage);
+        }
         if (health != null) {
             health.report().ifPresent(heartbeat::setHealth);
         }

@@ -1,6 +1,7 @@
 package io.odradek.broker.replica;
 
 import io.odradek.broker.metadata.ControlTransport;
+import io.odradek.broker.metadata.UsageTracker;
 import io.odradek.broker.net.PeerTransport;
 import io.odradek.broker.tier.TierServices;
 import io.odradek.common.history.HistorySink;
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param events receives truncations and deletions of records
  * @param fatal receives a message for the operator when the process must exit immediately
  * @param tier null while tiered storage is off
+ * @param usage learns which replicas are written
  */
 public record ReplicaContext(
         Disk disk,
@@ -28,7 +30,22 @@ public record ReplicaContext(
         PeerTransport peers,
         HistorySink events,
         Consumer<String> fatal,
-        @Nullable TierServices tier) {
+        @Nullable TierServices tier,
+        UsageTracker usage) {
+
+    /** With a new {@link UsageTracker}. */
+    public ReplicaContext(
+            Disk disk,
+            PartitionShards shards,
+            Shard control,
+            Executor io,
+            ControlTransport transport,
+            PeerTransport peers,
+            HistorySink events,
+            Consumer<String> fatal,
+            @Nullable TierServices tier) {
+        this(disk, shards, control, io, transport, peers, events, fatal, tier, new UsageTracker());
+    }
 
     /** For replicas that report no state changes, and have no tiered storage. */
     public ReplicaContext(

@@ -1,5 +1,6 @@
 package io.odradek.broker.replica.partition;
 
+import io.odradek.broker.metadata.UsageTracker;
 import io.odradek.broker.replica.rules.PartitionKey;
 import io.odradek.broker.replica.rules.PartitionReplica;
 import io.odradek.broker.tier.PartitionTier;
@@ -15,6 +16,7 @@ public final class PartitionAccess {
     private final PartitionReplica replica;
     private final PartitionLog log;
     private @Nullable PartitionTier tier;
+    private int usagePeriod;
 
     public PartitionAccess(PartitionKey key, String topic, PartitionReplica replica, PartitionLog log) {
         this.key = key;
@@ -52,6 +54,11 @@ public final class PartitionAccess {
 
     void setTier(@Nullable PartitionTier newTier) {
         tier = newTier;
+    }
+
+    /** Call after an append, as leader or follower. */
+    void markWritten(UsageTracker usage) {
+        usagePeriod = usage.onAppend(key.topicId(), key.partition(), usagePeriod);
     }
 
     public TierMode tierMode() {
