@@ -232,6 +232,10 @@ public final class Simulation implements SimEnvironment {
         properties.put("metadata.log.max.record.bytes.between.snapshots", String.valueOf(swarm.snapshotBytes()));
         properties.put("metadata.log.segment.bytes", String.valueOf(Math.max(1024, swarm.snapshotBytes() / 4)));
         properties.put("broker.session.timeout.ms", "3000");
+        // Few enough that three runs in five fence a broker in several steps.
+        properties.put(
+                "broker.fencing.batch.partitions",
+                List.of("1000", "1", "3", "1000", "1").get(Math.floorMod(seed, 5)));
         properties.put("broker.heartbeat.interval.ms", "500");
         properties.put("replica.lag.time.max.ms", "3000");
         // Few enough to force fetch session evictions.

@@ -33,20 +33,6 @@ public record ReplicaContext(
         @Nullable TierServices tier,
         UsageTracker usage) {
 
-    /** With a new {@link UsageTracker}. */
-    public ReplicaContext(
-            Disk disk,
-            PartitionShards shards,
-            Shard control,
-            Executor io,
-            ControlTransport transport,
-            PeerTransport peers,
-            HistorySink events,
-            Consumer<String> fatal,
-            @Nullable TierServices tier) {
-        this(disk, shards, control, io, transport, peers, events, fatal, tier, new UsageTracker());
-    }
-
     /** For replicas that report no state changes, and have no tiered storage. */
     public ReplicaContext(
             Disk disk,
@@ -56,6 +42,6 @@ public record ReplicaContext(
             ControlTransport transport,
             PeerTransport peers,
             Consumer<String> fatal) {
-        this(disk, shards, control, io, transport, peers, HistorySink.NONE, fatal, null);
+        this(disk, shards, control, io, transport, peers, HistorySink.NONE, fatal, null, new UsageTracker());
     }
 }

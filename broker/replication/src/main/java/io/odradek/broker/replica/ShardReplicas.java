@@ -105,7 +105,8 @@ public final class ShardReplicas {
                 disk,
                 new ShardBrokerView(loop),
                 settings.rules(),
-                ground.events());
+                ground.events(),
+                ground.usage());
         this.maintenance = new ShardMaintenance(
                 new ReplicaTicker(loop),
                 new CheckpointScheduler(loop),

@@ -34,6 +34,7 @@ import io.odradek.broker.metadata.MetadataFollower;
 import io.odradek.broker.metadata.MetadataView;
 import io.odradek.broker.metadata.ReplacedQuorumGuard;
 import io.odradek.broker.metadata.RequestIdGenerator;
+import io.odradek.broker.metadata.UsageTracker;
 import io.odradek.broker.metrics.GroupEventCounters;
 import io.odradek.broker.net.ApiHandler;
 import io.odradek.broker.net.HandlerRegistry;
@@ -108,6 +109,7 @@ public final class BrokerCore {
     private final @Nullable BrokerBackups backups;
     private final @Nullable TierMaintenance tierMaintenance;
     private final ReplicaManager replicas;
+    private final UsageTracker usage = new UsageTracker();
     private final HealthMonitor health;
     private final HostedCoordinators<GroupCoordinator> groups;
     private final GroupEventCounters groupEventCounters = new GroupEventCounters();
@@ -275,7 +277,8 @@ public final class BrokerCore {
                 peers,
                 env.events(),
                 reason -> env.fatal().accept(new IllegalStateException(reason)),
-                tier);
+                tier,
+                usage);
         return ReplicaManager.start(
                 replicaContext,
                 logDirs(),
@@ -361,7 +364,12 @@ public final class BrokerCore {
                 localHandlers,
                 new ApiHandlerFactory.Coordination(
                         groups, transactions, shareCoordinators, sharePartitions, EndOffsetLookup.ofLeaders(replicas)),
-                replicas.startup()::onTopicRequested);
+                this::onTopicRequested);
+    }
+
+    private void onTopicRequested(String name) {
+        replicas.startup().onTopicRequested(name);
+        view.current().topic(name).ifPresent(topic -> usage.onMetadataRequest(topic.id()));
     }
 
     private HandlerRegistry withReports(HandlerRegistry all, CoordinatorBudgets budgets) {
@@ -416,6 +424,7 @@ public final class BrokerCore {
         }));
         replicas.setLeaseCheck(newSession::hasLease);
         newSession.reportHealth(health);
+        newSession.reportUsage(usage);
         var _ = newSession.registered().thenRun(health::start);
         var _ = newSession.expelled().thenAccept(env.fatal());
         if (AuthorizerKeys.wasNotEnforced(config.given())) {

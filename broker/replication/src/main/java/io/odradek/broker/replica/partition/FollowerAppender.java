@@ -104,6 +104,7 @@ public final class FollowerAppender {
         traffic.replicatedIn(batches.remaining());
         long now = context.now();
         tail.onAppend(endBefore, batches.remaining(), now);
+        access.markWritten(context.usage());
         replica.logChanged(now);
         host.scheduleFlush();
         return true;

@@ -234,6 +234,7 @@ public final class LeaderAppender {
         maintenance.files().touch(host);
         long now = context.now();
         tail.onAppend(from, bytes, now);
+        access.markWritten(context.usage());
         replica.logChanged(now);
         host.afterStateChange();
         host.scheduleFlush();

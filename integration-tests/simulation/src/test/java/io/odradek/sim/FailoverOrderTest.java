@@ -1,0 +1,74 @@
+package io.odradek.sim;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.odradek.controller.ControllerCore;
+import io.odradek.controller.image.ClusterImage;
+import io.odradek.sim.client.SimPartition;
+import io.odradek.sim.node.BugHooks;
+import io.odradek.sim.node.SimHost;
+import java.util.Map;
+import java.util.Objects;
+import org.junit.jupiter.api.Test;
+
+/** Tests the order in which partitions leave a dead node, from the brokers' usage reports to the controller's batches. */
+final class FailoverOrderTest {
+    private static final int IDLE = 60;
+
+    private final ScriptedCluster cluster =
+            new ScriptedCluster(1, Map.of("broker.fencing.batch.partitions", "5"), BugHooks.NONE);
+
+    @Test
+    void aWrittenPartitionLeavesTheDeadControllerNodeBeforeAnyIdleOne() {
+        cluster.createTopic("idle", IDLE, 3, Map.of());
+        cluster.createTopic("busy", 3, 3, Map.of());
+        var written = new SimPartition("busy", 2);
+        cluster.produce(written, 1_000);
+        SimHost victim = cluster.hosts.stream()
+                .filter(FailoverOrderTest::isActiveController)
+                .findFirst()
+                .orElseThrow();
+
+        victim.kill();
+        cluster.await("the written partition changes", 10_000, () -> remaining("busy", victim) < 3);
+        assertFalse(cluster.partition(written).isr().contains(victim.id()));
+        assertEquals(2, remaining("busy", victim));
+        assertEquals(IDLE, remaining("idle", victim));
+
+        // 12 slices take less than the heartbeat interval, because the brokers confirm each at once.
+        cluster.await("the first slice", 10_000, () -> remaining("idle", victim) + remaining("busy", victim) < IDLE);
+        cluster.await(
+                "the broker is fenced",
+                300,
+                () -> Objects.requireNonNull(image().brokers().get(victim.id())).fenced());
+        assertEquals(0, remaining("idle", victim));
+
+        cluster.produce(written, 200);
+        victim.start();
+        cluster.awaitInSync();
+        cluster.verify(written);
+        assertTrue(cluster.partition(written).isr().contains(victim.id()));
+    }
+
+    private static boolean isActiveController(SimHost host) {
+        ControllerCore controller = host.controller();
+        return controller != null && controller.active();
+    }
+
+    private ClusterImage image() {
+        return cluster.hosts.stream()
+                .map(SimHost::controller)
+                .filter(Objects::nonNull)
+                .map(ControllerCore::committed)
+                .reduce((a, b) -> a.offset() >= b.offset() ? a : b)
+                .orElseThrow();
+    }
+
+    private long remaining(String topic, SimHost victim) {
+        return image().topic(topic).orElseThrow().partitions().stream()
+                .filter(partition -> partition.isr().contains(victim.id()))
+                .count();
+    }
+}
