@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.zip.CRC32C;
@@ -44,13 +45,14 @@ public final class CheckpointFile {
         }
         String text = StandardCharsets.UTF_8.decode(bytes).toString();
         long checksum = 0;
+        Map<String, String> topics = new HashMap<>(); // The partitions of a topic share one string.
         for (String[] fields : CheckpointLines.parse(path, text.lines().toList(), 3)) {
             int partition = CheckpointLines.number(path, fields[1]);
             long offset = CheckpointLines.offset(path, fields[2]);
             if (fields[0].equals(CHECKSUM)) {
                 checksum = Math.max(checksum, offset);
             } else {
-                offsets.put(new Partition(fields[0], partition), offset);
+                offsets.put(new Partition(topics.computeIfAbsent(fields[0], topic -> topic), partition), offset);
             }
         }
         if (checksum != 0 && checksum != checksum(lines(offsets))) {

@@ -3,7 +3,6 @@ package io.odradek.log.partition;
 import io.odradek.log.io.Disk;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
@@ -19,9 +18,12 @@ public final class LogIntegrity {
     private static final int FINDINGS_MAX = 20;
 
     private final LogState parts;
-    private final List<Path> markers = new ArrayList<>();
-    private final List<String> findings = new ArrayList<>();
-    private final List<Hole> holes = new ArrayList<>(0);
+
+    // Immutable, so that an intact log needs no lists of its own.
+    private List<Path> markers = List.of();
+    private List<String> findings = List.of();
+    private List<Hole> holes = List.of();
+
     private LogCondition condition = LogCondition.COMPLETE;
     private long missingOffsets;
     private long missingBeforeRestart;
@@ -42,7 +44,7 @@ public final class LogIntegrity {
     public List<String> findings() {
         return findings.isEmpty() && !markers.isEmpty()
                 ? List.of("see the server log of an earlier startup")
-                : List.copyOf(findings);
+                : findings;
     }
 
     /** How many offsets below the log end are in holes. */
@@ -98,11 +100,13 @@ public final class LogIntegrity {
         missingOffsets = 0;
         missingBeforeRestart = 0;
         offsetJump = 0;
-        findings.clear();
-        holes.clear();
+        findings = List.of();
+        holes = List.of();
         try {
             while (!markers.isEmpty()) {
-                parts.disk.delete(markers.removeLast());
+                Path marker = markers.getLast();
+                markers = List.copyOf(markers.subList(0, markers.size() - 1));
+                parts.disk.delete(marker);
                 parts.dirty.directories.add(parts.directory);
             }
         } catch (IOException e) {
@@ -112,11 +116,14 @@ public final class LogIntegrity {
 
     /** Inspects one file of the log's directory. */
     void found(Path file) {
+        if (!file.toString().endsWith(".condition")) {
+            return;
+        }
         Matcher name = MARKER.matcher(String.valueOf(file.getFileName()));
         if (!name.matches()) {
             return;
         }
-        markers.add(file);
+        markers = with(markers, file);
         missingBeforeRestart = Math.max(missingBeforeRestart, Long.parseLong(name.group(2)));
         Stream.of(LogCondition.values())
                 .filter(one -> one.name().equalsIgnoreCase(name.group(1)))
@@ -132,7 +139,7 @@ public final class LogIntegrity {
     void note(LogCondition found, String finding) {
         worsen(found);
         if (findings.size() < FINDINGS_MAX) {
-            findings.add(finding);
+            findings = with(findings, finding);
         }
     }
 
@@ -140,7 +147,7 @@ public final class LogIntegrity {
     void hole(long from, long to, String cause) {
         if (from < to) {
             missingOffsets += to - from;
-            holes.add(new Hole(from, to));
+            holes = with(holes, new Hole(from, to));
             corrupt("offsets %d to %d are missing: %s".formatted(from, to - 1, cause));
         }
     }
@@ -164,8 +171,12 @@ public final class LogIntegrity {
                 condition.name().toLowerCase(Locale.ROOT) + "-" + missingOffsets() + ".condition");
         if (!markers.contains(marker)) {
             parts.disk.open(marker, Disk.Mode.CREATE).close();
-            markers.add(marker);
+            markers = with(markers, marker);
             parts.disk.syncDirectory(parts.directory);
         }
+    }
+
+    private static <T> List<T> with(List<T> list, T last) {
+        return Stream.concat(list.stream(), Stream.of(last)).toList();
     }
 }

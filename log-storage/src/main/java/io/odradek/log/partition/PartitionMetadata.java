@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -30,10 +31,11 @@ public final class PartitionMetadata {
             return Optional.empty();
         }
         String text = StandardCharsets.UTF_8.decode(bytes).toString();
-        if (text.lines().count() < 2 || !text.endsWith("\n")) {
+        List<String> lines = text.lines().toList();
+        if (lines.size() < 2 || !text.endsWith("\n")) {
             return Optional.empty();
         }
-        for (String line : text.lines().toList()) {
+        for (String line : lines) {
             if (line.startsWith("topic_id:")) {
                 return Optional.of(
                         parse(path, line.substring("topic_id:".length()).strip()));

@@ -57,8 +57,12 @@ public final class SegmentFiles {
 
     /** The offset in the name of a file with this suffix; empty for every other file. */
     public static OptionalLong offset(Path file, String suffix) {
+        // A path caches its string, and opening a log tests every file for a dozen suffixes.
+        if (!file.toString().endsWith(suffix)) {
+            return OptionalLong.empty();
+        }
         String name = String.valueOf(file.getFileName());
-        if (name.length() != DIGITS + suffix.length() || !name.endsWith(suffix)) {
+        if (name.length() != DIGITS + suffix.length()) {
             return OptionalLong.empty();
         }
         long offset = 0;

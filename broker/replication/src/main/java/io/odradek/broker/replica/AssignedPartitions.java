@@ -179,7 +179,7 @@ final class AssignedPartitions implements SuspendableReplicas {
             assigned.settings = topicSettings;
             if (assigned.hosted != null) {
                 assigned.hosted.log().reconfigure(topicSettings.log());
-                maintenance.compaction().configured(assigned.hosted.compaction(), topicSettings.compaction());
+                assigned.hosted.setCompaction(topicSettings.compaction());
                 assigned.hosted.setThrottled(topicSettings.leaderThrottled(), topicSettings.followerThrottled());
                 assigned.hosted.setDeliveryDelay(topicSettings.deliveryDelayMs());
                 assigned.hosted.setFlushIntervals(topicSettings.flushMessages(), topicSettings.flushMs());
@@ -293,9 +293,9 @@ final class AssignedPartitions implements SuspendableReplicas {
         }
         assigned.hosted = hosted;
         tiers.update(hosted, assigned.settings.tier());
-        maintenance.files().opened(hosted);
+        hosted.start();
         opened.reconfigure(assigned.settings.log());
-        maintenance.compaction().configured(hosted.compaction(), assigned.settings.compaction());
+        hosted.setCompaction(assigned.settings.compaction());
         hosted.setThrottled(assigned.settings.leaderThrottled(), assigned.settings.followerThrottled());
         hosted.setDeliveryDelay(assigned.settings.deliveryDelayMs());
         hosted.setFlushIntervals(assigned.settings.flushMessages(), assigned.settings.flushMs());

@@ -177,7 +177,7 @@ public final class ReplicaManager implements MetadataListener {
     public static ReplicaManager start(
             ReplicaContext context, ConfiguredLogDirs dirs, ReplicaSettings settings, TopicConfigs configs)
             throws IOException {
-        List<LogDirectory> found = LogDirScanner.scan(context.disk(), dirs);
+        List<LogDirectory> found = LogDirScanner.scan(context.disk(), dirs, context.io());
         var service = new ReplicaManager(context, dirs, found, settings, new TopicSettings.Source(configs));
         service.store.finishDeletions();
         service.store.retained().scan();

@@ -21,7 +21,6 @@ final class ActiveParts {
     final LeaderAppender leader;
     final FollowerAppender follower;
     private final PartitionAccess access;
-    private final CachedTailEstimator tail;
     private final TransactionVerificationGate transactions;
 
     /** The parts' view of the replica that owns them. */
@@ -30,6 +29,7 @@ final class ActiveParts {
             PartitionAccess access,
             TopicTraffic traffic,
             ProducerLimit producers,
+            CachedTailEstimator tail,
             PartitionFetchWatchers watches) {}
 
     /** @param onFlushed called after each completed fsync */
@@ -42,11 +42,11 @@ final class ActiveParts {
         ManagedReplica host = owner.host();
         TopicTraffic traffic = owner.traffic();
         ProducerLimit producers = owner.producers();
+        CachedTailEstimator tail = owner.tail();
         Runnable touchFiles = () -> maintenance.files().touch(host);
         this.access = owner.access();
         this.flushes = new FlushSchedule(access.log(), context.loop(), host::flush);
         this.acks = new PendingAcks(access, context.durability(), flushes);
-        this.tail = new CachedTailEstimator(shared.recentWriteWindow());
         this.delay = new DeliveryDelay(
                 access, context, touchFiles, () -> context.iteration().queueNotification(host));
         this.reads = new PartitionReader(
@@ -99,7 +99,6 @@ final class ActiveParts {
                 && !access.log().isFlushing()
                 && flushes.isIdle()
                 && acks.isIdle()
-                && tail.isIdle()
                 && delay.isIdle()
                 && reads.isIdle()
                 && transactions.isIdle()

@@ -20,6 +20,7 @@ final class CachedTailEstimator {
     private final RecentWriteWindow writes;
     private final ArrayDeque<Chunk> chunks = new ArrayDeque<>(1);
     private long bytesInChunk;
+    private long appendedBytes;
 
     // The log end offset at two points in time; the newer is less than half of FRESH_NANOS before the last append.
     private long olderEnd = Long.MAX_VALUE;
@@ -48,6 +49,7 @@ final class CachedTailEstimator {
             bytesInChunk = 0;
         }
         bytesInChunk += bytes;
+        appendedBytes += bytes;
         writes.wrote(bytes);
     }
 
@@ -63,9 +65,9 @@ final class CachedTailEstimator {
     }
 
     /** Whether so little is cached that treating all of it as cold costs nothing. */
-    boolean isIdle() {
+    boolean isNegligible() {
         evictOld();
-        return chunks.isEmpty() || (chunks.size() == 1 && bytesInChunk <= NEGLIGIBLE_BYTES);
+        return chunks.isEmpty() || appendedBytes <= NEGLIGIBLE_BYTES;
     }
 
     private void evictOld() {

@@ -43,6 +43,9 @@ public final class HostedPartition extends ManagedReplica
     private final ProducerLimit producers;
     private @Nullable ActiveParts parts;
 
+    /** Outlives the parts if consumers would otherwise read many cached records as if they were cold. */
+    private @Nullable CachedTailEstimator tail;
+
     /** Null until the topic is compacted. */
     private @Nullable PartitionCleaner compaction;
 
@@ -149,7 +152,10 @@ public final class HostedPartition extends ManagedReplica
     private ActiveParts active() {
         ActiveParts current = parts;
         if (current == null) {
-            var owner = new ActiveParts.Owner(this, access, traffic, producers, watches);
+            if (tail == null) {
+                tail = new CachedTailEstimator(shared.recentWriteWindow());
+            }
+            var owner = new ActiveParts.Owner(this, access, traffic, producers, tail, watches);
             current = new ActiveParts(owner, context, maintenance, shared, this::onFlushed);
             parts = current;
             if (!closed) {
@@ -181,6 +187,9 @@ public final class HostedPartition extends ManagedReplica
             return false;
         }
         parts = null;
+        if (tail != null && tail.isNegligible()) {
+            tail = null;
+        }
         watches.dropReaders();
         // Otherwise the flush, at the latest that of the next checkpoint, activates the replica again.
         if (!log.needsFlush() && releaseFiles()) {
@@ -483,7 +492,7 @@ public final class HostedPartition extends ManagedReplica
         }
     }
 
-    public PartitionCleaner compaction() {
+    private PartitionCleaner compaction() {
         if (compaction == null) {
             compaction = new PartitionCleaner(access, context.loop(), context.disk(), this::flush, this::onCompacted);
         }

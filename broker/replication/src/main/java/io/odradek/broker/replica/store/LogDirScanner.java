@@ -6,9 +6,11 @@ import io.odradek.log.io.Disk;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,13 +26,19 @@ public final class LogDirScanner {
      *
      * @param dirs an unreadable directory is skipped, provided that another is usable
      */
-    public static List<LogDirectory> scan(Disk disk, ConfiguredLogDirs dirs) throws IOException {
-        recoverSwaps(disk, dirs);
+    public static List<LogDirectory> scan(Disk disk, ConfiguredLogDirs dirs, Executor io) throws IOException {
+        Map<Path, List<Path>> listings = list(disk, dirs);
+        if (listings.values().stream().flatMap(List::stream).anyMatch(LogDirScanner::mayBeMoving)) {
+            recoverSwaps(disk, List.copyOf(listings.keySet()));
+            listings.clear();
+        }
         List<LogDirectory> directories = new ArrayList<>();
         @Nullable IOException failure = null;
         for (Map.Entry<Path, UUID> dir : dirs.usable().entrySet()) {
             try {
-                directories.add(LogDirectory.scan(disk, dir.getKey(), dir.getValue()));
+                @Nullable List<Path> listed = listings.remove(dir.getKey());
+                List<Path> entries = listed == null ? disk.list(dir.getKey()) : listed;
+                directories.add(LogDirectory.scan(disk, dir.getKey(), dir.getValue(), entries, io));
             } catch (IOException e) {
                 if (dirs.metadataDir().filter(dir.getKey()::equals).isPresent()) {
                     throw e;
@@ -49,17 +57,24 @@ public final class LogDirScanner {
         return directories;
     }
 
-    /** Lists each directory first, so that an unreadable one does not prevent the recovery of the others. */
-    private static void recoverSwaps(Disk disk, ConfiguredLogDirs dirs) {
-        List<Path> readable = new ArrayList<>();
+    /** Omits an unreadable directory, so that it does not prevent the recovery of the others. */
+    private static Map<Path, List<Path>> list(Disk disk, ConfiguredLogDirs dirs) {
+        Map<Path, List<Path>> listings = new LinkedHashMap<>();
         for (Path path : dirs.usable().keySet()) {
             try {
-                disk.list(path);
-                readable.add(path);
+                listings.put(path, disk.list(path));
             } catch (IOException e) {
                 LOG.warn("Failed to list {}: {}", path, e.getMessage());
             }
         }
+        return listings;
+    }
+
+    private static boolean mayBeMoving(Path entry) {
+        return entry.toString().endsWith(ReplicaSwap.MOVED);
+    }
+
+    private static void recoverSwaps(Disk disk, List<Path> readable) {
         try {
             ReplicaSwap.recover(disk, readable);
         } catch (IOException e) {

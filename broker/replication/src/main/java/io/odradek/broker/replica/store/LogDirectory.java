@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -91,9 +92,13 @@ public final class LogDirectory {
 
     /** Reads the directory's contents. Blocks; call before anything else uses the directory. */
     static LogDirectory scan(Disk disk, Path path, UUID id) throws IOException {
-        PartitionDirScan scan = PartitionDirScan.of(disk, path);
-        StaleChecksumCleaner.deleteAfterDowngrade(
-                disk, path, scan.partitionDir().values());
+        return scan(disk, path, id, disk.list(path), Runnable::run);
+    }
+
+    /** Like {@link #scan(Disk, Path, UUID)}, given the directory's listing and threads on which to read it. */
+    static LogDirectory scan(Disk disk, Path path, UUID id, List<Path> entries, Executor io) throws IOException {
+        PartitionDirScan scan = PartitionDirScan.of(disk, path, entries, io);
+        StaleChecksumCleaner.deleteAfterDowngrade(disk, path, scan.partitionDir());
         LogDirectory directory = new LogDirectory(disk, path, id, scan.partitionDir(), scan.leftovers());
         if (FailedFlushMarker.exists(disk, path)) {
             directory.rewriteAfterFailedFlush();
@@ -104,19 +109,15 @@ public final class LogDirectory {
     /** Rewrites the logs' unflushed tails after a failed fsync. The marker stays until every log has been rewritten. */
     private void rewriteAfterFailedFlush() throws IOException {
         boolean all = true;
-        for (Map.Entry<Partition, PartitionDirScan.PartitionDir> partition : partitionDir.entrySet()) {
+        for (Partition partition : partitionDir.keySet()) {
             try {
-                FailedFlushMarker.rewriteUnflushed(
-                        disk, partition.getValue().path(), recoveryPoint(partition.getKey()));
+                FailedFlushMarker.rewriteUnflushed(disk, pathOf(partition), recoveryPoint(partition));
             } catch (IOException e) {
                 if (LogException.categoryOf(e) != LogException.Category.BLOCKED) {
                     throw e;
                 }
                 all = false;
-                LOG.warn(
-                        "Failed to rewrite {} after a failed fsync: {}",
-                        partition.getValue().path(),
-                        LogException.reason(e));
+                LOG.warn("Failed to rewrite {} after a failed fsync: {}", pathOf(partition), LogException.reason(e));
             }
         }
         if (all) {
@@ -151,7 +152,7 @@ public final class LogDirectory {
 
     /** The path at which a partition of that name is, or would be. */
     Path pathOf(Partition topicPartition) {
-        return path.resolve(topicPartition.topic() + "-" + topicPartition.partition());
+        return PartitionDirScan.pathOf(path, topicPartition);
     }
 
     public boolean holds(PartitionLog replica) {

@@ -102,8 +102,9 @@ public final class StartupRecovery {
                             directory, partition, found.topicId().get()));
                     unrequestedTopics.add(partition.topic());
                     state.unopened++;
-                } else if (state.needsJournal == null && journals.mayBeNeededBy(directory, found.path())) {
-                    state.needsJournal = found.path();
+                } else if (state.needsJournal == null
+                        && journals.mayBeNeededBy(directory, directory.pathOf(partition))) {
+                    state.needsJournal = directory.pathOf(partition);
                 }
             });
             total += state.unopened;

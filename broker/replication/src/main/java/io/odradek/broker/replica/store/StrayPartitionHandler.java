@@ -83,7 +83,7 @@ final class StrayPartitionHandler {
                 } else {
                     LOG.warn(
                             "Ignoring the unreadable directory {}, because its topic" + " cannot be determined.",
-                            found.path());
+                            directory.pathOf(partition));
                 }
             });
         }
@@ -133,7 +133,7 @@ final class StrayPartitionHandler {
                         if (directory.isOnline()) {
                             partitions.renameAsStray(
                                     directory,
-                                    partitionDir.path(),
+                                    directory.pathOf(partition),
                                     partitionDir.topicId().orElse(Uuids.ZERO));
                         }
                         control.execute(() -> serializer.finished(partition));

@@ -4,9 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.broker.support.ManualShard;
+import io.odradek.common.id.KafkaUuid;
 import io.odradek.log.io.Disk;
 import io.odradek.log.io.DiskFile;
 import io.odradek.log.io.NioDisk;
@@ -26,6 +29,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -87,6 +91,69 @@ final class PartitionDirScanTest {
         assertEquals(Set.of(ORDERS), scanned.partitionDir().keySet());
         assertEquals(List.of(), scanned.leftovers());
         foreign.forEach(path -> assertTrue(Files.exists(path), path::toString));
+    }
+
+    /** Partition directories that hold only their topic id, enough for three I/O tasks. */
+    private int createManyPartitions() throws IOException {
+        int count = 2 * PartitionDirScan.ENTRIES_PER_TASK + 1;
+        for (int i = 0; i < count; i++) {
+            Files.writeString(
+                    createDirectory("orders-" + i).resolve("partition.metadata"),
+                    "version: 0\ntopic_id: " + KafkaUuid.print(TOPIC) + "\n");
+        }
+        return count;
+    }
+
+    @Test
+    void manyPartitionsAreScannedInParallelWithOneReadEach() throws IOException {
+        int count = createManyPartitions();
+        var operations = new AtomicInteger();
+        Disk disk = new WrappedDisk(new NioDisk()) {
+            @Override
+            public DiskFile open(Path path, Mode mode) throws IOException {
+                operations.incrementAndGet();
+                return super.open(path, mode);
+            }
+
+            @Override
+            public boolean isDirectory(Path path) throws IOException {
+                operations.incrementAndGet();
+                return super.isDirectory(path);
+            }
+
+            @Override
+            public List<Path> list(Path path) throws IOException {
+                operations.incrementAndGet();
+                return super.list(path);
+            }
+        };
+        var tasks = new AtomicInteger();
+        PartitionDirScan scan = PartitionDirScan.of(disk, directory, new NioDisk().list(directory), task -> {
+            tasks.incrementAndGet();
+            Thread.ofPlatform().start(task);
+        });
+        assertEquals(count, scan.partitionDir().size());
+        assertEquals(
+                Set.of(new PartitionDirScan.PartitionDir(Optional.of(TOPIC), true)),
+                Set.copyOf(scan.partitionDir().values()));
+        assertEquals(count, operations.get());
+        assertEquals(3, tasks.get());
+    }
+
+    @Test
+    void diskFailureInOneTaskFailsTheScan() throws IOException {
+        createManyPartitions();
+        var failure = new IOException("Input/output error");
+        Disk disk = new WrappedDisk(new NioDisk()) {
+            @Override
+            public DiskFile open(Path path, Mode mode) throws IOException {
+                if (path.startsWith(directory.resolve("orders-400"))) {
+                    throw failure;
+                }
+                return super.open(path, mode);
+            }
+        };
+        assertSame(failure, assertThrows(IOException.class, () -> scan(disk)));
     }
 
     @Test
