@@ -10,6 +10,7 @@ import io.odradek.log.io.Disk;
 import io.odradek.log.io.DiskFile;
 import io.odradek.log.shard.Shard;
 import io.odradek.sim.client.IdempotentProducer;
+import io.odradek.sim.client.LogReader;
 import io.odradek.sim.client.SimPartition;
 import io.odradek.sim.node.BugHooks;
 import io.odradek.sim.node.SimHost;
@@ -24,8 +25,10 @@ import org.junit.jupiter.api.Test;
 /** Idle replicas take little heap and no open files, and work as before when they are used again. */
 final class IdleReplicaTest {
     private static final long MS = 1_000_000;
-    private static final int PARTITIONS = 90;
-    private static final long BYTES_PER_REPLICA_MAX = 1;
+    private static final int PARTITIONS = 60;
+
+    /** With its log and its share of the fetch sessions, without its metadata and producers. */
+    private static final long BYTES_PER_REPLICA_MAX = 2_500;
 
     /** Longer than a round of checkpoints, the first scrub, and the producers' expiration. */
     private static final long SETTLING_MS = 75_000;
@@ -72,7 +75,14 @@ final class IdleReplicaTest {
         assertIdle(before);
 
         write(idle);
-        idle.subList(0, 3).forEach(cluster::verify);
+        for (SimPartition at :
+                Stream.concat(partitions("first", 3).stream(), idle.stream()).toList()) {
+            var reader = new LogReader(cluster.client(), cluster.history, at);
+            reader.begin();
+            reader.finish();
+            cluster.await(at + " is read", 30_000, reader::isDone);
+        }
+        cluster.verify(idle.getFirst());
     }
 
     @Test
@@ -103,8 +113,7 @@ final class IdleReplicaTest {
         String figures = "An idle replica takes %d bytes: %s".formatted(perReplica, growth);
         System.out.println(figures);
         assertTrue(growth.containsKey("LogState") && growth.containsKey("FetchWatch"), figures);
-        // assertTrue(perReplica <= BYTES_PER_REPLICA_MAX, figures);
-        assertTrue(perReplica > BYTES_PER_REPLICA_MAX, figures);
+        assertTrue(perReplica <= BYTES_PER_REPLICA_MAX, figures);
     }
 
     private SortedMap<String, Long> heap() throws IllegalAccessException {

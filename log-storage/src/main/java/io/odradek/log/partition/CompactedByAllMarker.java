@@ -3,7 +3,6 @@ package io.odradek.log.partition;
 import io.odradek.log.segment.SegmentFiles;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.TreeSet;
 
 /**
  * An empty file {@code OFFSET.compacted}, which records that every replica has compacted its log below that offset, so
@@ -15,7 +14,7 @@ final class CompactedByAllMarker {
     private final LogState parts;
 
     /** The offsets of the files. There are several only after a crash or a failed rename. */
-    private final TreeSet<Long> files = new TreeSet<>();
+    private final SortedOffsets files = new SortedOffsets();
 
     CompactedByAllMarker(LogState parts) {
         this.parts = parts;
@@ -26,7 +25,7 @@ final class CompactedByAllMarker {
     }
 
     long offset() {
-        return files.isEmpty() ? 0 : files.last();
+        return Math.max(0, files.last());
     }
 
     /** Becomes durable with the next flush, and before compaction replaces a segment. */
@@ -43,15 +42,16 @@ final class CompactedByAllMarker {
     }
 
     private void moveTo(long offset) throws IOException {
-        while (files.size() > 1) {
-            Path outdated = path(files.first());
+        long current = offset();
+        for (long earlier : files.between(0, current)) {
+            Path outdated = path(earlier);
             if (parts.disk.exists(outdated)) {
                 parts.disk.delete(outdated);
             }
-            files.removeFirst();
+            files.remove(earlier);
         }
-        MarkerFiles.move(parts.disk, path(offset()), path(offset));
-        files.clear();
+        MarkerFiles.move(parts.disk, path(current), path(offset));
+        files.remove(current);
         files.add(offset);
         parts.dirty.directories.add(parts.directory);
     }

@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class ProducerStateTable {
 
-    private final Map<Long, ProducerEntry> entries = new HashMap<>(2);
+    /** Shared and immutable while it is empty; {@link #put} replaces it. */
+    private Map<Long, ProducerEntry> entries = Collections.emptyMap();
 
     /** Null while there are none, as in most logs. */
     private @Nullable UndecidedTransactions transactions;
@@ -29,6 +30,13 @@ final class ProducerStateTable {
 
     /** No marker came after this offset. */
     private long lastMarker = -1;
+
+    private void put(ProducerEntry entry) {
+        if (entries.isEmpty()) {
+            entries = new HashMap<>(2);
+        }
+        entries.put(entry.producerId(), entry);
+    }
 
     private UndecidedTransactions transactions() {
         if (transactions == null) {
@@ -139,7 +147,7 @@ final class ProducerStateTable {
         ProducerEntry entry = find(id);
         if (entry == null) {
             entry = new ProducerEntry(id, batch.producerEpoch(), batch.baseOffset());
-            entries.put(id, entry);
+            put(entry);
             latest = entry;
         }
         entry.epoch(batch.producerEpoch());
@@ -160,7 +168,11 @@ final class ProducerStateTable {
     AbortedTransaction updateMarker(RecordBatchView batch, TransactionMarker marker, long nowMs) {
         long id = batch.producerId();
         lastMarker = batch.baseOffset();
-        ProducerEntry entry = entries.computeIfAbsent(id, _ -> new ProducerEntry(id, batch.producerEpoch()));
+        ProducerEntry entry = entries.get(id);
+        if (entry == null) {
+            entry = new ProducerEntry(id, batch.producerEpoch());
+            put(entry);
+        }
         entry.epoch(batch.producerEpoch());
         entry.coordinatorEpoch(marker.coordinatorEpoch());
         entry.lastMarker(lastMarker);
@@ -195,7 +207,7 @@ final class ProducerStateTable {
 
     /** Restores an entry from a snapshot. */
     void restore(ProducerEntry entry) {
-        entries.put(entry.producerId(), entry);
+        put(entry);
         if (entry.transactionStart() >= 0) {
             transactions().begin(entry.transactionStart());
         }
@@ -214,6 +226,9 @@ final class ProducerStateTable {
     /** Expires producers that have been inactive for {@code expirationMs}, unless they have an open transaction. */
     void expire(long nowMs, long expirationMs, ToLongFunction<ProducerEntry> lastActiveMs) {
         entries.values().removeIf(e -> e.transactionStart() < 0 && nowMs - lastActiveMs.applyAsLong(e) >= expirationMs);
+        if (entries.isEmpty()) {
+            entries = Collections.emptyMap();
+        }
         latest = null;
     }
 
@@ -269,7 +284,7 @@ final class ProducerStateTable {
     }
 
     void clear() {
-        entries.clear();
+        entries = Collections.emptyMap();
         transactions = null;
         latest = null;
         lastMarker = -1;
