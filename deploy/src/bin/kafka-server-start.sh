@@ -39,7 +39,25 @@ find_logs node
 
 # The serial collector stops a node for seconds when it has more than a gigabyte to go through.
 large_heap='-Xmx(([2-9]|[1-9][0-9]+)[gG]|([2-9][0-9]{3}|[1-9][0-9]{4,})[mM])( |$)'
-if [ -n "$collector" ] && [[ ${KAFKA_HEAP_OPTS:-} =~ $large_heap ]]; then collector='-XX:+UseG1GC -XX:MaxGCPauseMillis=20'; fi
+g1='-XX:+UseG1GC -XX:MaxGCPauseMillis=20'
+# By default the heap is half of the machine's or container's memory, up to a limit: the JVM knows every kind of cgroup. G1 costs an idle
+# node 40 MiB, so it is the default only where that is negligible. The serial collector frees its old generation only when that is full,
+# so it gets survivor spaces that hold 10,000 waiting fetches until they complete.
+heap_options='-Xm[nsx]|-XX:(Max|Min|Initial)(HeapSize|RAMPercentage)|-XX:((Max)?NewSize|NewRatio|SurvivorRatio)'
+other_jvm_options
+if [ -n "${KAFKA_HEAP_OPTS:-}" ]; then
+  heap=$KAFKA_HEAP_OPTS
+  if [ -n "$collector" ] && [[ $heap =~ $large_heap ]]; then collector=$g1; fi
+elif [[ $REPLY == *-XX:MaxRAMPercentage=* ]]; then
+  heap=-Xms32m collector=
+elif has_large_memory /proc/meminfo /sys/fs/cgroup/memory.max /sys/fs/cgroup/memory/memory.limit_in_bytes; then
+  heap='-Xms32m -XX:MaxRAMPercentage=50 -XX:ErgoHeapSizeLimit=4g' collector=${collector:+$g1}
+else
+  heap='-Xms32m -XX:MaxRAMPercentage=50 -XX:ErgoHeapSizeLimit=2g'
+  if [ -n "$collector" ] && ! [[ $REPLY =~ $heap_options ]]; then
+    collector+=' -Xms56m -Xmn42m -XX:SurvivorRatio=1 -XX:TargetSurvivorRatio=100 -XX:MaxTenuringThreshold=2'
+  fi
+fi
 
 # Serial collection and small objects: a node's data lives outside the heap, and little is allocated per request. Classes get the room
 # they need at once: growing it step by step costs a full collection each.
@@ -64,7 +82,7 @@ other_jvm_options
 if [[ "$REPLY ${KAFKA_JMX_OPTS:-}" == *-Djava.security.properties=* ]]; then security_properties=(); fi
 # Options are lists of words.
 # shellcheck disable=SC2046,SC2206,SC2207
-command=("$java" ${KAFKA_HEAP_OPTS:--Xms32m -Xmx1g} $performance -XX:+ExitOnOutOfMemoryError
+command=("$java" $heap $performance -XX:+ExitOnOutOfMemoryError
   "-XX:OnOutOfMemoryError=echo 'This node is exiting because its heap is exhausted: raise -Xmx in KAFKA_HEAP_OPTS.' | tee -a '$logs/server.log'"
   -XX:+IgnoreUnrecognizedVMOptions --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow
   $(management_module "$java") "${aot_options[@]}" ${KAFKA_GC_LOG_OPTS:-} $(jmx_options "$java") ${KAFKA_JMX_OPTS:-}

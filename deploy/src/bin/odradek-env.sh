@@ -89,6 +89,16 @@ case "${KAFKA_HEAP_OPTS:-} ${KAFKA_GC_LOG_OPTS:-} ${KAFKA_JMX_OPTS:-} ${KAFKA_OP
   *) collector=-XX:+UseSerialGC ;;
 esac
 
+# Whether the meminfo file $1 shows a machine of the 32 GiB class or above, and none of the other files has a lower cgroup limit.
+has_large_memory() {
+  local least_kib=$((30 << 20)) name kib file bytes
+  { read -r name kib _ < "$1"; } 2> /dev/null || return 1
+  [[ $name == MemTotal: && $kib =~ ^[0-9]+$ ]] && [ "$kib" -ge $least_kib ] || return 1
+  for file in "${@:2}"; do
+    if { read -r bytes < "$file"; } 2> /dev/null && [[ $bytes =~ ^[0-9]{1,18}$ ]] && [ $((bytes >> 10)) -lt $least_kib ]; then return 1; fi
+  done
+}
+
 # Whether the JDK's defaults (a password and TLS) apply to JMX in Java $1. Apache Kafka's scripts leave them on whenever KAFKA_JMX_OPTS is
 # set. Here they stay on unless that variable has no security setting and the JDK has no password file, where the JVM would not start.
 jmx_is_secured() {

@@ -8,7 +8,9 @@ env:
   - {name: PODS_DOMAIN, value: {{ include "odradek.podsDomain" . | quote }}}
   - {name: CLUSTER_ID, value: {{ include "odradek.clusterId" . | quote }}}
   - {name: KAFKA_CONTROLLER_QUORUM_VOTERS, value: {{ include "odradek.voters" . | quote }}}
-  - {name: KAFKA_HEAP_OPTS, value: -Xms32m -Xmx{{ .Values.heap }}}
+  {{- with .Values.heap }}
+  - {name: KAFKA_HEAP_OPTS, value: -Xms32m -Xmx{{ . }}}
+  {{- end }}
   {{- if eq (toString .Values.logFormat) "json" }}
   - {name: ODRADEK_LOG_FORMAT, value: json}
   {{- end }}
