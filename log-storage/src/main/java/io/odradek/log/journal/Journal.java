@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * fsyncs its own segment if the journal does not accept the data.
  *
  * <p>After a restart it restores the bytes that a power loss took from segments ({@link #replay}), and accepts no
- * writes before {@link #begin}. Thread-safe: {@link #write} holds its own lock, and event loops never wait for a lock
+ * writes before {@link #begin}. Thread-safe: calls of {@link #write} may overlap, and event loops never wait for a lock
  * that is held during disk I/O.
  */
 public final class Journal {
@@ -35,7 +35,8 @@ public final class Journal {
     private volatile @Nullable JournalMaintenance upkeep;
     private volatile Consumer<IOException> onFailure = _ -> {};
     private volatile @Nullable IOException failure;
-    private @Nullable JournalAppender appender;
+    private final JournalAppenders appenders;
+    private final JournalOverlap overlap = new JournalOverlap();
 
     /** Receives replayed bytes that belong at {@code position} of a segment. */
     public interface Sink {
@@ -49,6 +50,7 @@ public final class Journal {
         this.directory = directory;
         this.path = directory.resolve(NAME);
         this.backlog = new JournalBacklog(disk, path);
+        this.appenders = new JournalAppenders(disk, path);
     }
 
     /**
@@ -120,12 +122,18 @@ public final class Journal {
         return activeUpkeep != null && length <= Math.min(JournalEntry.LENGTH_MAX, activeUpkeep.partBytes() / 2);
     }
 
+    /** Tells callers of {@link #write} whether their writes should overlap. */
+    public JournalOverlap overlap() {
+        return overlap;
+    }
+
     /**
-     * Makes ranges durable, each of a length that the journal {@link #takes}. Blocks.
+     * Makes ranges durable, each of a length that the journal {@link #takes}. Blocks. Concurrent calls may complete in
+     * any order.
      *
      * @return how many were written, counting from the first; there was no space for the rest
      */
-    public synchronized int write(List<Piece> pieces) throws IOException {
+    public int write(List<Piece> pieces) throws IOException {
         requireHealthy();
         JournalMaintenance activeUpkeep = upkeep;
         if (activeUpkeep == null || pieces.isEmpty()) {
@@ -134,8 +142,10 @@ public final class Journal {
         try {
             return write(pieces, activeUpkeep);
         } catch (DiskFullException | OpenFilesException e) {
-            // Copy-on-write file systems need free space even to overwrite a block. The next write starts a new part.
-            closeFile();
+            // Copy-on-write file systems need free space even to overwrite a block.
+            synchronized (this) {
+                appenders.close();
+            }
             return 0;
         } catch (IOException e) {
             onFailure(e);
@@ -145,15 +155,39 @@ public final class Journal {
         }
     }
 
+    /** The entries get their place under the lock, and are committed outside it. */
     private int write(List<Piece> pieces, JournalMaintenance activeUpkeep) throws IOException {
-        JournalAppender to = appender;
-        if (to == null) {
-            to = new JournalAppender(disk.open(path, Disk.Mode.BLOCKS), activeUpkeep.partBytes());
-            appender = to;
+        JournalAppender to = null;
+        try {
+            int taken;
+            synchronized (this) {
+                if (upkeep == null) {
+                    return 0; // Closed meanwhile.
+                }
+                to = appenders.acquire(activeUpkeep.partBytes());
+                requireHealthy();
+                taken = add(pieces, to, activeUpkeep);
+            }
+            to.commit();
+            return taken;
+        } catch (DiskFullException | OpenFilesException e) {
+            throw e;
+        } catch (IOException e) {
+            halt(e); // Before another writer can get this appender.
+            throw e;
+        } finally {
+            if (to != null) {
+                to.release();
+            }
         }
+    }
+
+    private int add(List<Piece> pieces, JournalAppender to, JournalMaintenance activeUpkeep) throws IOException {
         int taken = 0;
         for (Piece piece : pieces) {
             if (!to.fits(piece)) {
+                // A stalled write must not still be in flight when the ring comes back to its blocks.
+                appenders.awaitOthers(to);
                 long next = activeUpkeep.advance();
                 if (next < 0) {
                     break;
@@ -164,7 +198,6 @@ public final class Journal {
             activeUpkeep.noteWritten(piece);
             taken++;
         }
-        to.commit();
         return taken;
     }
 
@@ -220,21 +253,13 @@ public final class Journal {
         if (activeUpkeep != null) {
             activeUpkeep.stop();
         }
-        closeFile();
+        appenders.close();
         if (clean && backlog == null && failure == null) {
             // A log may have been closed earlier without an fsync, for example during a move to another directory.
             for (Path segment : activeUpkeep == null ? List.<Path>of() : activeUpkeep.unsynced()) {
                 Fsync.byPath(disk, segment);
             }
             disk.delete(path);
-        }
-    }
-
-    private void closeFile() throws IOException {
-        JournalAppender open = appender;
-        appender = null;
-        if (open != null) {
-            open.close();
         }
     }
 

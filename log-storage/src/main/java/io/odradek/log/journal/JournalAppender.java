@@ -4,23 +4,33 @@ import io.odradek.log.io.Disk;
 import io.odradek.log.io.DiskFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.concurrent.Semaphore;
 
 /**
  * Appends entries to the journal in whole blocks; a partly filled block is rewritten with its earlier contents. Entries
- * are durable once {@link #commit} returns. Confined to the journal's single writer.
+ * are durable once {@link #commit} returns. Confined to the thread that has acquired it.
  */
 final class JournalAppender {
-    private static final int BUFFER_BYTES = 512 << 10;
+    private static final int INITIAL_BUFFER_BYTES = 512 << 10;
+
+    /** The buffer grows on demand, because each write of a full buffer is a round trip to the disk. */
+    private static final int MAX_BUFFER_BYTES = 4 << 20;
+
     private static final byte[] ZEROS = new byte[Disk.BLOCK_BYTES];
 
     private final DiskFile file;
     private final int partBytes;
-    private final ByteBuffer buffer;
+    private ByteBuffer buffer;
+    private final Semaphore available = new Semaphore(1);
 
     /** The file position of the start of the buffer. */
     private long start;
 
     private long partEnd;
+
+    /** The file position after the last entry. Unlike {@link #start}, a commit does not change it. */
+    private long entriesEnd;
+
     private int used;
     private boolean unwritten;
     private boolean unsynced;
@@ -28,8 +38,36 @@ final class JournalAppender {
     JournalAppender(DiskFile file, int partBytes) {
         this.file = file;
         this.partBytes = partBytes;
-        int capacity = Math.min(BUFFER_BYTES, partBytes);
-        this.buffer = ByteBuffer.allocateDirect(capacity + Disk.BLOCK_BYTES).alignedSlice(Disk.BLOCK_BYTES);
+        this.buffer = allocate(Math.min(INITIAL_BUFFER_BYTES, partBytes));
+    }
+
+    private static ByteBuffer allocate(int capacity) {
+        return ByteBuffer.allocateDirect(capacity + Disk.BLOCK_BYTES).alignedSlice(Disk.BLOCK_BYTES);
+    }
+
+    boolean tryAcquire() {
+        return available.tryAcquire();
+    }
+
+    void acquire() {
+        available.acquireUninterruptibly();
+    }
+
+    void release() {
+        available.release();
+    }
+
+    /** Continues in the first block that {@code previous}, which may be committing, does not use. */
+    void continueAfter(JournalAppender previous) {
+        moveTo(Math.ceilDiv(previous.entriesEnd, Disk.BLOCK_BYTES) * Disk.BLOCK_BYTES, previous.partEnd);
+    }
+
+    private void moveTo(long at, long newPartEnd) {
+        start = at;
+        entriesEnd = at;
+        partEnd = newPartEnd;
+        used = 0;
+        unwritten = false;
     }
 
     /** Returns whether the entry fits into the current part of the ring. */
@@ -39,9 +77,7 @@ final class JournalAppender {
 
     void beginPart(long at) throws IOException {
         write();
-        start = at;
-        partEnd = at + partBytes;
-        used = 0;
+        moveTo(at, at + partBytes);
     }
 
     /**
@@ -50,6 +86,9 @@ final class JournalAppender {
      */
     void add(Piece piece) throws IOException {
         int size = JournalEntry.HEADER_BYTES + piece.length();
+        if (used + size > buffer.capacity() && buffer.capacity() < MAX_BUFFER_BYTES) {
+            buffer = allocate(Math.min(2 * buffer.capacity(), MAX_BUFFER_BYTES)).put(0, buffer, 0, used);
+        }
         if (used + size > buffer.capacity()) {
             write();
         }
@@ -64,6 +103,7 @@ final class JournalAppender {
         new JournalEntry(piece.ticket(), piece.baseOffset(), piece.position(), piece.length(), checksum)
                 .write(buffer, used);
         used += size;
+        entriesEnd = start + used;
         unwritten = true;
     }
 

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * continue, and {@link PartitionLog#completeFlush} applies its result on the event loop.
  */
 public final class FlushTask {
+    private final LogFlusher flusher;
     private final Disk disk;
     private final Path directory;
     private final @Nullable Journal journal;
@@ -28,6 +29,7 @@ public final class FlushTask {
     private boolean synced;
     private boolean journaled;
     private boolean ran;
+    private boolean released;
     private @Nullable IOException failure;
 
     /**
@@ -64,11 +66,13 @@ public final class FlushTask {
      * @param piece the unflushed range, if the journal can make it durable
      */
     FlushTask(
+            LogFlusher flusher,
             LogState log,
             LogPosition position,
             List<SharedFile> files,
             AuxiliaryWrites auxiliary,
             @Nullable Piece piece) {
+        this.flusher = flusher;
         this.disk = log.disk;
         this.directory = log.directory;
         this.journal = log.ticket.journal();
@@ -98,6 +102,14 @@ public final class FlushTask {
     }
 
     /**
+     * Whether {@link PartitionLog#beginFlush} may be called although this task is in flight: there are new records, and
+     * all flushes of the log go through the journal. They may then run and complete in any order. Call it on the event loop.
+     */
+    public boolean mayBeOverlapped() {
+        return flusher.mayOverlapFlush();
+    }
+
+    /**
      * Runs tasks of the same {@link #journal} with a single journal write, instead of {@link #run}. Tasks for which the
      * journal has no space still need {@link #run}: see {@link #hasRun}.
      */
@@ -124,6 +136,14 @@ public final class FlushTask {
      * the event loop.
      */
     public void run() {
+        // Overlapping flushes that the journal refused fsync the same descriptor. The kernel reports an error to only one
+        // of them, which must halt the journal before the next checks it. The event loop never takes this lock.
+        synchronized (flusher) {
+            syncOwnFiles();
+        }
+    }
+
+    private void syncOwnFiles() {
         try {
             for (SharedFile file : files) {
                 file.file().sync();
@@ -218,7 +238,13 @@ public final class FlushTask {
         return failure;
     }
 
+    @SuppressWarnings("ReferenceEquality") // Each log has one flusher.
+    boolean isInFlightFor(LogFlusher owner) {
+        return flusher == owner && !released;
+    }
+
     void release() throws IOException {
+        released = true;
         for (SharedFile file : files) {
             file.release();
         }

@@ -3,6 +3,7 @@ package io.odradek.log.partition;
 import io.odradek.log.io.Disk;
 import io.odradek.log.io.Fsync;
 import io.odradek.log.journal.Journal;
+import io.odradek.log.journal.JournalOverlap;
 import io.odradek.log.journal.Piece;
 import io.odradek.log.segment.Segment;
 import java.io.IOException;
@@ -21,6 +22,12 @@ public final class JournalTicket {
     private static final String SUFFIX = ".journal-ticket";
     private static final int DIGITS = 16;
 
+    /**
+     * Replay needs a segment's entries to end in the order in which they start. Overlapping flushes all continue from
+     * the same durable position, so the first starts this many bytes before it, and each further one a byte later.
+     */
+    private static final int LEAD_BYTES = JournalOverlap.MAX_WRITES - 1;
+
     private final Disk disk;
     private final Path directory;
     private final @Nullable Journal journal;
@@ -28,6 +35,9 @@ public final class JournalTicket {
 
     /** Where the last flush ended. */
     private SegmentPosition durable = new SegmentPosition(-1, 0);
+
+    /** How many ranges have been created since {@link #durable} changed. */
+    private int ranges;
 
     /** The segment with bytes that are durable only in the journal. After a roll, the next flush fsyncs it. */
     private @Nullable Path unsynced;
@@ -101,25 +111,45 @@ public final class JournalTicket {
         return held.isPresent();
     }
 
-    /** Returns the range appended since the last flush, or null if the journal cannot take it. */
+    /** Returns whether {@link #unflushedRange} has a range. */
+    boolean hasUnflushedRange(Segment active) {
+        return journal != null
+                && held.isPresent()
+                && durable.baseOffset == active.baseOffset()
+                && active.sizeInBytes() > durable.position
+                && ranges <= Math.min(LEAD_BYTES, durable.position)
+                && journal.takes(active.sizeInBytes() - rangeStart());
+    }
+
+    private int rangeStart() {
+        return Math.max(0, durable.position - LEAD_BYTES) + ranges;
+    }
+
+    /** The bytes of the segment that no completed flush covers. */
+    int unflushedBytes(Segment active) {
+        return active.sizeInBytes() - durable.position;
+    }
+
+    /**
+     * Returns the range appended since the last completed flush, or null if the journal cannot take it. It includes
+     * what flushes in flight are writing, so that a power loss cannot leave a gap, whichever of them completes.
+     */
     @Nullable
     Piece unflushedRange(Segment active) throws IOException {
-        int length = active.sizeInBytes() - durable.position;
-        if (journal == null
-                || held.isEmpty()
-                || durable.baseOffset != active.baseOffset()
-                || length <= 0
-                || !journal.takes(length)) {
+        if (!hasUnflushedRange(active)) {
             return null;
         }
-        unsynced = active.path();
-        return new Piece(
+        int start = rangeStart();
+        var piece = new Piece(
                 held.getAsLong(),
                 active.path(),
                 active.sharedFile().file(),
                 active.baseOffset(),
-                durable.position,
-                length);
+                start,
+                active.sizeInBytes() - start);
+        unsynced = active.path();
+        ranges++;
+        return piece;
     }
 
     /** Returns whether a flush of the log's own files must fsync {@code active} even though nothing was appended. */
@@ -140,12 +170,16 @@ public final class JournalTicket {
 
     /** Records that the log is durable in the journal up to {@code end}. */
     void journaled(SegmentPosition end) {
-        durable = end;
+        if (end.position > durable.position) { // Overlapping flushes complete in any order.
+            durable = end;
+            ranges = 0;
+        }
     }
 
     /** Records that the log's own files are durable up to {@code end} and that {@code change} was applied. */
     void synced(SegmentPosition end, Change change) {
         durable = end;
+        ranges = 0;
         if (journal != null && unsynced != null) {
             journal.synced(unsynced);
         }

@@ -2,18 +2,29 @@ package io.odradek.log.partition;
 
 import io.odradek.log.io.Invariants;
 import io.odradek.log.io.SharedFile;
+import io.odradek.log.journal.JournalOverlap;
 import io.odradek.log.journal.Piece;
 import io.odradek.log.segment.Segment;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** Creates and completes a log's group commits (fsync) and checkpoints. Confined to the log. */
 final class LogFlusher {
+    /** An overlapping flush writes the bytes of those in flight again, which is worth it only for a few. */
+    private static final int MAX_OVERLAPPING_BYTES = 64 << 10;
 
     private final LogState parts;
-    private @Nullable FlushTask inFlight;
+    private int inFlight;
+
+    /** The end offset of the newest flush in flight. */
+    private long flushingTo;
+
+    /** Whether the flush in flight fsyncs the log's own files. No other may overlap it. */
+    private boolean exclusive;
+
+    /** Whether flushes have overlapped since none was in flight. */
+    private boolean overlapped;
 
     LogFlusher(LogState parts) {
         this.parts = parts;
@@ -69,7 +80,19 @@ final class LogFlusher {
 
     /** See {@link PartitionLog#isFlushing}. */
     boolean isFlushing() {
-        return inFlight != null;
+        return inFlight > 0;
+    }
+
+    /** See {@link FlushTask#mayBeOverlapped}. */
+    boolean mayOverlapFlush() {
+        if (inFlight == 0 || inFlight >= JournalOverlap.MAX_WRITES || exclusive || !parts.health.isUsable()) {
+            return false;
+        }
+        Segment active = parts.segments.active();
+        return end() > flushingTo
+                && !needsOwnFsync()
+                && parts.ticket.hasUnflushedRange(active)
+                && parts.ticket.unflushedBytes(active) <= MAX_OVERLAPPING_BYTES;
     }
 
     /**
@@ -77,7 +100,7 @@ final class LogFlusher {
      */
     private FlushTask begin(boolean checkpoint, boolean staysOpen) throws LogException {
         parts.health.requireUsable();
-        Invariants.check(inFlight == null, "a flush of this log is already in flight");
+        Invariants.check(inFlight == 0 || (!checkpoint && mayOverlapFlush()), "a flush of this log is already in flight");
         Segment active = parts.segments.active();
         var position = new FlushTask.LogPosition(
                 end(), JournalTicket.SegmentPosition.endOf(active), parts.truncation.count(), checkpoint);
@@ -86,12 +109,14 @@ final class LogFlusher {
             FlushTask task = piece == null
                     ? ownFilesTask(active, position, staysOpen)
                     : new FlushTask(
-                            parts,
+                            this, parts,
                             position,
                             List.of(active.sharedFile().retain()),
                             FlushTask.AuxiliaryWrites.NONE,
                             piece);
-            inFlight = task;
+            overlapped = inFlight++ > 0;
+            exclusive = piece == null;
+            flushingTo = position.endOffset();
             return task;
         } catch (IOException e) {
             throw parts.health.failed(e, "flush the indexes of");
@@ -129,15 +154,16 @@ final class LogFlusher {
                 indexed);
         parts.dirty.sealed.clear();
         parts.dirty.directories.clear();
-        return new FlushTask(parts, position, files, auxiliary, null);
+        return new FlushTask(this, parts, position, files, auxiliary, null);
     }
 
     /** See {@link PartitionLog#completeFlush}. */
     @SuppressWarnings("ReferenceEquality") // Tests for this exact exception instance.
     void completeFlush(FlushTask task) throws LogException {
         Invariants.check(
-                task == inFlight && task.hasRun(), "the completed flush is not the one in flight, or has not run");
-        inFlight = null;
+                task.isInFlightFor(this) && task.hasRun(),
+                "the completed flush is not the one in flight, or has not run");
+        inFlight--;
         IOException failure = task.failure();
         try {
             task.release();
@@ -160,7 +186,8 @@ final class LogFlusher {
             }
             if (!current) {
                 parts.ticket.discard(task.ticketChange());
-            } else if (task.isJournaled()) {
+            } else if (task.isJournaled() || overlapped) {
+                // Even if this task fsynced the segment, others may have later bytes only in the journal.
                 parts.ticket.journaled(task.end());
             } else {
                 parts.ticket.synced(task.end(), task.ticketChange());

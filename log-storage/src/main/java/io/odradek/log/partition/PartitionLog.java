@@ -543,8 +543,8 @@ public final class PartitionLog {
     // ------------------------------------------------------------------ flush
 
     /**
-     * Begins a group commit of everything appended so far. At most one may be in flight; it ends with
-     * {@link #completeFlush}.
+     * Begins a group commit of everything appended so far. It ends with {@link #completeFlush}. No other may be in
+     * flight, unless that one {@link FlushTask#mayBeOverlapped}.
      */
     public FlushTask beginFlush() throws LogException {
         return flusher.beginFlush();

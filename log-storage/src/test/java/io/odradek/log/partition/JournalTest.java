@@ -18,12 +18,14 @@ import io.odradek.log.segment.SegmentFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,8 +39,8 @@ final class JournalTest {
     private static final int SMALL = 64 << 10;
     private static final int LARGE = 16 << 20;
 
-    private final SimDisk sim = new SimDisk(new SplittableRandom(1));
-    private final Deque<Runnable> maintenanceTasks = new ArrayDeque<>();
+    private SimDisk sim = new SimDisk(new SplittableRandom(1));
+    private final Deque<Runnable> maintenanceTasks = new ConcurrentLinkedDeque<>();
     private final List<IOException> failures = new ArrayList<>();
     private final List<PartitionLog> logs = new ArrayList<>();
     private Disk disk = sim;
@@ -161,6 +163,116 @@ final class JournalTest {
         assertEquals(condition, logs.getFirst().integrity().condition());
         assertEquals(end, logs.getFirst().logEndOffset());
         assertAllSurvivesAPowerCut();
+    }
+
+    /** The small journal wraps around many times, and is sometimes full. */
+    @Test
+    void overlappingFlushesSurviveAPowerCutWhicheverOfThemHaveRun() throws IOException {
+        var random = new SplittableRandom(1);
+        int overlaps = 0;
+        for (int run = 0; run < 150; run++) {
+            sim = new SimDisk(random.split());
+            disk = sim;
+            startWritten(1, SMALL);
+            PartitionLog log = logs.getFirst();
+            List<FlushTask> inFlight = new ArrayList<>();
+            for (int steps = random.nextInt(400); steps > 0; steps--) {
+                if (random.nextInt(3) == 0) {
+                    log.appendAsLeader(Batches.of(1, value(log.logEndOffset(), random.nextInt(500))), 1, 0);
+                    if (inFlight.isEmpty() || inFlight.getLast().mayBeOverlapped()) {
+                        overlaps += inFlight.isEmpty() ? 0 : 1;
+                        inFlight.add(log.beginFlush());
+                    }
+                } else if (!inFlight.isEmpty()) {
+                    advance(log, inFlight, random.nextInt(inFlight.size()));
+                }
+                if (random.nextInt(20) == 0) {
+                    runMaintenance();
+                }
+            }
+            List<String> flushed = Batches.readAll(log, 0).subList(0, (int) log.flushedOffset());
+            sim.crash();
+            start(1, SMALL);
+            List<String> recovered = records().getFirst();
+            assertTrue(recovered.size() >= flushed.size(), "run " + run + " lost flushed records");
+            assertEquals(flushed, recovered.subList(0, flushed.size()));
+            List<String> findings = logs.getFirst().integrity().findings();
+            assertTrue(findings.stream().noneMatch(finding -> finding.contains("journal")), findings::toString);
+        }
+        assertTrue(overlaps > 1_000, overlaps + " overlaps");
+    }
+
+    /** Runs the task, or completes it if it has run. */
+    private void advance(PartitionLog log, List<FlushTask> inFlight, int index) throws LogException {
+        FlushTask task = inFlight.get(index);
+        if (task.hasRun()) {
+            log.completeFlush(inFlight.remove(index));
+            return;
+        }
+        if (task.journal() != null) {
+            FlushTask.runTogether(journal, List.of(task));
+        }
+        if (!task.hasRun()) {
+            task.run();
+        }
+    }
+
+    @Test
+    void onlyJournalFlushesOverlap() throws IOException {
+        startWritten(1, LARGE);
+        PartitionLog log = logs.getFirst();
+        log.appendAsLeader(Batches.of(1, "a"), 1, 0);
+        FlushTask checkpoint = log.beginCheckpoint();
+        log.appendAsLeader(Batches.of(1, "b"), 1, 0);
+        assertFalse(checkpoint.mayBeOverlapped());
+        checkpoint.run();
+        log.completeFlush(checkpoint);
+
+        FlushTask task = log.beginFlush();
+        assertNotNull(task.journal());
+        assertFalse(task.mayBeOverlapped());
+        log.appendAsLeader(Batches.of(1, "c"), 1, 0);
+        assertTrue(task.mayBeOverlapped());
+        log.truncateTo(log.logEndOffset() - 2);
+        for (int i = 0; i < 3; i++) {
+            log.appendAsLeader(Batches.of(1, "d"), 1, 0);
+            assertFalse(task.mayBeOverlapped());
+        }
+    }
+
+    @Test
+    void concurrentWritersLeaveAJournalThatRestoresEverything(@TempDir Path directory) throws Exception {
+        disk = new NioDisk();
+        root = directory;
+        startWritten(6, LARGE);
+        long first = logs.getFirst().sizeInBytes();
+        try (var threads = Executors.newFixedThreadPool(logs.size())) {
+            List<Future<?>> writers = new ArrayList<>();
+            for (PartitionLog log : logs) {
+                writers.add(threads.submit(() -> {
+                    for (int i = 0; i < 40; i++) {
+                        FlushTask task = append(log, i * 37 % 5_000);
+                        FlushTask.runTogether(journal, List.of(task));
+                        log.completeFlush(task);
+                    }
+                    return null;
+                }));
+            }
+            for (Future<?> writer : writers) {
+                writer.get();
+            }
+        }
+        List<List<String>> written = records();
+        for (int i = 0; i < logs.size(); i++) {
+            logs.get(i).close(false);
+            truncate(segment(i), first);
+        }
+        journal.close(false);
+        start(logs.size(), LARGE);
+        assertEquals(written, records());
+        for (PartitionLog log : logs) {
+            log.close(true);
+        }
     }
 
     @Test

@@ -1,13 +1,15 @@
 package io.odradek.broker.replica.partition;
 
+import io.odradek.log.journal.Journal;
+import io.odradek.log.journal.JournalOverlap;
 import io.odradek.log.partition.FlushTask;
 import io.odradek.log.partition.LogException;
 import io.odradek.log.partition.PartitionLog;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Group commit for one log: one fsync runs at a time, and everything appended meanwhile shares the next. Confined to
- * its event loop.
+ * Group commit for one log: one fsync runs at a time, and everything appended meanwhile shares the next. On a slow
+ * device, small flushes through the journal overlap instead ({@link JournalOverlap}). Confined to its event loop.
  *
  * <p>The fsync runs on an I/O thread, at the cost of two thread wake-ups, because on the event loop a slow disk would
  * stall all its other requests.
@@ -19,6 +21,13 @@ final class GroupCommit {
     private final ShardMaintenance maintenance;
     private final ShardIoScheduler disk;
     private final Runnable onFlushed;
+
+    /** The flush that began last, while any is in flight. */
+    private @Nullable FlushTask newest;
+
+    /** The journal that the last flush used, if any. */
+    private @Nullable Journal journal;
+
     private boolean flushAgain;
     private boolean checkpointDue;
     private @Nullable Runnable whenIdle;
@@ -44,7 +53,7 @@ final class GroupCommit {
         if (host.isClosed() || !(log.needsFlush() || checkpointDue)) {
             return;
         }
-        if (log.isFlushing()) {
+        if (mustWait()) {
             flushAgain = true;
             return;
         }
@@ -53,10 +62,19 @@ final class GroupCommit {
         try {
             FlushTask task = checkpointDue ? log.beginCheckpoint() : log.beginFlush();
             checkpointDue = false;
+            newest = task;
+            journal = task.journal();
             disk.flush(task, this::onFlushDone);
         } catch (LogException e) {
             onFlushFailed(e);
         }
+    }
+
+    private boolean mustWait() {
+        if (checkpointDue || journal == null || !journal.overlap().isEnabled()) {
+            return log.isFlushing();
+        }
+        return (newest != null && !newest.mayBeOverlapped()) || disk.deferFlush(journal, host);
     }
 
     /** The flush has completed or failed. */
@@ -64,7 +82,7 @@ final class GroupCommit {
         maintenance.checkpoints().flushed(host);
         long recoveryPoint = log.recoveryPoint();
         try {
-            log.completeFlush(task);
+            complete(task);
         } catch (LogException e) {
             onFlushFailed(e);
             runIdleCallback();
@@ -83,6 +101,16 @@ final class GroupCommit {
         }
     }
 
+    private void complete(FlushTask task) throws LogException {
+        try {
+            log.completeFlush(task);
+        } finally {
+            if (!log.isFlushing()) {
+                newest = null;
+            }
+        }
+    }
+
     /**
      * Retries a transient failure, because nothing else would trigger another flush for those who wait for this one.
      */
@@ -93,11 +121,11 @@ final class GroupCommit {
         }
     }
 
-    /** Runs the callback of {@link #whenIdle} if there is one, and returns whether there was. */
+    /** Runs the callback of {@link #whenIdle} after the last flush, and returns whether there is one. */
     private boolean runIdleCallback() {
         Runnable next = whenIdle;
-        whenIdle = null;
-        if (next != null) {
+        if (next != null && !log.isFlushing()) {
+            whenIdle = null;
             next.run();
         }
         return next != null;

@@ -11,8 +11,10 @@ import io.odradek.log.partition.SegmentDeletion;
 import io.odradek.log.shard.Shard;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SequencedMap;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -40,6 +42,7 @@ public final class ShardIoScheduler {
     private final LogDirectories directories;
     private final JournalManager journals;
     private final SequencedMap<Journal, List<Flush>> batched = new LinkedHashMap<>();
+    private final Map<Journal, FlushStagger> staggers = new HashMap<>();
     private boolean batching;
     private volatile @Nullable LongConsumer flushTimeListener;
 
@@ -122,13 +125,27 @@ public final class ShardIoScheduler {
         }
     }
 
+    /** See {@link FlushStagger#defer}. */
+    boolean deferFlush(Journal journal, ManagedReplica replica) {
+        return stagger(journal).defer(replica);
+    }
+
+    private FlushStagger stagger(Journal journal) {
+        return staggers.computeIfAbsent(journal, _ -> new FlushStagger(shard, journal.overlap(), this::batchFlushes));
+    }
+
     private void submit(Journal journal, List<Flush> flushes) {
         List<FlushTask> tasks = new ArrayList<>(flushes.size());
         flushes.forEach(flush -> tasks.add(flush.task));
         long startNanos = startTimer();
-        journals.flush(journal, tasks, () -> {
+        FlushStagger stagger = stagger(journal);
+        stagger.onSubmitted();
+        journals.flush(journal, tasks, shard::nanoTime, () -> {
             recordFlushTime(startNanos);
-            shard.execute(() -> batchFlushes(() -> flushes.forEach(this::onJournaled)));
+            shard.execute(() -> {
+                stagger.onCompleted();
+                batchFlushes(() -> flushes.forEach(this::onJournaled));
+            });
         });
     }
 

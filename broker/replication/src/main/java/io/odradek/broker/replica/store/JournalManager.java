@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -85,8 +86,8 @@ public final class JournalManager {
     }
 
     /** See {@link JournalQueue#flush}. */
-    public void flush(Journal journal, List<FlushTask> tasks, Runnable done) {
-        Objects.requireNonNull(queues.get(journal)).flush(tasks, done);
+    public void flush(Journal journal, List<FlushTask> tasks, LongSupplier clock, Runnable done) {
+        Objects.requireNonNull(queues.get(journal)).flush(tasks, clock, done);
     }
 
     /**

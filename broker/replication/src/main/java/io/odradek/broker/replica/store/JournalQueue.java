@@ -1,29 +1,35 @@
 package io.odradek.broker.replica.store;
 
 import io.odradek.log.journal.Journal;
+import io.odradek.log.journal.JournalOverlap;
 import io.odradek.log.partition.FlushTask;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Group commit for the journal (a write-ahead log) of one log directory: flushes that the event loops submit while an
- * fsync is in flight share the next one. Holds at most one task per log. Thread-safe: one lock, held only to add to the
- * lists or to swap them.
+ * Group commit for the journal (a write-ahead log) of one log directory: flushes that the event loops submit while no
+ * write can start share the next one. One write is in flight at a time, or several if {@link JournalOverlap} allows it.
+ * Holds a bounded number of tasks per log. Thread-safe: one lock, held only to add to the lists or to swap them.
  */
 final class JournalQueue {
-    /** After this many rounds the thread is yielded to other work, because there may be only one I/O thread. */
-    private static final int MAX_CONSECUTIVE_ROUNDS = 64;
+    /**
+     * After this long a writer yields its thread to other work, because there may be only one I/O thread, or one for
+     * each overlapping write.
+     */
+    private static final long MAX_CONSECUTIVE_NANOS = 1_000_000;
 
     private final Journal journal;
     private final Executor io;
     private Round next = new Round();
-    private boolean writing;
+    private int writers;
 
-    private record Round(List<FlushTask> tasks, List<Runnable> done) {
-        Round() {
-            this(new ArrayList<>(), new ArrayList<>());
-        }
+    private static final class Round {
+        final List<FlushTask> tasks = new ArrayList<>();
+        final List<Runnable> done = new ArrayList<>();
+        boolean concurrent;
     }
 
     JournalQueue(Journal journal, Executor io) {
@@ -32,41 +38,66 @@ final class JournalQueue {
     }
 
     /**
+     * @param clock returns nanoseconds, on any thread
      * @param done runs on an I/O thread, after {@link FlushTask#runTogether}
      */
-    void flush(List<FlushTask> tasks, Runnable done) {
+    void flush(List<FlushTask> tasks, LongSupplier clock, Runnable done) {
+        @Nullable Round round;
         synchronized (this) {
             next.tasks.addAll(tasks);
             next.done.add(done);
-            if (writing) {
-                return;
-            }
-            writing = true;
+            round = tryStart();
         }
-        io.execute(this::write);
+        if (round != null) {
+            dispatch(round, clock);
+        }
     }
 
-    private void write() {
-        for (int rounds = 0; rounds < MAX_CONSECUTIVE_ROUNDS; rounds++) {
-            if (!writeRound()) {
-                return;
-            }
+    /** Takes the waiting flushes, if there are any and another write may start. Call it with the lock held. */
+    private @Nullable Round tryStart() {
+        if (next.done.isEmpty() || writers >= (journal.overlap().isEnabled() ? JournalOverlap.MAX_WRITES : 1)) {
+            return null;
         }
-        io.execute(this::write);
+        Round round = next;
+        next = new Round();
+        round.concurrent = writers++ > 0;
+        return round;
     }
 
-    /** Returns whether more flushes have arrived. */
-    private boolean writeRound() {
-        Round round;
-        synchronized (this) {
-            round = next;
-            next = new Round();
+    private void dispatch(Round round, LongSupplier clock) {
+        long startNanos = clock.getAsLong();
+        io.execute(() -> write(round, clock, startNanos));
+    }
+
+    /** What arrived while the thread woke up would otherwise wait for this write. */
+    private synchronized void addWaiting(Round round) {
+        round.tasks.addAll(next.tasks);
+        round.done.addAll(next.done);
+        next.tasks.clear();
+        next.done.clear();
+    }
+
+    private void write(Round first, LongSupplier clock, long firstNanos) {
+        if (!journal.overlap().isEnabled()) {
+            addWaiting(first);
         }
-        FlushTask.runTogether(journal, round.tasks);
-        round.done.forEach(Runnable::run);
-        synchronized (this) {
-            writing = !next.tasks.isEmpty();
-            return writing;
+        long startNanos = firstNanos;
+        for (@Nullable Round round = first; round != null; ) {
+            FlushTask.runTogether(journal, round.tasks);
+            long endNanos = clock.getAsLong();
+            if (!round.tasks.isEmpty() && round.tasks.getFirst().hasRun()) {
+                journal.overlap().onWritten(endNanos - startNanos, round.concurrent);
+            }
+            startNanos = endNanos;
+            round.done.forEach(Runnable::run);
+            synchronized (this) {
+                writers--;
+                round = tryStart();
+            }
+            if (round != null && endNanos - firstNanos >= MAX_CONSECUTIVE_NANOS) {
+                dispatch(round, clock);
+                return;
+            }
         }
     }
 }

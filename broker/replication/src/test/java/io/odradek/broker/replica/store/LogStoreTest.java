@@ -197,7 +197,7 @@ class LogStoreTest {
             FlushTask task = written.beginFlush();
             Journal journal = task.journal();
             if (journal != null) {
-                store.journals().flush(journal, List.of(task), () -> {});
+                store.journals().flush(journal, List.of(task), () -> 0, () -> {});
             } else {
                 task.run();
             }
