@@ -4,6 +4,7 @@ import io.odradek.broker.net.RequestContext;
 import io.odradek.broker.replica.ShardReplicas;
 import io.odradek.broker.replica.partition.CompactionProgress;
 import io.odradek.broker.replica.partition.FetchWatch;
+import io.odradek.broker.replica.partition.ParkedFetchLimit;
 import io.odradek.broker.replica.partition.PartitionReadResult;
 import io.odradek.log.io.PageCacheMissException;
 import io.odradek.log.shard.Shard;
@@ -29,13 +30,6 @@ import org.jspecify.annotations.Nullable;
  * requests can wait here and each receives the next records.
  */
 final class FetchSession implements FetchWatch.Subscriber {
-
-    /**
-     * One less than a follower's in-flight limit, so that it can always send a request to report a completed fsync. If
-     * all its requests were parked, acknowledgements would wait for the first to time out.
-     */
-    private static final int MAX_PARKED_FOLLOWER_FETCHES = 3;
-
     private static final int WAIT_MS_MAX = 100_000;
     private static final long TRACE_INTERVAL_NANOS = 200_000_000;
 
@@ -150,7 +144,7 @@ final class FetchSession implements FetchWatch.Subscriber {
     private void accept(PendingFetch call) {
         // A newer request completes those that wait, because it may change what they should receive. A follower's
         // request that only reports progress does not.
-        int keep = isFollower() && !changesPositions(call) ? MAX_PARKED_FOLLOWER_FETCHES - 1 : 0;
+        int keep = isFollower() && !changesPositions(call) ? ParkedFetchLimit.of(call.request()) - 1 : 0;
         while (parked.size() > keep) {
             respond(parked.remove(), null);
         }
@@ -200,7 +194,7 @@ final class FetchSession implements FetchWatch.Subscriber {
                     @Nullable
                     FetchSessionPartition known = partitions.get(topic.topic(), topic.topicId(), fetched.partition());
                     if (known != null) {
-                        stream.onProgress(known, fetched.fetchOffset());
+                        stream.onProgress(known, fetched.fetchOffset(), lastUsedNanos);
                     }
                     enqueueProgress(
                             known,

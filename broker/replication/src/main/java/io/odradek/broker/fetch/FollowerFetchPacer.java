@@ -10,7 +10,7 @@ import java.util.Set;
  *
  * <p>A partition is <i>lagging</i> if the follower is far behind in it. Records that producers are waiting for share
  * the connection, and would queue behind one full response per in-flight request. So while there are such records, a
- * lagging partition is sent its next chunk only after the follower has received the previous one.
+ * lagging partition has only as many chunks in transit as the link needs ({@link CatchUpWindow}).
  *
  * <p>A partition is <i>trailing</i> while the follower has records but not yet a high watermark that covers them. The
  * high watermark normally travels with later records, which may never come, so the partition is rechecked periodically
@@ -26,6 +26,7 @@ final class FollowerFetchPacer {
     private final ReadyPartitionQueue ready;
     private final Set<FetchSessionPartition> lagging = new LinkedHashSet<>();
     private final Set<FetchSessionPartition> trailing = new LinkedHashSet<>();
+    private final CatchUpWindow window = new CatchUpWindow();
     private long busyUntilNanos;
     private long lastRecheckNanos;
 
@@ -55,16 +56,21 @@ final class FollowerFetchPacer {
         if (read.nextOffset() > read.highWatermark()) {
             busyUntilNanos = nowNanos + BUSY_NANOS;
         }
-        if (behind && nowNanos - busyUntilNanos < 0) {
+        boolean paced = behind && nowNanos - busyUntilNanos < 0;
+        if (paced) {
+            window.onSent(partition, read.nextOffset(), nowNanos);
+        }
+        if (paced && window.isFull(partition)) {
             lagging.add(partition);
-        } else if (read.more()) {
+        } else if (paced || read.more()) {
             ready.add(partition);
         }
     }
 
     /** Called when the follower reports its log end offset. */
-    void onProgress(FetchSessionPartition partition, long logEnd) {
-        if (logEnd >= partition.position() && lagging.remove(partition)) {
+    void onProgress(FetchSessionPartition partition, long logEnd, long nowNanos) {
+        window.onReceived(partition, logEnd, nowNanos);
+        if (!window.isFull(partition) && lagging.remove(partition)) {
             ready.add(partition);
         }
     }
@@ -88,5 +94,6 @@ final class FollowerFetchPacer {
     void clear() {
         trailing.clear();
         lagging.clear();
+        window.clear();
     }
 }

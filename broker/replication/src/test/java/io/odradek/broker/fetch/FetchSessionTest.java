@@ -11,6 +11,7 @@ import io.odradek.broker.net.Responder;
 import io.odradek.broker.net.TopicPermissions;
 import io.odradek.broker.support.ManualShard;
 import io.odradek.log.batch.BatchCursor;
+import io.odradek.broker.replica.partition.ParkedFetchLimit;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.codec.RecordData;
 import io.odradek.wire.codec.Response;
@@ -155,6 +156,11 @@ final class FetchSessionTest {
         FetchBuilder follower() {
             follower = FOLLOWER;
             request.replicaState(new FetchRequest.ReplicaState(FOLLOWER, TwoShardBroker.epoch(2)));
+            return this;
+        }
+
+        FetchBuilder rack(String rackId) {
+            request.rackId(rackId);
             return this;
         }
 
@@ -551,6 +557,18 @@ final class FetchSessionTest {
         assertEquals(
                 List.of(true, false, false),
                 pending.stream().map(CapturedResponse::isComplete).toList());
+    }
+
+    @Test
+    void eachRequestOfAFollowerSaysHowManyMayWait() {
+        follow(a);
+        List<CapturedResponse> pending = new ArrayList<>();
+        for (int i = 0; i < 10; i++) {
+            pending.add(new FetchBuilder().follower().rack(ParkedFetchLimit.toRackId(9)).send());
+        }
+        assertEquals(1, pending.stream().filter(CapturedResponse::isComplete).count());
+        pending.add(new FetchBuilder().follower().rack("parked=many").send());
+        assertEquals(8, pending.stream().filter(CapturedResponse::isComplete).count());
     }
 
     @Test

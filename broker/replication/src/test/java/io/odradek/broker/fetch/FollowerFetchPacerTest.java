@@ -43,10 +43,27 @@ final class FollowerFetchPacerTest {
     void whileProducersWaitTheNextChunkFollowsReceiptOfThePrevious() {
         send(live, WATERMARK + 1, false, 0);
         assertEquals(List.of(), send(old, 10, true, 1));
-        stream.onProgress(old, 9);
+        stream.onProgress(old, 9, 2);
         assertEquals(List.of(), ready.takeAll());
-        stream.onProgress(old, 10);
+        stream.onProgress(old, 10, 3);
         assertEquals(List.of(old), ready.takeAll());
+    }
+
+    @Test
+    void onALongLinkMoreChunksAreInTransitUntilTheyQueue() {
+        long roundTrip = SECOND / 25;
+        send(live, WATERMARK + 1, false, 0);
+        assertEquals(List.of(), send(old, 10, true, 0));
+        stream.onProgress(old, 10, roundTrip);
+        assertEquals(List.of(old), ready.takeAll());
+        assertEquals(List.of(old), send(old, 20, true, roundTrip));
+        assertEquals(List.of(), send(old, 30, true, roundTrip));
+
+        stream.onProgress(old, 20, 3 * roundTrip);
+        assertEquals(List.of(), ready.takeAll());
+        stream.onProgress(old, 30, 3 * roundTrip);
+        assertEquals(List.of(old), ready.takeAll());
+        assertEquals(List.of(), send(old, 40, true, 3 * roundTrip));
     }
 
     @Test

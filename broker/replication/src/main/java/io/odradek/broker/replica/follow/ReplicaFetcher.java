@@ -3,6 +3,7 @@ package io.odradek.broker.replica.follow;
 import io.odradek.broker.net.PeerTransport;
 import io.odradek.broker.replica.partition.CompactionProgress;
 import io.odradek.broker.replica.partition.HostedPartition;
+import io.odradek.broker.replica.partition.ParkedFetchLimit;
 import io.odradek.broker.replica.partition.PartitionAccess;
 import io.odradek.broker.replica.partition.ReplicaLogAdapter;
 import io.odradek.broker.replica.partition.ShardContext;
@@ -39,10 +40,10 @@ import org.slf4j.LoggerFactory;
  * <p>Records are streamed. A partition is listed once with its log end offset, and from then on the leader sends the
  * next records in response to whichever request is waiting there. Later requests only report progress. Several requests
  * can therefore be in flight, and an fsync that completes while one is waiting is reported with the next.
+ * {@link FetchWindow} adapts their number to the link.
  */
 final class ReplicaFetcher implements ReplicaFetcherConnection.FetchListener, FollowerFetchThrottle.FetchStream {
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaFetcher.class);
-    private static final int MAX_IN_FLIGHT = 4;
 
     /** While there is no traffic, a request may wait up to this many times the configured maximum wait. */
     private static final int MAX_IDLE_WAIT_FACTOR = 16;
@@ -55,6 +56,8 @@ final class ReplicaFetcher implements ReplicaFetcherConnection.FetchListener, Fo
     private final Map<PartitionKey, PartitionFetchState> partitions = new LinkedHashMap<>();
     private final Set<PartitionKey> pendingUpdates = new LinkedHashSet<>();
     private final Set<PartitionKey> forgotten = new LinkedHashSet<>();
+    private FetchWindow window = new FetchWindow();
+    private boolean delayed;
     private int sessionId;
     private int sessionEpoch;
     private long brokerEpoch = -1;
@@ -172,6 +175,7 @@ final class ReplicaFetcher implements ReplicaFetcherConnection.FetchListener, Fo
     public void connected() {
         needsNewSession = true;
         openingSession = false;
+        window = new FetchWindow();
         endIteration();
     }
 
@@ -182,7 +186,7 @@ final class ReplicaFetcher implements ReplicaFetcherConnection.FetchListener, Fo
 
     // ------------------------------------------------------------------ requests
 
-    /** Sends pending updates, and ensures that one request is always waiting at the leader. */
+    /** Sends pending updates, and ensures that a request is always waiting at the leader. */
     void endIteration() {
         if (partitions.isEmpty()) {
             return;
@@ -199,15 +203,35 @@ final class ReplicaFetcher implements ReplicaFetcherConnection.FetchListener, Fo
             brokerEpoch = epoch;
             needsNewSession = true;
         }
-        long inFlight = link.inFlight();
         if (openingSession) {
             return; // The response with the session id is not delayed, so wait for it.
         }
         if (needsNewSession) {
             startSession();
-        } else if (inFlight == 0 || (inFlight < MAX_IN_FLIGHT && !(pendingUpdates.isEmpty() && forgotten.isEmpty()))) {
+            return;
+        }
+        while (link.isConnected() && hasRequestToSend() && !awaitsPacing()) {
             send(sessionId, nextSessionEpoch(), buildTopics(pendingUpdates), forgottenTopics());
         }
+    }
+
+    private boolean hasRequestToSend() {
+        return window.needsRequest() || (window.hasRoom() && !(pendingUpdates.isEmpty() && forgotten.isEmpty()));
+    }
+
+    private boolean awaitsPacing() {
+        long delayNanos = window.delayNanos(context.now());
+        if (delayNanos > 0 && !delayed) {
+            delayed = true;
+            Shard.Timer _ = context.loop()
+                    .schedule(
+                            () -> {
+                                delayed = false;
+                                endIteration();
+                            },
+                            delayNanos);
+        }
+        return delayNanos > 0;
     }
 
     /**
@@ -294,15 +318,17 @@ final class ReplicaFetcher implements ReplicaFetcherConnection.FetchListener, Fo
 
     private void send(
             int session, int epoch, List<FetchRequest.FetchTopic> topics, List<FetchRequest.ForgottenTopic> forget) {
+        boolean active = receivedData || window.isRefilling() || !(topics.isEmpty() && forget.isEmpty());
         link.send(FetchRequest.builder()
                 .replicaState(new FetchRequest.ReplicaState(context.rules().brokerId(), brokerEpoch))
-                .maxWaitMs(waitMs(receivedData || !(topics.isEmpty() && forget.isEmpty())))
+                .maxWaitMs(waitMs(active))
                 .minBytes(1)
                 .maxBytes(settings.responseBytes())
                 .sessionId(session)
                 .sessionEpoch(epoch)
                 .topics(topics)
                 .forgottenTopicsData(forget)
+                .rackId(ParkedFetchLimit.toRackId(window.onSend(context.now())))
                 .build());
         receivedData = false;
     }
@@ -318,6 +344,7 @@ final class ReplicaFetcher implements ReplicaFetcherConnection.FetchListener, Fo
             needsNewSession |= sessionId == 0;
         }
         receivedData |= !fetch.responses().isEmpty();
+        window.onResponse(!fetch.responses().isEmpty(), recordBytes(fetch), context.now());
         for (FetchableTopicResponse topic : fetch.responses()) {
             for (PartitionData data : topic.partitions()) {
                 PartitionKey key = new PartitionKey(topic.topicId(), data.partitionIndex());
@@ -328,6 +355,16 @@ final class ReplicaFetcher implements ReplicaFetcherConnection.FetchListener, Fo
             }
         }
         context.iteration().queueFetch();
+    }
+
+    private static long recordBytes(FetchResponse fetch) {
+        long bytes = 0;
+        for (FetchableTopicResponse topic : fetch.responses()) {
+            for (PartitionData data : topic.partitions()) {
+                bytes += data.records() == null ? 0 : data.records().sizeInBytes();
+            }
+        }
+        return bytes;
     }
 
     private void handlePartition(PartitionKey key, PartitionFetchState state, PartitionData data) {

@@ -82,7 +82,7 @@ final class ReplicaFetcherConnection implements PeerLink.Events {
     }
 
     /** The number of requests that await a response. */
-    long inFlight() {
+    private long inFlight() {
         return lastSent - lastReceived;
     }
 
