@@ -136,7 +136,8 @@ public final class FlushTask {
      * the event loop.
      */
     public void run() {
-        // Overlapping flushes that the journal refused fsync the same descriptor. The kernel reports an error to only one
+        // Overlapping flushes that the journal refused fsync the same descriptor. The kernel reports an error to only
+        // one
         // of them, which must halt the journal before the next checks it. The event loop never takes this lock.
         synchronized (flusher) {
             syncOwnFiles();

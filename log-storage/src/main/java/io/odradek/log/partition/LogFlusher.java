@@ -100,7 +100,8 @@ final class LogFlusher {
      */
     private FlushTask begin(boolean checkpoint, boolean staysOpen) throws LogException {
         parts.health.requireUsable();
-        Invariants.check(inFlight == 0 || (!checkpoint && mayOverlapFlush()), "a flush of this log is already in flight");
+        Invariants.check(
+                inFlight == 0 || (!checkpoint && mayOverlapFlush()), "a flush of this log is already in flight");
         Segment active = parts.segments.active();
         var position = new FlushTask.LogPosition(
                 end(), JournalTicket.SegmentPosition.endOf(active), parts.truncation.count(), checkpoint);
@@ -109,7 +110,8 @@ final class LogFlusher {
             FlushTask task = piece == null
                     ? ownFilesTask(active, position, staysOpen)
                     : new FlushTask(
-                            this, parts,
+                            this,
+                            parts,
                             position,
                             List.of(active.sharedFile().retain()),
                             FlushTask.AuxiliaryWrites.NONE,

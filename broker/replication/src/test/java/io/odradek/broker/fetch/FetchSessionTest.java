@@ -9,9 +9,9 @@ import io.odradek.broker.net.ClientSoftware;
 import io.odradek.broker.net.RequestContext;
 import io.odradek.broker.net.Responder;
 import io.odradek.broker.net.TopicPermissions;
+import io.odradek.broker.replica.partition.ParkedFetchLimit;
 import io.odradek.broker.support.ManualShard;
 import io.odradek.log.batch.BatchCursor;
-import io.odradek.broker.replica.partition.ParkedFetchLimit;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.codec.RecordData;
 import io.odradek.wire.codec.Response;
@@ -564,7 +564,10 @@ final class FetchSessionTest {
         follow(a);
         List<CapturedResponse> pending = new ArrayList<>();
         for (int i = 0; i < 10; i++) {
-            pending.add(new FetchBuilder().follower().rack(ParkedFetchLimit.toRackId(9)).send());
+            pending.add(new FetchBuilder()
+                    .follower()
+                    .rack(ParkedFetchLimit.toRackId(9))
+                    .send());
         }
         assertEquals(1, pending.stream().filter(CapturedResponse::isComplete).count());
         pending.add(new FetchBuilder().follower().rack("parked=many").send());
