@@ -49,6 +49,13 @@ public final class LogKeys {
                     "How often a broker starts to advance the recovery points of its logs. With many"
                             + " logs, the checkpoints are spread over up to 50 s.")
             .roundedUp(0, 100);
+    public static final ConfigKey<Long> RECOVERY_MAX_BYTES = ofLong(
+            "log.recovery.max.bytes",
+            256L << 20,
+            1,
+            "Odradek's own. The most bytes of all its logs that a broker has to read after a crash, besides up to"
+                    + " 512 KiB of each log. From half of it on, the logs with the most get a recovery mark, which"
+                    + " costs two fsyncs. At the limit, appends to those logs wait for the disk.");
     public static final ConfigKey<Integer> RECOVERY_THREADS = ofInt(
                     "num.recovery.threads.per.data.dir", 2, 1, "logs are recovered on num.io.threads.")
             .dynamic()
@@ -217,6 +224,7 @@ public final class LogKeys {
             FLUSH_POLICY,
             JOURNAL_BYTES,
             RECOVERY_CHECKPOINT_MS,
+            RECOVERY_MAX_BYTES,
             QUARANTINE_RETENTION_MS,
             SCRUB_INTERVAL_MS,
             SCRUB_BYTES_PER_SECOND,

@@ -224,6 +224,10 @@ public final class Simulation implements SimEnvironment {
         properties.put("log.flush.policy", swarm.syncFlush() ? "sync" : "page-cache");
         // Small enough to wrap around many times. One host in eight has no journal.
         properties.put("log.journal.bytes", String.valueOf(random.nextInt(8) == 0 ? 0 : 64 << 10));
+        if (seed % 3 != 0) {
+            // From 2 KiB, at which appends often wait for recovery marks, to 256 KiB.
+            properties.put("log.recovery.max.bytes", String.valueOf(2048 << Math.floorMod(seed / 3 + id, 8)));
+        }
         if (id == FaultyDiskInjector.HOST && FaultyDiskInjector.existsIn(seed, swarm)) {
             properties.put("log.scrub.interval.ms", String.valueOf(FaultyDiskInjector.SCRUB_MS));
         }

@@ -265,6 +265,9 @@ public final class Cleaning {
             return skip(copied);
         }
         SegmentSwap swap = new SegmentSwap(parts.disk, parts.directory, copied.bases, copied.end);
+        if (parts.marks != null) {
+            parts.marks.deleteBelow(copied.end);
+        }
         parts.swap = swap;
         announced = swap;
         swap.announce();

@@ -48,6 +48,7 @@ public final class FlushTask {
      * @param epochVersion the version of the history that {@code epochs} came from
      * @param producers a producer state snapshot, if one is due
      * @param indexed base offsets of the segments whose {@link SegmentChecksums} need an update
+     * @param mark a recovery mark, if one is due
      */
     record AuxiliaryWrites(
             List<Path> directories,
@@ -55,9 +56,10 @@ public final class FlushTask {
             long epochVersion,
             @Nullable ByteBuffer producers,
             JournalTicket.Change ticket,
-            List<Long> indexed) {
+            List<Long> indexed,
+            @Nullable RecoveryMarkWrite mark) {
         static final AuxiliaryWrites NONE =
-                new AuxiliaryWrites(List.of(), null, 0, null, JournalTicket.Change.NONE, List.of());
+                new AuxiliaryWrites(List.of(), null, 0, null, JournalTicket.Change.NONE, List.of(), null);
     }
 
     /**
@@ -93,6 +95,7 @@ public final class FlushTask {
                 && auxiliary.directories.isEmpty()
                 && auxiliary.epochs == null
                 && auxiliary.producers == null
+                && auxiliary.mark == null
                 && auxiliary.ticket.unsynced() == null;
     }
 
@@ -169,6 +172,9 @@ public final class FlushTask {
             if (auxiliary.producers != null) {
                 ProducerSnapshotFiles.prepare(disk, directory, position.endOffset, auxiliary.producers);
             }
+            if (auxiliary.mark != null) {
+                auxiliary.mark.run();
+            }
         } catch (IOException e) {
             failure = e;
             if (journal != null && LogException.categoryOf(e) == LogException.Category.FAILED) {
@@ -224,6 +230,11 @@ public final class FlushTask {
 
     boolean hasSnapshot() {
         return auxiliary.producers != null;
+    }
+
+    @Nullable
+    RecoveryMarkWrite mark() {
+        return auxiliary.mark;
     }
 
     boolean savedEpochs() {

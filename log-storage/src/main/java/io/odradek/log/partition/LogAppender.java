@@ -214,6 +214,7 @@ final class LogAppender {
     /** Adds the batches just written to the indexes, epochs and producer state. Performs no I/O. */
     private void indexAppended(ByteBuffer bytes, long nowMs, @Nullable TransactionMarker known) {
         Segment active = segments.active();
+        parts.offsets.appended(bytes.remaining());
         for (int at = bytes.position(); at < bytes.limit(); at += view.sizeInBytes()) {
             view.wrap(bytes, at);
             active.index(view);

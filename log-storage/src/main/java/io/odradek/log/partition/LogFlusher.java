@@ -6,6 +6,7 @@ import io.odradek.log.journal.JournalOverlap;
 import io.odradek.log.journal.Piece;
 import io.odradek.log.segment.Segment;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -36,7 +37,7 @@ final class LogFlusher {
 
     /** See {@link PartitionLog#beginFlush}. */
     FlushTask beginFlush() throws LogException {
-        return begin(false, true);
+        return begin(parts.marks != null && parts.marks.needsCheckpoint(), true);
     }
 
     /** See {@link PartitionLog#beginCheckpoint}. */
@@ -75,7 +76,8 @@ final class LogFlusher {
         return parts.truncation.isPending()
                 || !parts.dirty.sealed.isEmpty()
                 || !parts.dirty.directories.isEmpty()
-                || !parts.epochs.isSaved();
+                || !parts.epochs.isSaved()
+                || (parts.marks != null && parts.marks.isRequested());
     }
 
     /** See {@link PartitionLog#isFlushing}. */
@@ -121,6 +123,9 @@ final class LogFlusher {
             flushingTo = position.endOffset();
             return task;
         } catch (IOException e) {
+            if (parts.marks != null) {
+                parts.marks.cancel();
+            }
             throw parts.health.failed(e, "flush the indexes of");
         }
     }
@@ -142,6 +147,10 @@ final class LogFlusher {
         } else if (written || parts.ticket.isOnlyInJournal(active)) {
             files.add(active.sharedFile());
         }
+        ByteBuffer producers = snapshot ? ProducerSnapshot.encode(parts.producers) : null;
+        RecoveryMarkWrite mark = parts.marks == null || !staysOpen
+                ? null
+                : parts.marks.begin(position.checkpoint(), firstBatch && !snapshot, producers);
         files.forEach(SharedFile::retain);
         JournalTicket.Change change = parts.ticket.change(active, parts.truncation.isPending(), written && staysOpen);
         if (change.changesDirectory()) {
@@ -151,9 +160,10 @@ final class LogFlusher {
                 List.copyOf(parts.dirty.directories),
                 parts.epochs.isSaved() ? null : parts.epochs.entries(),
                 parts.epochs.version(),
-                snapshot ? ProducerSnapshot.encode(parts.producers) : null,
+                producers,
                 change,
-                indexed);
+                indexed,
+                mark);
         parts.dirty.sealed.clear();
         parts.dirty.directories.clear();
         return new FlushTask(this, parts, position, files, auxiliary, null);
@@ -169,6 +179,10 @@ final class LogFlusher {
         IOException failure = task.failure();
         try {
             task.release();
+            RecoveryMarkWrite mark = task.mark();
+            if (mark != null) {
+                parts.marks().complete(mark, task.endOffset());
+            }
             if (failure != null) {
                 if (LogException.categoryOf(failure) == LogException.Category.FULL) {
                     parts.ticket.discard(task.ticketChange());

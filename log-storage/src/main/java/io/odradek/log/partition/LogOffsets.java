@@ -11,6 +11,7 @@ final class LogOffsets {
     private long flushed;
     private long recoveryPoint;
     private long savedRecoveryPoint;
+    private long unverifiedBytes;
 
     /** The first offset that may be read. */
     long logStart() {
@@ -33,6 +34,25 @@ final class LogOffsets {
      */
     long savedRecoveryPoint() {
         return savedRecoveryPoint;
+    }
+
+    /** See {@link PartitionLog#unverifiedBytes}. */
+    long unverifiedBytes() {
+        return unverifiedBytes;
+    }
+
+    void appended(int bytes) {
+        unverifiedBytes += bytes;
+    }
+
+    /** Recovery would read at least this much. */
+    void unverified(long bytes) {
+        unverifiedBytes = Math.max(unverifiedBytes, bytes);
+    }
+
+    /** A recovery mark covers this many more bytes. */
+    void verified(long bytes) {
+        unverifiedBytes = Math.max(0, unverifiedBytes - bytes);
     }
 
     /** Recovery has found or made everything below {@code end} durable. */

@@ -20,7 +20,7 @@ import org.slf4j.event.Level;
 
 /**
  * Opens a log's files and recovers them to a consistent state. After a clean shutdown it reads only a few kilobytes.
- * Otherwise it reads everything from the recovery point on and verifies the checksums. Torn writes are restored from
+ * Otherwise it reads everything from the recovery point or a later {@link RecoveryMark} on, and verifies the checksums. Torn writes are restored from
  * the journal ({@link JournalReplay}) or truncated, and corruption in the middle of the log fails the recovery
  * ({@link InvalidBatchReport}).
  *
@@ -33,7 +33,7 @@ import org.slf4j.event.Level;
 final class LogRecovery {
 
     private static final Logger LOG = LoggerFactory.getLogger(LogRecovery.class);
-    private static final long INFO_LOG_THRESHOLD_BYTES = 1 << 20;
+    private static final long INFO_LOG_THRESHOLD_BYTES = 16 << 20;
 
     private final LogState parts;
     private final JournalReplay replay;
@@ -46,6 +46,8 @@ final class LogRecovery {
     private final NavigableSet<Long> bases;
     private final List<Segment> scanned = new ArrayList<>();
     private @Nullable Segment detachedSegment;
+
+    private boolean rebuildsTrustedIndexes;
 
     /** The topic id, if the log is being created. */
     private @Nullable UUID newTopicId;
@@ -145,7 +147,7 @@ final class LogRecovery {
         parts.epochs.startAt(parts.offsets.logStart());
         parts.cleaned.open(info.cleanedTo(), parts.offsets.logStart(), end);
         parts.compactedByAll.lowerTo(end);
-        if (parts.snapshots.deleteAbove(end)) {
+        if (parts.deleteStateAbove(end)) {
             disk.syncDirectory(directory);
         }
         parts.truncation.makeDurable(parts.segments.active());
@@ -225,7 +227,7 @@ final class LogRecovery {
         disk.syncDirectory(directory);
         parts.offsets.recovered(start, start);
         parts.epochs.clear();
-        if (parts.snapshots.deleteAbove(-1)) {
+        if (parts.deleteStateAbove(-1)) {
             disk.syncDirectory(directory);
         }
     }
@@ -236,7 +238,7 @@ final class LogRecovery {
      */
     private void restartAtStart() throws IOException {
         LOG.info("Emptying {}: all remaining records are below its log start offset {}", directory, logStart());
-        parts.snapshots.deleteAbove(-1);
+        parts.deleteStateAbove(-1);
         while (parts.segments.count() > 0) {
             disk.syncDirectory(directory);
             SegmentFiles.delete(disk, directory, parts.segments.removeLast());
@@ -288,15 +290,20 @@ final class LogRecovery {
         long trusted = parts.snapshots.loadAtMost(info.recoveryPoint(), parts.producers);
         Long base = trusted < 0 ? null : bases.floor(trusted);
         if (base == null) {
-            // Perhaps the killed process had just created all of this.
-            syncParent();
+            if (!info.expected()) {
+                // Perhaps the killed process had just created all of this.
+                syncParent();
+            }
             trusted = bases.first();
             base = trusted;
             // No bytes are trusted, but the snapshot still has the producers whose records were deleted.
             parts.snapshots.loadAtMost(base, parts.producers);
         }
-        addSealedBelow(base);
-        Segment segment = openFrom(base, trusted);
+        detachedSegment =
+                parts.marks == null ? null : new RecoveryMarkLoader(parts, listing).load(parts.marks, trusted);
+        addSealedBelow(detachedSegment == null ? base : detachedSegment.baseOffset());
+        Segment segment = detachedSegment == null ? openFrom(base, trusted) : detachedSegment;
+        long scannedFrom = segment.nextOffset();
         EpochHistory saved = parts.epochs.copy();
         parts.epochs.clampTo(segment.nextOffset()); // the scan rebuilds the later epochs
         RecoveryScan scan = new RecoveryScan(parts, saved, nowMs);
@@ -368,9 +375,13 @@ final class LogRecovery {
             parts.integrity.worsen(LogCondition.UNVERIFIED);
         }
         parts.integrity.persistFrom(LogCondition.TORN);
-        makeDurable(bytes, truncated);
         long end = parts.segments.active().nextOffset();
-        parts.offsets.recovered(end, Math.min(trusted, end));
+        long durable = makeDurable(bytes, truncated, trusted) ? end : scannedFrom;
+        parts.offsets.recovered(durable, Math.min(trusted, durable));
+        parts.offsets.unverified(bytes);
+        // After a crash there is one such line per partition.
+        LOG.atLevel(truncated || bytes >= INFO_LOG_THRESHOLD_BYTES ? Level.INFO : Level.DEBUG)
+                .log("{}: recovered to offset {}, {} bytes read", directory, end, bytes);
     }
 
     /** Returns false if the scan found nothing wrong. */
@@ -408,6 +419,7 @@ final class LogRecovery {
             // Without a usable index, scan the whole segment and rebuild the producer state from its start.
             LOG.info("{}: the index of segment {} is unusable; rebuilding it", directory, base);
             ProducerReplay.restore(parts, base, nowMs);
+            rebuildsTrustedIndexes = true;
         }
         return SegmentLoader.openUntrusted(disk, directory, base, config.indexIntervalBytes());
     }
@@ -437,28 +449,51 @@ final class LogRecovery {
         }
     }
 
-    /** Fsyncs the scanned segments, because a killed process leaves bytes that are only in the page cache. */
-    private void makeDurable(long bytes, boolean truncated) throws IOException {
-        long end = parts.segments.active().nextOffset();
+    /**
+     * Fsyncs the scanned segments, because a killed process leaves bytes that are only in the page cache. Returns false
+     * if that is left to the next flush.
+     */
+    private boolean makeDurable(long bytes, boolean truncated, long trusted) throws IOException {
         Segment active = parts.segments.active();
         boolean empty = active.sizeInBytes() == 0;
         if (empty && active.baseOffset() > 0) {
             // A killed process may have just created this segment. Records in it are durable only with its entry.
             parts.dirty.directories.add(directory);
         }
+        var checksums = SegmentChecksums.read(disk, directory, active.baseOffset());
         // A power cut can keep a truncation, and also the checksum of the first batch that it removed.
-        boolean staleChecksum = empty
-                && SegmentChecksums.read(disk, directory, active.baseOffset()).hasFirstBatch();
-        if (bytes > 0 || truncated || staleChecksum || replay.isNeeded()) {
+        boolean staleChecksum = empty && checksums.hasFirstBatch();
+        // A checkpoint takes a snapshot at the log end, as from a lost roll, for proof that the indexes are durable.
+        boolean untrustedSnapshot = active.nextOffset() > trusted && parts.snapshots.has(active.nextOffset());
+        // Then the next recovery can start where this one did, so the new index entries need not be durable.
+        boolean onlyAppended = scanned.size() == 1
+                && !truncated
+                && !staleChecksum
+                && !untrustedSnapshot
+                && !rebuildsTrustedIndexes
+                && !parts.truncation.isPending()
+                && !parts.integrity.condition().isAtLeast(LogCondition.SUSPECT)
+                && checksums.survivesTruncation();
+        if (onlyAppended && bytes > 0 && info.deferFsync() && !replay.isNeeded()) {
+            parts.dirty.directories.add(directory);
+            return false;
+        }
+        if (onlyAppended && (empty || checksums.hasFirstBatch())) {
+            if (bytes > 0) {
+                active.sharedFile().file().sync();
+            } else if (!replay.isNeeded()) {
+                return true;
+            }
+        } else if (bytes > 0 || truncated || staleChecksum || replay.isNeeded() || detachedSegment != null) {
             for (Segment segment : scanned) {
                 sync(segment);
             }
-            replay.deleteTickets();
-            disk.syncDirectory(directory);
-            // After a crash there is one such line per partition.
-            LOG.atLevel(truncated || bytes >= INFO_LOG_THRESHOLD_BYTES ? Level.INFO : Level.DEBUG)
-                    .log("{}: recovered to offset {}, {} bytes read", directory, end, bytes);
+        } else {
+            return true;
         }
+        replay.deleteTickets();
+        disk.syncDirectory(directory);
+        return true;
     }
 
     /**

@@ -2,6 +2,7 @@ package io.odradek.log.partition;
 
 import io.odradek.log.io.Disk;
 import io.odradek.log.journal.Journal;
+import java.io.IOException;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
@@ -43,6 +44,10 @@ final class LogState {
     /** Null until the log is compacted. */
     private @Nullable CleanerGate gate;
 
+    /** Null until the log has or needs a recovery mark. */
+    @Nullable
+    RecoveryMarks marks;
+
     LogState(Disk disk, Path directory, LogConfig config, @Nullable Journal journal) {
         this.disk = disk;
         this.directory = directory;
@@ -54,6 +59,26 @@ final class LogState {
         this.segments = new SegmentList(disk, directory);
         this.startMarker = new LogStartMarker(disk, directory);
         this.snapshots = new ProducerSnapshotFiles(disk, directory);
+    }
+
+    RecoveryMarks marks() {
+        if (marks == null) {
+            marks = new RecoveryMarks(this);
+        }
+        return marks;
+    }
+
+    /** Whether a snapshot or a recovery mark may vouch for records from {@code offset} on, now or after a crash. */
+    boolean mayVouchAbove(long offset) {
+        return snapshots.mayExistAbove(offset) || (marks != null && marks.mayExistAbove(offset));
+    }
+
+    /** Like {@link ProducerSnapshotFiles#deleteAbove}, for the recovery marks too. */
+    boolean deleteStateAbove(long offset) throws IOException {
+        if (marks != null) {
+            marks.deleteAbove(offset);
+        }
+        return snapshots.deleteAbove(offset);
     }
 
     CleanerGate gate() {

@@ -37,13 +37,13 @@ final class LogTrimmer {
     /** See {@link PartitionLog#isReadyToTruncate}. */
     boolean isReadyFor(long offset) throws LogException {
         parts.health.requireUsable();
-        if (parts.segments.active().baseOffset() < offset || !parts.snapshots.mayExistAbove(offset)) {
+        if (parts.segments.active().baseOffset() < offset || !parts.mayVouchAbove(offset)) {
             return true;
         }
         try {
             begin(offset);
             // The next flush fsyncs the directory, because the truncation is pending.
-            var _ = parts.snapshots.deleteAbove(offset);
+            var _ = parts.deleteStateAbove(offset);
             return false;
         } catch (IOException e) {
             throw parts.health.failed(e, "prepare to truncate");
@@ -62,12 +62,16 @@ final class LogTrimmer {
         }
         try {
             begin(offset);
+            boolean losesMarks = parts.marks != null && !parts.marks.isAtOrBelow(offset);
             deleteSnapshotsAbove(offset, removesLastSegment(offset));
             while (removesLastSegment(offset)) {
                 removeLastSegment();
             }
             parts.segments.active().truncateTo(offset);
             afterTruncation();
+            if (losesMarks) {
+                parts.offsets.unverified(parts.segments.active().sizeInBytes());
+            }
             return end();
         } catch (IOException e) {
             throw parts.health.failed(e, "truncate");
@@ -95,7 +99,7 @@ final class LogTrimmer {
      * the snapshots must be durably deleted first.
      */
     private void deleteSnapshotsAbove(long offset, boolean segmentsFollow) throws IOException {
-        if (parts.snapshots.deleteAbove(offset) && segmentsFollow) {
+        if (parts.deleteStateAbove(offset) && segmentsFollow) {
             parts.disk.syncDirectory(parts.directory);
         }
     }

@@ -12,6 +12,8 @@ package io.odradek.log.partition;
  * @param cleanedTo the last {@link PartitionLog#cleanedTo} that was saved; 0 when unknown
  * @param durableOffset the records below it were committed and fsynced here; 0 when unknown
  * @param expected whether the log should exist already, so that creating it means that it was lost
+ * @param deferFsync whether records that a killed process left in the page cache may stay there until the next flush,
+ *     because the caller does not need them to be durable; {@link PartitionLog#flushedOffset} is then below them
  */
 public record OpenInfo(
         boolean cleanShutdown,
@@ -19,7 +21,8 @@ public record OpenInfo(
         long logStartOffset,
         long cleanedTo,
         long durableOffset,
-        boolean expected) {
+        boolean expected,
+        boolean deferFsync) {
 
     /** For a log that does not exist yet, or of which nothing is known. */
     public static final OpenInfo UNKNOWN = new OpenInfo(false, 0, 0, 0);
@@ -30,6 +33,20 @@ public record OpenInfo(
 
     public OpenInfo(boolean cleanShutdown, long recoveryPoint, long logStartOffset, long cleanedTo) {
         this(cleanShutdown, recoveryPoint, logStartOffset, cleanedTo, 0, false);
+    }
+
+    public OpenInfo(
+            boolean cleanShutdown,
+            long recoveryPoint,
+            long logStartOffset,
+            long cleanedTo,
+            long durableOffset,
+            boolean expected) {
+        this(cleanShutdown, recoveryPoint, logStartOffset, cleanedTo, durableOffset, expected, false);
+    }
+
+    public OpenInfo withDeferredFsync() {
+        return new OpenInfo(cleanShutdown, recoveryPoint, logStartOffset, cleanedTo, durableOffset, expected, true);
     }
 
     /** For a log that should exist and does not. */

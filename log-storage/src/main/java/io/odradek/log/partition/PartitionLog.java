@@ -558,6 +558,27 @@ public final class PartitionLog {
         return flusher.beginCheckpoint();
     }
 
+    /**
+     * The bytes appended since the last recovery mark, or those that opening the log has read and the later ones. After
+     * a crash, recovery reads no more than these, unless a full disk has prevented that mark.
+     */
+    public long unverifiedBytes() {
+        return parts.offsets.unverifiedBytes();
+    }
+
+    /**
+     * Has the next flush write a recovery mark, from which recovery can start. That costs one more fsync, and needs no
+     * checkpoint file. From then on, every checkpoint and roll writes one too.
+     */
+    public void requestRecoveryMark() {
+        parts.marks().request();
+    }
+
+    /** Whether a recovery mark was requested or is being written. */
+    public boolean isRecoveryMarkPending() {
+        return parts.marks != null && parts.marks.isPending();
+    }
+
     /** Whether a flush has something to do. */
     public boolean needsFlush() {
         return flusher.needsFlush();

@@ -143,6 +143,11 @@ final class ProducerSnapshotFiles {
         hasUnsyncedDeletions = true;
     }
 
+    /** Another file that vouches for the log was deleted, and a crash could still bring it back. */
+    void noteUnsyncedDeletion() {
+        hasUnsyncedDeletions = true;
+    }
+
     /** Returns whether snapshots exist above {@code offset}, or could reappear there after a crash. */
     boolean mayExistAbove(long offset) {
         return hasUnsyncedDeletions || offsets.last() > offset;

@@ -8,6 +8,7 @@ import io.odradek.log.batch.TransactionMarker;
 import io.odradek.log.io.DiskFile;
 import io.odradek.log.segment.AbortedTransaction;
 import io.odradek.log.segment.Segment;
+import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -20,7 +21,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class RecoveryScan {
 
-    private static final int CHUNK = 1 << 20;
+    /** Reused, direct and small enough for the processor's cache, so that the bytes are copied once. */
+    private static final ThreadLocal<ByteBuffer> CHUNKS =
+            ThreadLocal.withInitial(() -> ByteBuffer.allocateDirect(256 << 10));
 
     private final LogState parts;
     private final long nowMs;
@@ -33,7 +36,7 @@ final class RecoveryScan {
     private long lastExpected;
 
     private long lastBase;
-    private ByteBuffer chunk = ByteBuffer.allocate(0);
+    private ByteBuffer chunk = CHUNKS.get();
 
     /** @param saved the epochs as leader-epoch-checkpoint has them */
     RecoveryScan(LogState parts, EpochHistory saved, long nowMs) {
@@ -47,10 +50,8 @@ final class RecoveryScan {
     InvalidBatchReport run(Segment segment) throws IOException {
         DiskFile file = segment.sharedFile().file();
         int fileSize = segment.fileSize();
-        int from = segment.sizeInBytes();
-        chunk = ByteBuffer.allocate(Math.min(CHUNK, fileSize - from));
         int start = 0; // of the next batch inside the chunk
-        fill(file, from, fileSize);
+        chunk.limit(0);
         while (true) {
             int position = segment.sizeInBytes();
             if (position == fileSize) {
@@ -58,8 +59,11 @@ final class RecoveryScan {
             }
             int available = chunk.limit() - start;
             int needed = available < BatchFormat.RECORDS ? BatchFormat.RECORDS : size(start);
-            if (needed > available && needed <= fileSize - position && available < fileSize - position) {
-                chunk = ByteBuffer.allocate(Math.max(Math.min(CHUNK, fileSize - position), needed));
+            if (needed > available && (needed <= fileSize - position || available == 0)) {
+                chunk.position(start);
+                chunk = needed <= chunk.capacity()
+                        ? chunk.compact()
+                        : ByteBuffer.allocate(needed).put(chunk);
                 fill(file, position, fileSize);
                 start = 0;
                 continue;
@@ -144,12 +148,12 @@ final class RecoveryScan {
         return found;
     }
 
+    /** Completes the chunk, which starts at {@code position} of the file. */
     private void fill(DiskFile file, int position, int fileSize) throws IOException {
-        chunk.clear();
         chunk.limit(Math.min(chunk.capacity(), fileSize - position));
         while (chunk.hasRemaining()) {
             if (file.read(chunk, (long) position + chunk.position()) < 0) {
-                break;
+                throw new EOFException("A segment shrank while it was recovered");
             }
         }
         chunk.flip();

@@ -122,6 +122,16 @@ final class SegmentChecksums {
         }
     }
 
+    /** The length of each index that its hash covers. */
+    int[] coveredBytes() {
+        return new int[] {(int) fields[0], (int) fields[2], (int) fields[4]};
+    }
+
+    /** Whether indexes that have matched, or were emptied, still match after their ends were removed. */
+    boolean survivesTruncation() throws IOException {
+        return !unreadable && !isOutdatedByTruncation();
+    }
+
     boolean matchesLookupIndexes() throws IOException {
         return matches(0) && matches(1);
     }

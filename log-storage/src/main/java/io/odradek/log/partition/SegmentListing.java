@@ -73,6 +73,8 @@ final class SegmentListing {
             }
             if (file.endsWith(RestartIntent.FILE)) {
                 parts.unfinishedRestart = RestartIntent.read(disk, directory);
+            } else if (SegmentFiles.offset(file, SegmentFiles.RECOVERY_MARKS).isPresent()) {
+                parts.marks().found(file);
             } else if (file.toString().endsWith(".tmp")) {
                 disk.delete(file); // left by an atomic replacement that a crash interrupted
             }

@@ -33,6 +33,9 @@ public final class SegmentFiles {
     /** An empty file with offset 0: the log is tiered, so it may lack records that its partition still has. */
     public static final String TIERED = ".tiered";
 
+    /** Specific to Odradek: points from which recovery may start. Earlier releases delete it as a temporary file. */
+    public static final String RECOVERY_MARKS = ".marks.tmp";
+
     /** A second suffix, for a compacted copy that is not part of the log yet. */
     public static final String CLEANED = ".cleaned";
 

@@ -53,6 +53,9 @@ final class ModelReplica {
     /** Other operations may happen before {@link #endFlush}. */
     void beginFlush(boolean checkpoint) throws IOException {
         endFlush();
+        if (log.logEndOffset() % 5 == 0) {
+            log.requestRecoveryMark();
+        }
         flush = checkpoint ? log.beginCheckpoint() : log.beginFlush();
     }
 

@@ -177,6 +177,9 @@ final class CompactedLogModel {
     }
 
     void flush(boolean checkpoint) throws IOException {
+        if (log().logEndOffset() % 5 == 0) {
+            log().requestRecoveryMark();
+        }
         FlushTask task = checkpoint ? log().beginCheckpoint() : log().beginFlush();
         task.run();
         log().completeFlush(task);

@@ -104,6 +104,16 @@ final class CrashTest {
         assertTrue(journaled > 2 * 16, () -> "only " + journaled + " flushes went to the journal");
     }
 
+    @Test
+    void everyFlushedRecordSurvivesACrashAtEveryOperationWithRecoveryMarks() throws IOException {
+        var _ = crashAtEveryOperation(
+                w -> {
+                    w.useRecoveryMarks();
+                    script(w);
+                },
+                0);
+    }
+
     /** Returns how many flushes go to the journal in a run without a crash. */
     private static int crashAtEveryOperation(Script script, int journalBytes) throws IOException {
         SimDisk whole = new SimDisk(new SplittableRandom(0));
@@ -229,6 +239,9 @@ final class CrashTest {
         SplittableRandom random = new SplittableRandom(seed);
         SimDisk disk = new SimDisk(random.split());
         CrashWorkload w = new CrashWorkload(disk, random.split(), random.nextInt(3) == 0 ? 0 : JOURNAL_BYTES);
+        if (seed % 2 == 0) {
+            w.useRecoveryMarks();
+        }
         try {
             randomRun(w, disk, random);
         } catch (IOException | RuntimeException | AssertionError e) {

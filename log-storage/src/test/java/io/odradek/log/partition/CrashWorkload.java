@@ -79,6 +79,7 @@ final class CrashWorkload {
     private @Nullable Journal journal;
     private long processes;
     private int journaled;
+    private boolean marking;
 
     CrashWorkload(SimDisk disk, RandomGenerator random) throws IOException {
         this(disk, random, 0);
@@ -142,6 +143,9 @@ final class CrashWorkload {
                 clean,
                 recoveryPoints.read().getOrDefault(NAME, 0L),
                 logStarts.read().getOrDefault(NAME, 0L));
+        if (marking && journalBytes == 0) {
+            info = info.withDeferredFsync();
+        }
         maintenanceTasks.clear();
         var opened = new Journal(disk, ROOT);
         journal = opened;
@@ -149,6 +153,18 @@ final class CrashWorkload {
         opened.begin(new JournalConfig(journalBytes, ++processes << 32), maintenanceTasks::add, e -> {
             throw new UncheckedIOException(e);
         });
+    }
+
+    /** Has half of the flushes write a recovery mark. Without a journal, recovery also defers its fsyncs. */
+    void useRecoveryMarks() {
+        marking = true;
+    }
+
+    private void maybeRequestMark() {
+        if (marking && random.nextBoolean()) {
+            note("mark");
+            log().requestRecoveryMark();
+        }
     }
 
     /** How many flushes the journal has taken. */
@@ -186,6 +202,7 @@ final class CrashWorkload {
 
     /** A truncation, and perhaps an append, overtake a flush. */
     void truncateDuringFlush(long to) throws IOException {
+        maybeRequestMark();
         FlushTask task = log().beginFlush();
         truncateNow(to);
         newEpoch();
@@ -229,6 +246,7 @@ final class CrashWorkload {
 
     void flush(boolean checkpoint, boolean appendMeanwhile) throws IOException {
         note("flush " + checkpoint + appendMeanwhile);
+        maybeRequestMark();
         FlushTask task = checkpoint ? log().beginCheckpoint() : log().beginFlush();
         long covered = end();
         if (appendMeanwhile) {
@@ -338,7 +356,7 @@ final class CrashWorkload {
         }
         open();
         settled();
-        durableOffset = end();
+        durableOffset = marking && journalBytes == 0 ? Math.max(durableOffset, log().flushedOffset()) : end();
         learnSequences();
         check();
     }

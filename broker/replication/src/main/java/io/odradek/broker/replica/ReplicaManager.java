@@ -11,6 +11,7 @@ import io.odradek.broker.replica.integrity.IntegrityStats;
 import io.odradek.broker.replica.partition.AlterPartitionManager;
 import io.odradek.broker.replica.partition.CleanerSettings;
 import io.odradek.broker.replica.partition.HostedPartition;
+import io.odradek.broker.replica.partition.RecoveryBudget;
 import io.odradek.broker.replica.rules.PartitionKey;
 import io.odradek.broker.replica.store.LogCheckpoint;
 import io.odradek.broker.replica.store.LogDirAssignmentReporter;
@@ -143,6 +144,8 @@ public final class ReplicaManager implements MetadataListener {
         this.throttles =
                 new ReplicationQuotas(control, settings.quotaWindows(), settings.quotaWindowNanos(), topics.configs());
         ReplicaSettings perShard = settings.perShard(shards.count());
+        var recoveryBudget = new RecoveryBudget(
+                topics.configs().ofThisBroker(ClusterImage.EMPTY, LogKeys.RECOVERY_MAX_BYTES), shards.count());
         for (Shard shard : shards.shards()) {
             replicas.add(new ShardReplicas(
                     shard,
@@ -154,7 +157,8 @@ public final class ReplicaManager implements MetadataListener {
                     conversions,
                     throttles,
                     replicaReports,
-                    integrityStats));
+                    integrityStats,
+                    recoveryBudget));
         }
         this.cleaner = new LogCleaner(
                 CleanerSettings.of(topics.configs(), ClusterImage.EMPTY).fit(settings.heapBytes()),
@@ -181,7 +185,7 @@ public final class ReplicaManager implements MetadataListener {
         var service = new ReplicaManager(context, dirs, found, settings, new TopicSettings.Source(configs));
         service.store.finishDeletions();
         service.store.retained().scan();
-        service.store.startup().start(settings.journal());
+        service.store.startup().start(settings.journal(), settings.rules().durability());
         service.schedulePeriodic(settings.watermarkCheckpointNanos(), () -> service.checkpoint(false));
         service.schedulePeriodic(
                 TimeUnit.MILLISECONDS.toNanos(configs.ofThisBroker(ClusterImage.EMPTY, LogKeys.RECOVERY_CHECKPOINT_MS)),

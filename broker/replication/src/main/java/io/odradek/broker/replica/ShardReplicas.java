@@ -19,6 +19,8 @@ import io.odradek.broker.replica.partition.PartitionAccess;
 import io.odradek.broker.replica.partition.PartitionAppendResult;
 import io.odradek.broker.replica.partition.PartitionReadResult;
 import io.odradek.broker.replica.partition.RecentWriteWindow;
+import io.odradek.broker.replica.partition.RecoveryBudget;
+import io.odradek.broker.replica.partition.RecoveryMarkScheduler;
 import io.odradek.broker.replica.partition.ReplicaServices;
 import io.odradek.broker.replica.partition.ReplicaStats;
 import io.odradek.broker.replica.partition.ReplicaTicker;
@@ -96,7 +98,8 @@ public final class ShardReplicas {
             ConversionExecutor conversions,
             ReplicationQuotas throttles,
             ReplicaReportQueue reports,
-            IntegrityStats stats) {
+            IntegrityStats stats,
+            RecoveryBudget recoveryBudget) {
         PeerTransport peers = ground.peers();
         var disk = new ShardIoScheduler(loop, ground.io(), store.deletions(), store.directories(), store.journals());
         this.context = new ShardContext(
@@ -110,6 +113,7 @@ public final class ShardReplicas {
         this.maintenance = new ShardMaintenance(
                 new ReplicaTicker(loop),
                 new CheckpointScheduler(loop),
+                new RecoveryMarkScheduler(loop, recoveryBudget),
                 new OpenLogCache(settings.openLogsMax()),
                 new IdleReplicaSweeper(loop, settings.idle()),
                 new ShardCompactionCandidates(loop));
@@ -217,7 +221,18 @@ public final class ShardReplicas {
             batch.complete(item.index(), unavailableResult(item.key(), assigned));
             return true;
         }
+        if (assigned.hosted.mustDelayAppend() && assigned.hosted.replica().isLeader()) {
+            assigned.hosted.delayAppend(() -> appendDelayed(batch, item));
+            return false;
+        }
         return assigned.hosted.asLeader().append(batch, item);
+    }
+
+    private void appendDelayed(ShardAppendRequest batch, ShardAppendRequest.Item item) {
+        if (append(batch, item, partitions.get(item.key()))) {
+            batch.markConsumed(1);
+        }
+        batch.startTimer(context.loop());
     }
 
     /** Writes a transaction marker, which is completed or waits for replication like an append. */

@@ -439,6 +439,23 @@ final class ReplicaFetcher implements ReplicaFetcherConnection.FetchListener, Fo
         partition.asFollower().updateLeaderOffsets(state.leaderEpoch(), data.highWatermark(), data.logStartOffset());
         partition.cleanedByAll(CompactionProgress.of(data));
         partition.asFollower().storeCleanedByAll();
+        if (size > 0 && partition.mustDelayAppend()) {
+            state.pause();
+            interrupt(key);
+            partition.delayAppend(() -> resumeWithinBudget(key, state));
+        }
+    }
+
+    private void resumeWithinBudget(PartitionKey key, PartitionFetchState state) {
+        if (partitions.get(key) != state || !state.paused()) {
+            return;
+        }
+        if (state.partition().mustDelayAppend()) {
+            state.partition().delayAppend(() -> resumeWithinBudget(key, state));
+        } else {
+            state.resume();
+            resume(key);
+        }
     }
 
     /** Empties the log and copies the leader's from its start. */

@@ -13,6 +13,7 @@ import io.odradek.controller.image.PartitionImage;
 import io.odradek.log.clean.CleanRules;
 import io.odradek.log.io.NonBlockingReader;
 import io.odradek.log.io.PageCacheMissException;
+import io.odradek.log.partition.LogCondition;
 import io.odradek.log.partition.LogException;
 import io.odradek.log.partition.PartitionLog;
 import io.odradek.log.partition.Retention;
@@ -30,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * {@link IdleReplicaSweeper} deactivates it. An inactive replica still changes roles, and stays in fetch sessions and the ISR.
  */
 public final class HostedPartition extends ManagedReplica
-        implements FetchWatch.WatchedReplica, IdleReplicaSweeper.Deactivatable {
+        implements FetchWatch.WatchedReplica, IdleReplicaSweeper.Deactivatable, RecoveryMarkScheduler.MarkableLog {
     private final ShardContext context;
     private final ShardMaintenance maintenance;
     private final ReplicaServices shared;
@@ -168,6 +169,7 @@ public final class HostedPartition extends ManagedReplica
     /** Registers a replica that has come online. A new log's files are still open. */
     public void start() {
         maintenance.files().opened(this);
+        maintenance.marks().appended(this);
         maintenance.idle().add(this);
     }
 
@@ -317,8 +319,13 @@ public final class HostedPartition extends ManagedReplica
     /** This replica is in the ISR, which settles any doubt about its log. */
     public void confirm() {
         try {
+            // A crash makes the log unverified anyway, so the page-cache policy need not persist that it no longer is.
+            boolean mustFlush = context.durability() == Durability.SYNC
+                    || log.integrity().condition().isAtLeast(LogCondition.TORN);
             log.integrity().confirm();
-            flush();
+            if (mustFlush) {
+                flush();
+            }
         } catch (LogException e) {
             context.disk().logFailed(access, e);
         }
@@ -396,6 +403,7 @@ public final class HostedPartition extends ManagedReplica
 
     @Override
     void scheduleFlush() {
+        maintenance.marks().appended(this);
         if (context.durability() == Durability.SYNC || active().flushes.appended()) {
             context.iteration().queueFlush(this);
         }
@@ -432,14 +440,49 @@ public final class HostedPartition extends ManagedReplica
 
     @Override
     public boolean checkpoint() {
+        if (maintenance.marks().counts(this) && log.recoveryPoint() < log.logEndOffset()) {
+            log.requestRecoveryMark();
+        }
         if (parts != null || log.recoveryPoint() < log.logEndOffset()) {
             active().groupCommit.checkpoint();
         }
         return log.isFlushing();
     }
 
+    @Override
+    public long unverifiedBytes() {
+        return log.unverifiedBytes();
+    }
+
+    @Override
+    public int producerCount() {
+        return log.producerCount();
+    }
+
+    @Override
+    public void mark() {
+        log.requestRecoveryMark();
+        flush();
+    }
+
+    @Override
+    public boolean isMarking() {
+        return log.isRecoveryMarkPending() && log.isFlushing();
+    }
+
+    /** Whether produced or fetched records must wait, because the {@link RecoveryBudget} is used up. */
+    public boolean mustDelayAppend() {
+        return maintenance.marks().mustDelay(this);
+    }
+
+    /** See {@link RecoveryMarkScheduler#delay}. */
+    public void delayAppend(Runnable retry) {
+        maintenance.marks().delay(this, retry);
+    }
+
     /** Called after a completed fsync. */
     private void onFlushed() {
+        maintenance.marks().flushed(this);
         active().acks.onFlushed();
         active().deleter.resumeLocalDeletion();
         replica.logChanged(context.now());

@@ -7,6 +7,7 @@ package io.odradek.broker.replica.partition;
 public record ShardMaintenance(
         ReplicaTicker replicaTicker,
         CheckpointScheduler checkpoints,
+        RecoveryMarkScheduler marks,
         OpenLogCache files,
         IdleReplicaSweeper idle,
         ShardCompactionCandidates compaction) {
@@ -15,6 +16,7 @@ public record ShardMaintenance(
     public void remove(HostedPartition replica) {
         replicaTicker.forget(replica);
         checkpoints.forget(replica);
+        marks.forget(replica);
         files.forget(replica);
         idle.forget(replica);
     }

@@ -1,5 +1,6 @@
 package io.odradek.broker.replica.store;
 
+import io.odradek.broker.replica.rules.Durability;
 import io.odradek.log.journal.JournalConfig;
 import io.odradek.log.partition.CheckpointFile.Partition;
 import io.odradek.log.partition.LogConfig;
@@ -59,6 +60,7 @@ public final class StartupRecovery {
     private final Set<String> unrequestedTopics = ConcurrentHashMap.newKeySet();
     private JournalConfig journalConfig = new JournalConfig(0, 0);
     private @Nullable Runnable whenStopped;
+    private boolean deferFsync;
     private boolean stopped;
     private boolean releaseScheduled;
     private int inFlight;
@@ -89,7 +91,8 @@ public final class StartupRecovery {
      * Queues every log, and starts each directory's journal as soon as no log needs its old entries. Call it on the
      * starting thread, before anything else uses the logs; it blocks for a few file operations per directory.
      */
-    public void start(JournalConfig config) {
+    public void start(JournalConfig config, Durability durability) {
+        deferFsync = durability == Durability.PAGE_CACHE;
         journalConfig = config;
         startNanos = control.nanoTime();
         for (LogDirectory directory : directories.all()) {
@@ -147,7 +150,7 @@ public final class StartupRecovery {
             OpenInfo info = entry.directory.openInfo(entry.partition);
             long watermark = entry.directory.watermark(entry.partition);
             inFlight++;
-            io.execute(() -> open(entry, info, watermark));
+            io.execute(() -> open(entry, deferFsync ? info.withDeferredFsync() : info, watermark));
         }
     }
 

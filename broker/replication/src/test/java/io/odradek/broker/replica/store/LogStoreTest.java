@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.broker.metadata.FakeTransport;
+import io.odradek.broker.replica.rules.Durability;
 import io.odradek.broker.replica.rules.PartitionKey;
 import io.odradek.broker.support.ManualShard;
 import io.odradek.controller.image.PartitionImage;
@@ -108,7 +109,7 @@ class LogStoreTest {
         disk.open(directory.resolve(Journal.NAME), Disk.Mode.CREATE).close();
         store = restarted();
         stalled = true;
-        store.startup().start(new JournalConfig(1 << 20, 1));
+        store.startup().start(new JournalConfig(1 << 20, 1), Durability.SYNC);
         control.run();
     }
 
@@ -189,7 +190,7 @@ class LogStoreTest {
     @Test
     void theJournalIsKeptForALogThatCannotBeOpened() throws Exception {
         var config = new JournalConfig(1 << 20, 1);
-        store.startup().start(config);
+        store.startup().start(config, Durability.SYNC);
         open(OLD, new LogStore.OpenRequest(PartitionImage.UNASSIGNED, true));
         PartitionLog written = ((LogOpenResult.Ready) opened.getFirst()).log();
         for (int i = 0; i < 3; i++) {
@@ -213,14 +214,14 @@ class LogStoreTest {
         Path obstacle = Files.createDirectories(log().resolve("in-the-way.tmp/below"));
 
         store = restarted();
-        store.startup().start(config);
+        store.startup().start(config, Durability.SYNC);
         control.run();
         assertEquals(List.of(), store.recovered().takeUnclaimed());
         store.journals().close(true);
 
         Files.delete(obstacle);
         store = restarted();
-        store.startup().start(config);
+        store.startup().start(config, Durability.SYNC);
         control.run();
         assertFalse(Files.exists(directory.resolve(Journal.NAME)));
         PartitionLog recovered = store.recovered().takeUnclaimed().getFirst();
@@ -248,7 +249,7 @@ class LogStoreTest {
         open(OLD, new LogStore.OpenRequest(PartitionImage.UNASSIGNED, true));
         ((LogOpenResult.Ready) opened.getFirst()).log().close(true);
         store = restarted();
-        store.startup().start(NO_JOURNAL);
+        store.startup().start(NO_JOURNAL, Durability.SYNC);
         control.run();
         LogStore.OpenRequest request = new LogStore.OpenRequest(PartitionImage.UNASSIGNED, true);
         LogStore.Removal removal = store.beginRemoval(OLD, TOPIC);
