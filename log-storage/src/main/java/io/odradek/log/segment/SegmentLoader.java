@@ -168,6 +168,10 @@ public final class SegmentLoader {
                 return false;
             }
             segment.updateBounds(batch);
+            if (batch.nextOffset() == trustedOffset) {
+                // The next header may be torn.
+                break;
+            }
         }
         segment.setLastIndexedPosition(start);
         return !first || keep == 0;
