@@ -212,6 +212,15 @@ public final class ControllerLoop implements StateMachine {
                 .toList();
     }
 
+    /** The brokers that are unfenced in the committed metadata but have no live session; empty on a standby. */
+    public List<Integer> absentBrokers() {
+        return state == null
+                ? List.of()
+                : state.sessions().unattached(committed).stream()
+                        .map(BrokerImage::id)
+                        .toList();
+    }
+
     /** A broker's first log directory, shown where controllers show their metadata directory id. */
     private UUID directory(int brokerId) {
         @Nullable BrokerImage broker = committed.brokers().get(brokerId);
@@ -424,7 +433,8 @@ public final class ControllerLoop implements StateMachine {
         }
         // The brokers' confirmations pace a gradual fencing.
         boolean draining = state != null && state.sessions().anyDraining();
-        publisher.committed(committed, batch, batch.getAnsweredCount() > 0 || draining);
+        publisher.committed(
+                committed, batch, batch.getAnsweredCount() > 0 || draining, draining ? absentBrokers() : List.of());
         events.committed(before, committed, batch);
         if (own != null) {
             own.waiters().forEach(w -> runSafely(w.onCommit()));

@@ -57,8 +57,9 @@ final class MetadataPublisher {
      * Publishes a committed batch; {@code image} includes it.
      *
      * @param awaited whether brokers should confirm it immediately
+     * @param draining the brokers that leaders must not add to an ISR, although they are not fenced
      */
-    void committed(ClusterImage image, MetadataBatch batch, boolean awaited) {
+    void committed(ClusterImage image, MetadataBatch batch, boolean awaited, List<Integer> draining) {
         committed = image;
         snapshot = null;
         recent.add(
@@ -70,6 +71,7 @@ final class MetadataPublisher {
                                 .addAllRecords(batch.getRecordsList())
                                 .setTimestampMs(batch.getTimestampMs())
                                 .setCause(batch.getCause())
+                                .addAllDrainingBrokers(draining)
                                 .setAwaited(awaited))
                         .build());
         for (MetadataSubscriber subscriber : List.copyOf(cursors.keySet())) {

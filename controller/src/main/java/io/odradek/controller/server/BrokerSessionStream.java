@@ -155,6 +155,7 @@ final class BrokerSessionStream implements StreamObserver<SessionRequest> {
                             .setShouldShutDown(reply.shouldShutDown())
                             .setHealth(livenessMonitor.healthReported(brokerId, health))
                             .setMetadataOffset(loop.committed().offset())
+                            .addAllAbsentBrokers(loop.absentBrokers())
                             .addAllControllers(controllers.all()))
                     .build());
         }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.controller.ControllerCore;
 import io.odradek.controller.image.ClusterImage;
+import io.odradek.sim.check.ReplicaInspector;
 import io.odradek.sim.client.SimPartition;
 import io.odradek.sim.node.BugHooks;
 import io.odradek.sim.node.SimHost;
@@ -39,10 +40,14 @@ final class FailoverOrderTest {
 
         // 12 slices take less than the heartbeat interval, because the brokers confirm each at once.
         cluster.await("the first slice", 10_000, () -> remaining("idle", victim) + remaining("busy", victim) < IDLE);
-        cluster.await(
-                "the broker is fenced",
-                300,
-                () -> Objects.requireNonNull(image().brokers().get(victim.id())).fenced());
+        cluster.await("the broker is fenced", 300, () -> {
+            assertNoLeaderProposesAnIsr();
+            return isFenced(victim);
+        });
+        for (int ms = 0; ms < 500; ms++) {
+            cluster.run(1);
+            assertNoLeaderProposesAnIsr();
+        }
         assertEquals(0, remaining("idle", victim));
 
         cluster.produce(written, 200);
@@ -52,18 +57,40 @@ final class FailoverOrderTest {
         assertTrue(cluster.partition(written).isr().contains(victim.id()));
     }
 
+    @Test
+    void aBrokerThatResumesWhileItIsDrainedRejoinsEveryIsr() {
+        cluster.createTopic("idle", IDLE, 3, Map.of());
+        SimHost victim = cluster.hosts.stream()
+                .filter(host -> !isActiveController(host))
+                .findFirst()
+                .orElseThrow();
+
+        victim.pause();
+        cluster.await("two slices", 10_000, () -> remaining("idle", victim) <= IDLE - 10);
+        victim.resume();
+        cluster.await("it is in every ISR", 2_000, () -> {
+            assertFalse(isFenced(victim));
+            return remaining("idle", victim) == IDLE;
+        });
+    }
+
+    /** Such a proposal would add the dead broker back, and the high watermark would wait for it meanwhile. */
+    private void assertNoLeaderProposesAnIsr() {
+        ReplicaInspector.each(
+                cluster.hosts, (_, replica) -> assertTrue(replica.replica().hasNoPendingProposal(), replica::name));
+    }
+
+    private boolean isFenced(SimHost host) {
+        return Objects.requireNonNull(image().brokers().get(host.id())).fenced();
+    }
+
     private static boolean isActiveController(SimHost host) {
         ControllerCore controller = host.controller();
         return controller != null && controller.active();
     }
 
     private ClusterImage image() {
-        return cluster.hosts.stream()
-                .map(SimHost::controller)
-                .filter(Objects::nonNull)
-                .map(ControllerCore::committed)
-                .reduce((a, b) -> a.offset() >= b.offset() ? a : b)
-                .orElseThrow();
+        return ReplicaInspector.committed(cluster.hosts).orElseThrow();
     }
 
     private long remaining(String topic, SimHost victim) {

@@ -45,8 +45,8 @@ final class FetchSession implements FetchWatch.Subscriber {
     /** Null in a consumer's session. */
     private final @Nullable FollowerFetchPacer stream;
 
-    private final ArrayDeque<PendingFetch> parked = new ArrayDeque<>();
-    private final ArrayDeque<PendingFetch> arrived = new ArrayDeque<>();
+    private final ArrayDeque<PendingFetch> parked = new ArrayDeque<>(1);
+    private final ArrayDeque<PendingFetch> arrived = new ArrayDeque<>(0);
     private boolean reading;
     private boolean changedSinceRead;
     private boolean closed;

@@ -309,6 +309,7 @@ public final class BrokerSession implements ActiveControllerSearch.SearchListene
 
     private void onAck(HeartbeatAck ack) {
         onCommittedOffset.accept(ack.getMetadataOffset());
+        view.retainDraining(ack.getMetadataOffset(), ack.getAbsentBrokersList());
         if (health != null) {
             health.onVerdict(ack.getHealth());
         }

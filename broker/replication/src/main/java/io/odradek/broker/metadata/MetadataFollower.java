@@ -191,6 +191,7 @@ public final class MetadataFollower implements ControlTransport.StreamListener<M
         }
         ImageBuilder builder = new ImageBuilder(before).replay(knownRecords(change.getRecordsList()));
         ClusterImage after = builder.build(change.getOffset(), change.getTerm());
+        view.addDraining(change.getOffset(), change.getDrainingBrokersList());
         view.publish(builder.delta(after));
         events.recordMetadata(MetadataEvents.change(
                 before, after, change.getRecordsList(), change.getCause(), change.getTimestampMs()));

@@ -259,6 +259,11 @@ public final class ReplicaManager implements MetadataListener {
         onEachShard(shardReplicas -> shardReplicas.addTierInitializer(initializer));
     }
 
+    @Override
+    public void onDrainingBrokers(Set<Integer> brokers) {
+        onEachShard(shardReplicas -> shardReplicas.setDraining(brokers));
+    }
+
     /** Keeps these brokers out of every ISR that is large enough without them. */
     public void setDemoted(Set<Integer> brokers) {
         onEachShard(shardReplicas -> shardReplicas.setDemoted(brokers));

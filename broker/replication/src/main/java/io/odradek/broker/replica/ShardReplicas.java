@@ -448,6 +448,12 @@ public final class ShardReplicas {
         partitions.applyHeads(changedHeads);
     }
 
+    void setDraining(Set<Integer> brokers) {
+        if (context.brokers().setDraining(brokers)) {
+            partitions.apply(List.of(), true);
+        }
+    }
+
     void setDemoted(Set<Integer> brokers) {
         context.brokers().setDemoted(brokers);
         partitions.apply(List.of(), true);

@@ -17,6 +17,7 @@ public final class ShardBrokerView implements IsrEligibility {
     private LongPredicate leaseCheck = _ -> true;
     private ClusterImage image = ClusterImage.EMPTY;
     private Set<Integer> demoted = Set.of();
+    private Set<Integer> draining = Set.of();
 
     public ShardBrokerView(Shard shard) {
         this.shard = shard;
@@ -40,12 +41,24 @@ public final class ShardBrokerView implements IsrEligibility {
     @Override
     public boolean mayJoin(int id, long epoch) {
         @Nullable BrokerImage broker = image.brokers().get(id);
-        return broker != null && isServing(broker) && (epoch < 0 || broker.epoch() == epoch);
+        return broker != null && isServing(broker) && !draining.contains(id) && (epoch < 0 || broker.epoch() == epoch);
     }
 
     @Override
     public boolean hasLease() {
         return leaseCheck.test(shard.nanoTime());
+    }
+
+    /**
+     * Keeps these brokers out of every ISR. A leader would otherwise take a dead follower of an idle partition to be
+     * caught up.
+     *
+     * @return whether a broker may join ISRs again as a result
+     */
+    public boolean setDraining(Set<Integer> brokers) {
+        Set<Integer> before = draining;
+        draining = brokers;
+        return before.stream().anyMatch(id -> mayJoin(id, -1));
     }
 
     public void setDemoted(Set<Integer> brokers) {
