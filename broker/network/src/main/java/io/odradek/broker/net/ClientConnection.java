@@ -105,9 +105,9 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
      * Records that all the work of the current request runs on that event loop, and migrates the connection if this is
      * consistently so.
      */
-    void worksOn(Shard shard) {
+    void worksOn(Shard shard, boolean fromFollower) {
         ChannelHandlerContext context = ctx;
-        if (affinity.worksOn(shard) && context != null && !closed) {
+        if (affinity.worksOn(shard, fromFollower) && context != null && !closed) {
             affinity.migrate(context.channel(), () -> onMigrated(context), () -> close(context));
         }
     }
@@ -423,7 +423,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
         if (loop.inEventLoop()) {
             task.run();
         } else {
-            loop.execute(() -> onLoop(task));
+            DeferredWakeups.execute(loop, () -> onLoop(task));
         }
     }
 

@@ -10,6 +10,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A connection whose requests span several event loops does not migrate. Migration also stops once the target has
  * about twice the connections of the source, so that a hot partition does not draw all network I/O onto one thread.
+ * For the same reason clients with TLS stay where they are: encryption costs much more than the change of threads.
+ *
+ * <p>A follower's connection always migrates. There is only one per broker and event loop, and every acknowledgement
+ * waits for it.
  */
 final class EventLoopAffinity {
     /** Migrate after this many consecutive requests ran entirely on the same other event loop. */
@@ -26,7 +30,7 @@ final class EventLoopAffinity {
     private boolean migrating;
 
     /**
-     * @param encrypted if true, the connection never migrates, because the TLS state is bound to its event loop
+     * @param encrypted whether the connection uses TLS
      */
     EventLoopAffinity(EventLoopShard shard, boolean encrypted) {
         this.encrypted = encrypted;
@@ -45,8 +49,7 @@ final class EventLoopAffinity {
     /**
      * Records that a request runs entirely on {@code worker}. Returns true if the connection should now migrate there.
      */
-    boolean worksOn(Shard worker) {
-        if (encrypted || migrating || worker == shard || !(worker instanceof EventLoopShard other)) {
+    boolean worksOn(Shard worker, boolean fromFollower) { if ((encrypted && !fromFollower) || migrating || worker == shard || !(worker instanceof EventLoopShard other)) {
             target = null;
             return false;
         }
@@ -58,7 +61,7 @@ final class EventLoopAffinity {
             return false;
         }
         streak = 0;
-        return other.connectionCount().get() < 2 * shard.connectionCount().get() + IMBALANCE_ALLOWANCE;
+        return fromFollower || other.connectionCount().get() < 2 * shard.connectionCount().get() + IMBALANCE_ALLOWANCE;
     }
 
     /**

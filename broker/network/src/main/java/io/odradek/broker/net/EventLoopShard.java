@@ -30,7 +30,7 @@ final class EventLoopShard implements Shard {
 
     @Override
     public void execute(Runnable task) {
-        loop.execute(task);
+        DeferredWakeups.execute(loop, task);
     }
 
     @Override

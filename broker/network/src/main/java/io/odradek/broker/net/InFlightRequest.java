@@ -61,7 +61,7 @@ final class InFlightRequest implements Responder {
 
     @Override
     public void worksOn(Shard shard) {
-        connection.worksOn(shard);
+        connection.worksOn(shard, fromFollower);
     }
 
     @Override

@@ -40,7 +40,8 @@ public final class Shards implements AutoCloseable {
                 .toList();
         List<EventLoopShard> all = new ArrayList<>(count);
         for (EventExecutor loop : group) {
-            all.add(new EventLoopShard((EventLoop) loop));
+            DeferredWakeups.enable((EventLoop) loop);
+all.add(new EventLoopShard((EventLoop) loop));
         }
         shards = List.copyOf(all);
         control = new EventLoopShard(controlGroup.next());

@@ -30,8 +30,13 @@ public final class RawKafkaClient implements AutoCloseable {
     }
 
     public RawKafkaClient(int port, String clientId) throws IOException {
+        this(new Socket(InetAddress.getLoopbackAddress(), port), clientId);
+    }
+
+    /** Takes ownership of a connected socket. */
+    public RawKafkaClient(Socket socket, String clientId) throws IOException {
         this.clientId = clientId;
-        socket = new Socket(InetAddress.getLoopbackAddress(), port);
+        this.socket = socket;
         socket.setTcpNoDelay(true);
         socket.setSoTimeout(10_000);
         in = new DataInputStream(socket.getInputStream());
