@@ -142,6 +142,18 @@ final class FetchSessionPartition {
         dropReadAhead();
     }
 
+    /**
+     * Starts waiting for records without a read, if the consumer continues after the last ones and nothing has changed
+     * since they were read. A last fetched epoch needs the read, which checks it.
+     */
+    boolean tryWaitAtEnd() {
+        return watch != null
+                && readAhead == null
+                && lastFetchedEpoch < 0
+                && position <= highWatermark
+                && watch.acceptOffer(position, leaderEpoch, bytesMax);
+    }
+
     FetchWatch.ReadRequest readRequest(FetchWatch fetchWatch, boolean keepWatching) {
         FetchWatch.ReadRequest.Kind currentKind = kind;
         if (kind == FetchWatch.ReadRequest.Kind.FOLLOWER_START) {

@@ -62,6 +62,10 @@ public final class EndOfIterationQueue {
     }
 
     @SuppressWarnings("ReferenceEquality") // Each event loop has exactly one instance.
+    boolean isLocal(FetchWatch.Subscriber subscriber) {
+        return subscriber.shard() == shard;
+    }
+
     private void runQueued() {
         scheduled = false;
         if (!flushes.isEmpty()) {
@@ -83,7 +87,7 @@ public final class EndOfIterationQueue {
             FetchWatch.Subscriber subscriber = next.getKey();
             List<FetchWatch.Notification> notifications = next.getValue();
             outbox.remove(subscriber);
-            if (subscriber.shard() == shard) {
+            if (isLocal(subscriber)) {
                 subscriber.onNotifications(notifications);
             } else {
                 subscriber.shard().execute(() -> subscriber.onNotifications(notifications));

@@ -1,5 +1,6 @@
 package io.odradek.broker.replica.partition;
 
+import java.util.concurrent.atomic.AtomicReferenceFieldUpdater;
 import io.odradek.log.io.NonBlockingReader;
 import io.odradek.log.io.PageCacheMissException;
 import io.odradek.log.shard.Shard;
@@ -10,9 +11,17 @@ import org.jspecify.annotations.Nullable;
 /**
  * The link between a fetch session and one partition, through which the session is notified of new data, like a watcher
  * in Apache's fetch purgatory. The session owns it and passes it with every read request; its mutable fields are
- * confined to the partition's event loop.
+  * confined to the partition's event loop.
+ *
+ * <p>The exception is the <i>offer</i>. A consumer that was sent the last records will next ask for the offset after
+ * them, so the read arms the watch there in advance, and offers it. The session can then {@link #acceptOffer accept} it
+ * instead of reading again, which on another event loop takes a message in each direction. New records withdraw an open
+ * offer without a notification. One atomic operation decides which of the two came first.
  */
 public final class FetchWatch {
+    private static final AtomicReferenceFieldUpdater<FetchWatch, @Nullable ReadRequest> OFFER =
+            AtomicReferenceFieldUpdater.newUpdater(FetchWatch.class, ReadRequest.class, "offer");
+
     /** Receives notifications about the partitions that it watches. Confined to {@link #shard}. */
     public interface Subscriber {
         Shard shard();
@@ -129,6 +138,9 @@ public final class FetchWatch {
     private final FetcherInfo fetcher;
     private final Object name;
 
+    /** The same as {@link #armedWith} while the offer is open; otherwise null. */
+    private volatile @Nullable ReadRequest offer;
+
     // This field and the following ones are confined to the partition's event loop.
     @Nullable
     WatchedReplica watchedReplica;
@@ -165,6 +177,33 @@ public final class FetchWatch {
 
     Subscriber subscriber() {
         return subscriber;
+    }
+
+    /** @param offered whether the subscriber is notified only if it accepts */
+    void arm(ReadRequest request, boolean offered) {
+        armedWith = request;
+        OFFER.lazySet(this, offered ? request : null);
+    }
+
+    /** Returns whether the subscriber was waiting for a notification. */
+    boolean disarm() {
+        boolean armed = armedWith != null;
+        armedWith = null;
+        return armed && (offer == null || OFFER.getAndSet(this, null) == null);
+    }
+
+    /**
+     * Accepts the open offer if it matches a consumer's request. Called on the subscriber's event loop.
+     *
+     * @return whether the subscriber will be notified of records from {@code offset}, as after an empty read there
+     */
+    public boolean acceptOffer(long offset, int leaderEpoch, int bytesMax) {
+        @Nullable ReadRequest open = offer;
+        return open != null
+                && open.offset() == offset
+                && open.leaderEpoch() == leaderEpoch
+                && open.bytesMax() <= bytesMax
+                && OFFER.compareAndSet(this, open, null);
     }
 
     /** Created lazily, because watches of idle partitions need none. */

@@ -68,7 +68,7 @@ final class PartitionFetchWatchers implements RemoteWaiter {
         FetchWatch.@Nullable ReadRequest armed = watch.armedWith;
         stopAwaitingQuota(watch);
         if (watch.watchedReplica == watchedReplica && armed != null) {
-            watch.armedWith = null;
+            watch.disarm();
             // Always read here, so that the next watch in the queue sees the remaining quota.
             notifyWithRead(watch, armed);
         }
@@ -156,16 +156,24 @@ final class PartitionFetchWatchers implements RemoteWaiter {
         if (watch.watchedReplica == watchedReplica) {
             stopAwaitingQuota(watch);
             watch.watchedReplica = null;
-            watch.armedWith = null;
+            watch.disarm();
             watches.remove(watch);
         }
     }
 
     /** Called when there is nothing more to read: the session is notified once there is. */
     static void arm(FetchWatch.ReadRequest request, long offset) {
-        FetchWatch watch = request.watch();
-        watch.armedWith = new FetchWatch.ReadRequest(
-                watch,
+        request.watch().arm(continuation(request, offset), false);
+    }
+
+    /** Called when a consumer is sent the last records: see {@link FetchWatch#acceptOffer}. */
+    static void offer(FetchWatch.ReadRequest request, long nextOffset) {
+        request.watch().arm(continuation(request, nextOffset), true);
+    }
+
+    private static FetchWatch.ReadRequest continuation(FetchWatch.ReadRequest request, long offset) {
+        return new FetchWatch.ReadRequest(
+                request.watch(),
                 request.kind() == FetchWatch.ReadRequest.Kind.FOLLOWER_START
                         ? FetchWatch.ReadRequest.Kind.FOLLOWER_STREAM
                         : request.kind(),
@@ -174,8 +182,7 @@ final class PartitionFetchWatchers implements RemoteWaiter {
                 -1,
                 -1,
                 request.bytesMax(),
-                true,
-                false);
+                true, request.keepWatching());
     }
 
     /** Sends followers the log start offset and the high watermark. */
@@ -240,9 +247,12 @@ final class PartitionFetchWatchers implements RemoteWaiter {
     }
 
     private void fire(FetchWatch watch, FetchWatch.ReadRequest armed) {
-        watch.armedWith = null;
+        if (!watch.disarm()) {
+            return;
+        }
         // On the same event loop, the session reads when it needs the data. An idle one must not hold cached blocks.
-        if (watch.subscriber().shard().inShard()
+        // One that waits for a minimum of bytes needs more than the new records.
+        if (iteration.isLocal(watch.subscriber()) || armed.keepWatching()
                 || (!watch.isFollower()
                         && partition.tier() != null
                         && armed.offset() < partition.localReadableStart())) {
@@ -272,8 +282,7 @@ final class PartitionFetchWatchers implements RemoteWaiter {
         retryRemoteRead();
         for (FetchWatch watch : List.copyOf(watches)) {
             stopAwaitingQuota(watch);
-            if (watch.armedWith != null || watch.subscriber().wantsLeadershipChanges()) {
-                watch.armedWith = null;
+            if (watch.disarm() || watch.subscriber().wantsLeadershipChanges()) {
                 iteration.send(watch.subscriber(), new FetchWatch.Notification.DataAvailable(watch, null));
             }
         }

@@ -200,7 +200,7 @@ final class PartitionReader {
         if (limit <= request.offset() || (request.bytesMax() <= 0 && !request.minOneBatch())) {
             return readLog(request, request.offset(), limit); // It reads nothing.
         }
-        watch.armedWith = null;
+        watch.disarm();
         watch.awaitsRemote = false;
         var fetch = new RemoteFetch(
                 watch.supportsMarkers() ? ReadMode.RECORDS : ReadMode.MESSAGES,
@@ -414,6 +414,8 @@ final class PartitionReader {
                 boolean more = slice.nextOffset() < limit;
                 if (!more && (request.watch().isFollower() || request.keepWatching())) {
                     PartitionFetchWatchers.arm(request, slice.nextOffset());
+                } else if (!more) {
+                    PartitionFetchWatchers.offer(request, slice.nextOffset());
                 }
                 yield result(request, ErrorCode.NONE, null, logRead, more, -1);
             }
