@@ -188,24 +188,39 @@ public final class FetchSessionCache {
     }
 
     /**
-     * The event loop that owns the request's session. A new session goes to the loop of its first partition. A follower
-     * has one session for each of its own loops, which divide partitions as this broker's do, so its records never
-     * change threads.
+     * The event loop that owns the request's session.
+     *
+     * <p>A follower's new session goes to the loop of its first partition. A follower has one session for each of its own
+     * loops, which divide partitions as this broker's do, so its records never change threads.
+     *
+     * <p>So does a consumer's, if that loop has all its partitions. Otherwise it stays here, with its connection: it needs
+     * other loops anyway, and the groups that read one topic should not all crowd onto the loop of the same partition.
      */
-    public int shardIndexOf(FetchRequest request) {
+    public int shardIndexOf(FetchRequest request, boolean follower) {
         if (request.sessionId() > 0 && request.sessionEpoch() > 0) {
             return request.sessionId() % shards.count();
         }
-        if (request.topics().isEmpty()
-                || request.topics().getFirst().partitions().isEmpty()) {
+        if (shards.count() == 1) {
             return index;
         }
-        FetchRequest.FetchTopic topic = request.topics().getFirst();
-        int partition = topic.partitions().getFirst().partition();
-        boolean named = !topic.topic().isEmpty();
-        return (named ? image().topic(topic.topic()) : image().topic(topic.topicId()))
-                .map(found -> shards.indexOf(found.id(), partition))
-                .orElse(index);
+        int owner = -1;
+        for (FetchRequest.FetchTopic topic : request.topics()) {
+            Optional<TopicImage> found =
+                    topic.topic().isEmpty() ? image().topic(topic.topicId()) : image().topic(topic.topic());
+            // A follower names topics by id, and may learn of a new one before this broker does.
+            UUID id = found.map(TopicImage::id).orElse(topic.topicId());
+            for (FetchRequest.FetchPartition partition : topic.partitions()) {
+                int next = shards.indexOf(id, partition.partition());
+                if (follower) {
+                    return next;
+                }
+                if (owner >= 0 && next != owner) {
+                    return index;
+                }
+                owner = next;
+            }
+        }
+        return owner < 0 ? index : owner;
     }
 
     private void closeSession(int id) {

@@ -55,12 +55,12 @@ final class FetchHandler implements ApiHandler<FetchRequest> {
         int replica = context.apiVersion() >= REPLICA_STATE_VERSION
                 ? request.replicaState().replicaId()
                 : request.replicaId();
-        int owner = sessions.get(shards.indexOf(context.shard())).shardIndexOf(request);
-        responder.worksOn(shards.shard(owner));
-        FetchSessionCache cache = sessions.get(owner);
         // Replica ids below -1 belong to tools that inspect followers; they fetch as consumers. So does any version
         // without log divergence detection, which Odradek's followers never use.
         int follower = context.apiVersion() >= LAST_FETCHED_EPOCH_VERSION ? Math.max(-1, replica) : CONSUMER;
+        int owner = sessions.get(shards.indexOf(context.shard())).shardIndexOf(request, follower >= 0);
+        responder.worksOn(shards.shard(owner));
+        FetchSessionCache cache = sessions.get(owner);
         if (shards.shard(owner) == context.shard()) {
             cache.fetch(context, request, responder, follower);
         } else {
