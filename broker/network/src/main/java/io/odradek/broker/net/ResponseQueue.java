@@ -1,5 +1,6 @@
 package io.odradek.broker.net;
 
+import io.netty.channel.EventLoop;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOutboundBuffer;
@@ -120,10 +121,18 @@ final class ResponseQueue {
             return;
         }
         awaitsSocket = true;
-        var _ = context.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(_ -> {
+        var _ = context.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(_ -> onSocketDrained(context));
+    }
+
+    /** Netty calls a listener on the event loop that made the write, which the connection may have left since. */
+    private void onSocketDrained(ChannelHandlerContext context) {
+        EventLoop loop = context.channel().eventLoop();
+        if (loop.inEventLoop()) {
             awaitsSocket = false;
             flushed(context);
-        });
+        } else {
+            loop.execute(() -> onSocketDrained(context));
+        }
     }
 
     /** Discards all responses because the connection has closed. */
