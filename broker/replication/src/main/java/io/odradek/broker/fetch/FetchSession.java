@@ -323,6 +323,10 @@ final class FetchSession implements FetchWatch.Subscriber {
         boolean someSkipped = ready.hasSkipped();
         List<FetchSessionPartition> all = ready.takeAll();
         changedSinceRead = false;
+        // Only for a request that can wait: the notification of a record that is already committed may be on its way.
+        if (stream == null && head.bytesMin() == 1 && !head.expired) {
+            all.removeIf(FetchSessionPartition::tryWaitAtEnd);
+        }
         FetchRound round = new FetchRound(all);
         boolean keepWatching = head.bytesMin() > 1;
         // The event loop of the first partition in the queue reads first, because the others may use up the byte
@@ -336,7 +340,7 @@ final class FetchSession implements FetchWatch.Subscriber {
                 continue;
             }
             @Nullable
-            PartitionReadResult readAhead = partition.takeReadAhead(someSkipped ? 0 : head.bytesMax() - round.bytes());
+            PartitionReadResult readAhead = partition.takeReadAhead(someSkipped || keepWatching ? 0 : head.bytesMax() - round.bytes());
             if (readAhead != null) {
                 round.put(i, readAhead);
                 continue;

@@ -1,5 +1,7 @@
 package io.odradek.broker.fetch;
 
+import java.util.SplittableRandom;
+import java.util.Arrays;
 import static io.odradek.broker.fetch.TwoShardBroker.FOLLOWER;
 import static io.odradek.broker.fetch.TwoShardBroker.LEADER_EPOCH;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -273,6 +275,124 @@ final class FetchSessionTest {
         assertEquals(List.of(), new FetchBuilder().waitMs(0).send().batches().getOrDefault(remote, List.of()));
     }
 
+    // ------------------------------------------------------------------ consumers at the log end
+
+    /** Starts a new session, which is sent the partition's only record. */
+    private void readToEnd(int partition) {
+        session = null;
+        broker.append(TOPIC, partition);
+        assertEquals(
+                Map.of(partition, List.of(0L)),
+                new FetchBuilder().from(at(partition, 0)).send().batches());
+    }
+
+    @Test
+    void consumerAtTheLogEndCostsOneReadPerResponse() {
+        for (int partition : new int[] {a, remote}) {
+            readToEnd(partition);
+            long reads = broker.fetchCount();
+            for (long offset = 1; offset <= 10; offset++) {
+                CapturedResponse pending = new FetchBuilder().from(at(partition, offset)).send();
+                assertTrue(!pending.isComplete());
+                broker.append(TOPIC, partition);
+                assertEquals(Map.of(partition, List.of(offset)), pending.batches());
+            }
+            assertEquals(10, broker.fetchCount() - reads);
+        }
+    }
+
+    @Test
+    void consumerAtTheLogEndOfAnotherEventLoopDoesNotWaitForThatLoop() {
+        readToEnd(remote);
+        broker.append(TOPIC, a);
+        CapturedResponse response = new FetchBuilder().from(at(remote, 1), at(a, 0)).sendOnly();
+        assertEquals(Map.of(a, List.of(0L)), response.batches());
+    }
+
+    @Test
+    void recordsAppendedBetweenTwoRequestsAreReadOnceAndSentTogether() {
+        for (int partition : new int[] {a, remote}) {
+            readToEnd(partition);
+            long reads = broker.fetchCount();
+            broker.append(TOPIC, partition);
+            broker.append(TOPIC, partition);
+            assertEquals(
+                    Map.of(partition, List.of(1L, 2L)),
+                    new FetchBuilder().from(at(partition, 1)).send().batches());
+            assertEquals(1, broker.fetchCount() - reads);
+        }
+    }
+
+    @Test
+    void requestAtTheLogEndIsStillValidated() {
+        readToEnd(remote);
+        FetchPartition stale = at(remote, 1).toBuilder().currentLeaderEpoch(LEADER_EPOCH - 1).build();
+        assertEquals(ErrorCode.FENCED_LEADER_EPOCH.code(), dataOf(remote, new FetchBuilder().from(stale).send()).errorCode());
+
+        readToEnd(a);
+        FetchPartition diverged = at(a, 1).toBuilder().lastFetchedEpoch(LEADER_EPOCH - 1).build();
+        assertEquals(0, dataOf(a, new FetchBuilder().from(diverged).send()).divergingEpoch().endOffset());
+    }
+
+    @Test
+    void consumerAtTheLogEndLearnsOfADeletedTopicBeforeOrAfterItsRequest() {
+        for (boolean before : new boolean[] {true, false}) {
+            readToEnd(remote);
+            @Nullable CapturedResponse pending = before ? null : new FetchBuilder().from(at(remote, 1)).send();
+            broker.topics(List.of(1));
+            CapturedResponse response = pending == null ? new FetchBuilder().from(at(remote, 1)).send() : pending;
+            assertTrue(dataOf(remote, response).errorCode() != ErrorCode.NONE.code());
+            broker.topics(List.of(1), TOPIC);
+        }
+    }
+
+    /** Appends, requests and the two event loops interleave at random, and the consumer sometimes repeats a fetch. */
+    @Test
+    void waitingConsumerNeverMissesARecord() {
+        var random = new SplittableRandom(1);
+        int[] watched = {a, remote, broker.partition(TOPIC, false, 1)};
+        long[] ends = new long[watched.length];
+        long[] positions = new long[watched.length];
+        CapturedResponse pending = new FetchBuilder()
+                .from(at(watched[0], 0), at(watched[1], 0), at(watched[2], 0))
+                .send();
+        for (int step = 0; step < 5_000; step++) {
+            int action = random.nextInt(8);
+            if (action == 0) {
+                int i = random.nextInt(watched.length);
+                broker.appendOnly(TOPIC, watched[i]);
+                ends[i]++;
+            } else if (action == 1) {
+                broker.run();
+                assertTrue(pending.isComplete() || Arrays.equals(ends, positions), "stalled at step " + step);
+            } else if (action < 4) {
+                broker.runOwnShard();
+            } else if (action < 6) {
+                broker.runOtherShard();
+            } else if (pending.isComplete()) {
+                Map<Integer, List<Long>> batches = pending.batches();
+                List<FetchPartition> advanced = new ArrayList<>();
+                for (int i = 0; i < watched.length; i++) {
+                    List<Long> offsets = batches.getOrDefault(watched[i], List.of());
+                    if (!offsets.isEmpty() && random.nextInt(5) > 0) {
+                        assertEquals(positions[i], offsets.getFirst());
+                        positions[i] = offsets.get(random.nextInt(offsets.size())) + 1;
+                        advanced.add(at(watched[i], positions[i]));
+                    }
+                }
+                pending = new FetchBuilder()
+                        .maxBytes(random.nextInt(4) == 0 ? 100 : MAX_BYTES)
+                        .from(advanced.toArray(FetchPartition[]::new))
+                        .sendOnly();
+            }
+        }
+        assertTrue(Arrays.stream(positions).allMatch(position -> position > 100));
+    }
+
+    private static PartitionData dataOf(int partition, CapturedResponse response) {
+        return Objects.requireNonNull(response.partitions().get(partition));
+    }
+
     // ------------------------------------------------------------------ epochs
 
     @Test
@@ -444,6 +564,17 @@ final class FetchSessionTest {
         assertTrue(!pending.isComplete());
         broker.append(TOPIC, a);
         assertEquals(Map.of(a, List.of(0L, 1L)), pending.batches());
+    }
+
+    @Test
+    void requestCompletesAsSoonAsAnotherEventLoopHasMinBytes() {
+        int bytes = broker.append(TOPIC, a);
+        CapturedResponse pending = new FetchBuilder().minBytes(3 * bytes).from(at(remote, 0)).send();
+        for (int i = 0; i < 3; i++) {
+            assertTrue(!pending.isComplete());
+            broker.append(TOPIC, remote);
+        }
+        assertEquals(Map.of(remote, List.of(0L, 1L, 2L)), pending.batches());
     }
 
     @Test

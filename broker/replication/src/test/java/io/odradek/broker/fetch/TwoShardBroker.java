@@ -262,6 +262,10 @@ final class TwoShardBroker {
         local.run();
     }
 
+    void runOtherShard() {
+        remote.run();
+    }
+
     void advanceMs(long ms) {
         local.advanceMs(ms);
         remote.advanceMs(ms);
