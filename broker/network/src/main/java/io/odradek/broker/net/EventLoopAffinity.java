@@ -49,7 +49,8 @@ final class EventLoopAffinity {
     /**
      * Records that a request runs entirely on {@code worker}. Returns true if the connection should now migrate there.
      */
-    boolean worksOn(Shard worker, boolean fromFollower) { if ((encrypted && !fromFollower) || migrating || worker == shard || !(worker instanceof EventLoopShard other)) {
+    boolean worksOn(Shard worker, boolean fromFollower) {
+        if ((encrypted && !fromFollower) || migrating || worker == shard || !(worker instanceof EventLoopShard other)) {
             target = null;
             return false;
         }
@@ -61,7 +62,8 @@ final class EventLoopAffinity {
             return false;
         }
         streak = 0;
-        return fromFollower || other.connectionCount().get() < 2 * shard.connectionCount().get() + IMBALANCE_ALLOWANCE;
+        return fromFollower
+                || other.connectionCount().get() < 2 * shard.connectionCount().get() + IMBALANCE_ALLOWANCE;
     }
 
     /**

@@ -1,9 +1,9 @@
 package io.odradek.broker.net;
 
-import io.netty.channel.EventLoop;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOutboundBuffer;
+import io.netty.channel.EventLoop;
 import io.odradek.wire.codec.Response;
 import java.io.IOException;
 import java.util.ArrayDeque;

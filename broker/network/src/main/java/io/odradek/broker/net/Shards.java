@@ -41,7 +41,7 @@ public final class Shards implements AutoCloseable {
         List<EventLoopShard> all = new ArrayList<>(count);
         for (EventExecutor loop : group) {
             DeferredWakeups.enable((EventLoop) loop);
-all.add(new EventLoopShard((EventLoop) loop));
+            all.add(new EventLoopShard((EventLoop) loop));
         }
         shards = List.copyOf(all);
         control = new EventLoopShard(controlGroup.next());

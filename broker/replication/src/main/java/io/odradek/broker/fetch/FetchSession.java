@@ -340,7 +340,8 @@ final class FetchSession implements FetchWatch.Subscriber {
                 continue;
             }
             @Nullable
-            PartitionReadResult readAhead = partition.takeReadAhead(someSkipped || keepWatching ? 0 : head.bytesMax() - round.bytes());
+            PartitionReadResult readAhead =
+                    partition.takeReadAhead(someSkipped || keepWatching ? 0 : head.bytesMax() - round.bytes());
             if (readAhead != null) {
                 round.put(i, readAhead);
                 continue;

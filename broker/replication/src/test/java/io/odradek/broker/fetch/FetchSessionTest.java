@@ -1,7 +1,5 @@
 package io.odradek.broker.fetch;
 
-import java.util.SplittableRandom;
-import java.util.Arrays;
 import static io.odradek.broker.fetch.TwoShardBroker.FOLLOWER;
 import static io.odradek.broker.fetch.TwoShardBroker.LEADER_EPOCH;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -25,9 +23,11 @@ import io.odradek.wire.message.FetchResponse.PartitionData;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.SplittableRandom;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
@@ -292,7 +292,8 @@ final class FetchSessionTest {
             readToEnd(partition);
             long reads = broker.fetchCount();
             for (long offset = 1; offset <= 10; offset++) {
-                CapturedResponse pending = new FetchBuilder().from(at(partition, offset)).send();
+                CapturedResponse pending =
+                        new FetchBuilder().from(at(partition, offset)).send();
                 assertTrue(!pending.isComplete());
                 broker.append(TOPIC, partition);
                 assertEquals(Map.of(partition, List.of(offset)), pending.batches());
@@ -305,7 +306,8 @@ final class FetchSessionTest {
     void consumerAtTheLogEndOfAnotherEventLoopDoesNotWaitForThatLoop() {
         readToEnd(remote);
         broker.append(TOPIC, a);
-        CapturedResponse response = new FetchBuilder().from(at(remote, 1), at(a, 0)).sendOnly();
+        CapturedResponse response =
+                new FetchBuilder().from(at(remote, 1), at(a, 0)).sendOnly();
         assertEquals(Map.of(a, List.of(0L)), response.batches());
     }
 
@@ -326,21 +328,32 @@ final class FetchSessionTest {
     @Test
     void requestAtTheLogEndIsStillValidated() {
         readToEnd(remote);
-        FetchPartition stale = at(remote, 1).toBuilder().currentLeaderEpoch(LEADER_EPOCH - 1).build();
-        assertEquals(ErrorCode.FENCED_LEADER_EPOCH.code(), dataOf(remote, new FetchBuilder().from(stale).send()).errorCode());
+        FetchPartition stale =
+                at(remote, 1).toBuilder().currentLeaderEpoch(LEADER_EPOCH - 1).build();
+        assertEquals(
+                ErrorCode.FENCED_LEADER_EPOCH.code(),
+                dataOf(remote, new FetchBuilder().from(stale).send()).errorCode());
 
         readToEnd(a);
-        FetchPartition diverged = at(a, 1).toBuilder().lastFetchedEpoch(LEADER_EPOCH - 1).build();
-        assertEquals(0, dataOf(a, new FetchBuilder().from(diverged).send()).divergingEpoch().endOffset());
+        FetchPartition diverged =
+                at(a, 1).toBuilder().lastFetchedEpoch(LEADER_EPOCH - 1).build();
+        assertEquals(
+                0,
+                dataOf(a, new FetchBuilder().from(diverged).send())
+                        .divergingEpoch()
+                        .endOffset());
     }
 
     @Test
     void consumerAtTheLogEndLearnsOfADeletedTopicBeforeOrAfterItsRequest() {
         for (boolean before : new boolean[] {true, false}) {
             readToEnd(remote);
-            @Nullable CapturedResponse pending = before ? null : new FetchBuilder().from(at(remote, 1)).send();
+            @Nullable
+            CapturedResponse pending =
+                    before ? null : new FetchBuilder().from(at(remote, 1)).send();
             broker.topics(List.of(1));
-            CapturedResponse response = pending == null ? new FetchBuilder().from(at(remote, 1)).send() : pending;
+            CapturedResponse response =
+                    pending == null ? new FetchBuilder().from(at(remote, 1)).send() : pending;
             assertTrue(dataOf(remote, response).errorCode() != ErrorCode.NONE.code());
             broker.topics(List.of(1), TOPIC);
         }
@@ -569,7 +582,8 @@ final class FetchSessionTest {
     @Test
     void requestCompletesAsSoonAsAnotherEventLoopHasMinBytes() {
         int bytes = broker.append(TOPIC, a);
-        CapturedResponse pending = new FetchBuilder().minBytes(3 * bytes).from(at(remote, 0)).send();
+        CapturedResponse pending =
+                new FetchBuilder().minBytes(3 * bytes).from(at(remote, 0)).send();
         for (int i = 0; i < 3; i++) {
             assertTrue(!pending.isComplete());
             broker.append(TOPIC, remote);

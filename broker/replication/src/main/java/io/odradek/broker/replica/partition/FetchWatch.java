@@ -1,17 +1,17 @@
 package io.odradek.broker.replica.partition;
 
-import java.util.concurrent.atomic.AtomicReferenceFieldUpdater;
 import io.odradek.log.io.NonBlockingReader;
 import io.odradek.log.io.PageCacheMissException;
 import io.odradek.log.shard.Shard;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicReferenceFieldUpdater;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The link between a fetch session and one partition, through which the session is notified of new data, like a watcher
  * in Apache's fetch purgatory. The session owns it and passes it with every read request; its mutable fields are
-  * confined to the partition's event loop.
+ * confined to the partition's event loop.
  *
  * <p>The exception is the <i>offer</i>. A consumer that was sent the last records will next ask for the offset after
  * them, so the read arms the watch there in advance, and offers it. The session can then {@link #acceptOffer accept} it

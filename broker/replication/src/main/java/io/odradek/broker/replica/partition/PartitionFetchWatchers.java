@@ -182,7 +182,8 @@ final class PartitionFetchWatchers implements RemoteWaiter {
                 -1,
                 -1,
                 request.bytesMax(),
-                true, request.keepWatching());
+                true,
+                request.keepWatching());
     }
 
     /** Sends followers the log start offset and the high watermark. */
@@ -252,7 +253,8 @@ final class PartitionFetchWatchers implements RemoteWaiter {
         }
         // On the same event loop, the session reads when it needs the data. An idle one must not hold cached blocks.
         // One that waits for a minimum of bytes needs more than the new records.
-        if (iteration.isLocal(watch.subscriber()) || armed.keepWatching()
+        if (iteration.isLocal(watch.subscriber())
+                || armed.keepWatching()
                 || (!watch.isFollower()
                         && partition.tier() != null
                         && armed.offset() < partition.localReadableStart())) {
