@@ -100,6 +100,8 @@ final class IdleReplicaTest {
                 3,
                 stats().filter(one -> one.logStartOffset() == one.logEndOffset())
                         .count());
+        cluster.run(15_000);
+        assertEquals(List.of(), openFiles("expiring"));
     }
 
     private void assertIdle(SortedMap<String, Long> before) throws IllegalAccessException {

@@ -226,6 +226,10 @@ public final class RecordDeleter {
         SegmentDeletion deletion = log.advanceLogStart(start, context.wallClockMs());
         context.disk().delete(access, deletion);
         maintenance.checkpoints().queue(host);
+        if (log.needsFlush() && log.recoveryPoint() >= log.logEndOffset()) {
+            // No checkpoint will flush this idle log, and until it is flushed it cannot close its files.
+            context.iteration().queueFlush(host);
+        }
         watches.invalidateReadAhead();
         if (replica.isLeader()) {
             watches.notifyOffsets();
