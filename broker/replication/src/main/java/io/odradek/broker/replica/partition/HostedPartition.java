@@ -168,6 +168,7 @@ public final class HostedPartition extends ManagedReplica
 
     /** Registers a replica that has come online. A new log's files are still open. */
     public void start() {
+        access.setOwner(this);
         maintenance.files().opened(this);
         maintenance.marks().appended(this);
         maintenance.idle().add(this);
@@ -409,9 +410,15 @@ public final class HostedPartition extends ManagedReplica
         }
     }
 
-    /** Counts the log among those with open files, which are limited. */
+    /** Counts the log among those with open files, which are limited, and has them closed once it is idle. */
     public void touchFiles() {
+        if (closed) {
+            return;
+        }
         maintenance.files().touch(this);
+        if (parts == null) {
+            maintenance.idle().add(this);
+        }
     }
 
     @Override
@@ -550,6 +557,7 @@ public final class HostedPartition extends ManagedReplica
     }
 
     private void onCompacted() {
+        touchFiles();
         maintenance.checkpoints().queue(this);
         shared.onProgress().accept(key);
         afterStateChange();
