@@ -81,6 +81,8 @@ public final class BrokerSessionTracker {
             long sinceHeartbeatMs = nowMs - lastHeartbeatMs;
             lastHeartbeatMs = nowMs;
             if (timedOut || draining) {
+                // An interrupted fencing delays preferred leader elections like a complete one.
+                unfencedSinceMs = draining ? nowMs : unfencedSinceMs;
                 timedOut = false;
                 draining = false;
                 resumedMs = nowMs;
@@ -124,7 +126,7 @@ public final class BrokerSessionTracker {
             session.metadataOffset = old.metadataOffset;
             session.shutdownOffset = old.shutdownOffset;
             session.cordoned = old.cordoned;
-            session.unfencedSinceMs = old.unfencedSinceMs;
+            session.unfencedSinceMs = old.draining ? nowMs : old.unfencedSinceMs;
             session.suspectMs = Math.min(old.suspectMs, sessionTimeouts.sessionMs());
             session.resumedMs = old.resumedMs;
         }

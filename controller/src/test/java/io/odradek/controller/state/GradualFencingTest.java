@@ -17,12 +17,19 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class GradualFencingTest {
     private static final int SLICE = 10;
 
-    private final ControllerHarness harness = new ControllerHarness(
-            Map.of("min.insync.replicas", "2", "broker.fencing.batch.partitions", Integer.toString(SLICE)));
+    private final ControllerHarness harness = new ControllerHarness(Map.of(
+            "min.insync.replicas",
+            "2",
+            "leader.imbalance.per.broker.percentage",
+            "0",
+            "broker.fencing.batch.partitions",
+            Integer.toString(SLICE)));
 
     @BeforeEach
     void createPartitions() {
@@ -162,12 +169,7 @@ final class GradualFencingTest {
         create("single", 1, 1);
         report("single", false, 0);
         harness.run(ControllerState.electMissingLeaders());
-        for (int i = 0; i < 5; i++) {
-            harness.nowMs += 300;
-            harness.state.hasExpired(harness.nowMs);
-            harness.heartbeat(2);
-            harness.heartbeat(3);
-        }
+        keepAlive(1_500, 2, 3);
         assertEquals(1, step());
         assertEquals(PartitionImage.NO_LEADER, harness.partition("single").leader());
 
@@ -176,6 +178,32 @@ final class GradualFencingTest {
         assertTrue(harness.state.electionsDue());
         harness.run(ControllerState.electMissingLeaders());
         assertEquals(1, harness.partition("single").leader());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aBrokerThatInterruptsItsFencingRegainsNoLeadershipUntilItIsStable(boolean registers) {
+        keepAlive(6_000, 1, 2, 3);
+        report("busy", false, 0);
+        keepAlive(1_500, 2, 3);
+        assertEquals(1, step());
+
+        if (registers) {
+            harness.reattach(1);
+        }
+        harness.heartbeat(1);
+        assertEquals(ErrorCode.NONE, harness.alterIsr("busy", 1, 2, 3).error().code());
+        assertFalse(harness.state.preferredElectionDue(harness.nowMs));
+        keepAlive(6_000, 1, 2, 3);
+        assertTrue(harness.state.preferredElectionDue(harness.nowMs));
+    }
+
+    private void keepAlive(long durationMs, int... brokers) {
+        for (long elapsedMs = 0; elapsedMs < durationMs; elapsedMs += 300) {
+            harness.nowMs += 300;
+            harness.state.hasExpired(harness.nowMs);
+            IntStream.of(brokers).forEach(harness::heartbeat);
+        }
     }
 
     @Test
