@@ -205,9 +205,26 @@ final class FramesTest {
     }
 
     @Test
-    void aFetchWithoutFlushedOffsetHasApachesBytes() {
+    void aFollowersParkedFetchLimitIsATaggedFieldThatApacheSkips() {
+        FetchRequest ours = FetchRequest.builder().maxParkedFetches(9).build();
+        byte[] bytes = body(ours, (short) 17);
+        assertEquals(ours, FetchRequest.read(new WireReader(ByteBuffer.wrap(bytes)), (short) 17));
+        FetchRequestData theirs = new FetchRequestData(new ByteBufferAccessor(ByteBuffer.wrap(bytes)), (short) 17);
+        assertEquals(10_000, theirs.unknownTaggedFields().getFirst().tag());
+    }
+
+    @Test
+    void theReleasedConstructorLeavesTheParkedFetchLimitAtThatOfEarlierReleases() {
+        var replica = new FetchRequest.ReplicaState(1, 2);
+        var request = new FetchRequest(null, -1, replica, 500, 1, 1024, (byte) 0, 0, -1, List.of(), List.of(), "");
+        assertEquals(3, request.maxParkedFetches());
+    }
+
+    @Test
+    void aFetchWithoutOurTaggedFieldsHasApachesBytes() {
         byte[] bytes = body(fetch(-1L), (short) 17);
         FetchRequestData theirs = new FetchRequestData(new ByteBufferAccessor(ByteBuffer.wrap(bytes)), (short) 17);
+        assertTrue(theirs.unknownTaggedFields().isEmpty());
         assertTrue(theirs.topics()
                 .getFirst()
                 .partitions()

@@ -9,7 +9,6 @@ import io.odradek.broker.net.ClientSoftware;
 import io.odradek.broker.net.RequestContext;
 import io.odradek.broker.net.Responder;
 import io.odradek.broker.net.TopicPermissions;
-import io.odradek.broker.replica.partition.ParkedFetchLimit;
 import io.odradek.broker.support.ManualShard;
 import io.odradek.log.batch.BatchCursor;
 import io.odradek.wire.api.ErrorCode;
@@ -161,8 +160,8 @@ final class FetchSessionTest {
             return this;
         }
 
-        FetchBuilder rack(String rackId) {
-            request.rackId(rackId);
+        FetchBuilder maxParked(int limit) {
+            request.maxParkedFetches(limit);
             return this;
         }
 
@@ -709,13 +708,10 @@ final class FetchSessionTest {
         follow(a);
         List<CapturedResponse> pending = new ArrayList<>();
         for (int i = 0; i < 10; i++) {
-            pending.add(new FetchBuilder()
-                    .follower()
-                    .rack(ParkedFetchLimit.toRackId(9))
-                    .send());
+            pending.add(new FetchBuilder().follower().maxParked(9).send());
         }
         assertEquals(1, pending.stream().filter(CapturedResponse::isComplete).count());
-        pending.add(new FetchBuilder().follower().rack("parked=many").send());
+        pending.add(new FetchBuilder().follower().maxParked(-1).send());
         assertEquals(8, pending.stream().filter(CapturedResponse::isComplete).count());
     }
 

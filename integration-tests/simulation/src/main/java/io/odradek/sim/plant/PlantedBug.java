@@ -349,19 +349,7 @@ public enum PlantedBug implements BugHooks {
                         t.topicId(),
                         t.partitions().stream().map(change).toList()))
                 .toList();
-        return new FetchRequest(
-                fetch.clusterId(),
-                fetch.replicaId(),
-                fetch.replicaState(),
-                fetch.maxWaitMs(),
-                fetch.minBytes(),
-                fetch.maxBytes(),
-                fetch.isolationLevel(),
-                fetch.sessionId(),
-                fetch.sessionEpoch(),
-                topics,
-                fetch.forgottenTopicsData(),
-                fetch.rackId());
+        return fetch.toBuilder().topics(topics).build();
     }
 
     private static FetchPartition with(FetchPartition p, int leaderEpoch, long flushed) {

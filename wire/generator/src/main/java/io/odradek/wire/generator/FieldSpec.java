@@ -45,6 +45,11 @@ record FieldSpec(
         return present.minus(tagged);
     }
 
+    /** Whether it is one of Odradek's own tagged fields ({@link TaggedFieldOverlay}). */
+    boolean isOverlay() {
+        return tag >= 10_000;
+    }
+
     boolean everNullable() {
         return !nullable.isEmpty() || defaultText == null;
     }

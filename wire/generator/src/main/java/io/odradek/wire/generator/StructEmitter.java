@@ -34,6 +34,7 @@ final class StructEmitter {
             java.line("static final " + struct.name() + " DEFAULT = builder().build();")
                     .blank();
         }
+        constructors();
         new ReadEmitter(java, spec, struct, fieldExpressions).emit();
         write();
         size();
@@ -44,6 +45,25 @@ final class StructEmitter {
             lists();
         }
         builder();
+    }
+
+    /** Overlay fields come last and may be omitted, so that adding one breaks no caller of a constructor. */
+    private void constructors() {
+        List<FieldSpec> fields = struct.fields();
+        for (int count = 0; count < fields.size(); count++) {
+            if (fields.get(count).isOverlay()) {
+                List<FieldSpec> given = fields.subList(0, count);
+                String parameters =
+                        given.stream().map(FieldExpressions::component).collect(Collectors.joining(", "));
+                String arguments = fields.stream()
+                        .map(f -> given.contains(f) ? f.camel() : FieldExpressions.defaultOf(f))
+                        .collect(Collectors.joining(", "));
+                java.line("public " + struct.name() + "(" + parameters + ") {")
+                        .line("this(" + arguments + ");")
+                        .line("}")
+                        .blank();
+            }
+        }
     }
 
     private void defineFlexible() {

@@ -30,7 +30,7 @@ final class TaggedFieldOverlay {
             List<FieldSpec> fields = new ArrayList<>(struct.fields());
             for (JsonNode json : entry.getValue()) {
                 FieldSpec field = parser.field(json);
-                if (!field.tagged().equals(field.present()) || field.tag() < 10_000) {
+                if (!field.tagged().equals(field.present()) || !field.isOverlay()) {
                     throw new IllegalStateException(
                             field.name() + ": an overlay may only add tagged fields from 10000 up");
                 }

@@ -21,7 +21,10 @@ final class FetchWindow {
 
     private final ArrayDeque<Long> sentNanos = new ArrayDeque<>();
 
-    /** The shortest response time so far. The leader never delays the first response of a session. */
+    /**
+     * The shortest response time on this connection. The leader never delays the first response of a session, but may
+     * delay all later ones, so a minimum of recent responses would mistake a quiet leader for a distant one.
+     */
     private long roundTripNanos = Long.MAX_VALUE;
 
     private int size = 1;

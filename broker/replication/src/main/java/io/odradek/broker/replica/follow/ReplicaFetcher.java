@@ -3,7 +3,6 @@ package io.odradek.broker.replica.follow;
 import io.odradek.broker.net.PeerTransport;
 import io.odradek.broker.replica.partition.CompactionProgress;
 import io.odradek.broker.replica.partition.HostedPartition;
-import io.odradek.broker.replica.partition.ParkedFetchLimit;
 import io.odradek.broker.replica.partition.PartitionAccess;
 import io.odradek.broker.replica.partition.ReplicaLogAdapter;
 import io.odradek.broker.replica.partition.ShardContext;
@@ -328,7 +327,7 @@ final class ReplicaFetcher implements ReplicaFetcherConnection.FetchListener, Fo
                 .sessionEpoch(epoch)
                 .topics(topics)
                 .forgottenTopicsData(forget)
-                .rackId(ParkedFetchLimit.toRackId(window.onSend(context.now())))
+                .maxParkedFetches(window.onSend(context.now()))
                 .build());
         receivedData = false;
     }
