@@ -69,8 +69,8 @@ serviceAccount:
   # Such as `eks.amazonaws.com/role-arn`, which gives the pods an IAM role.
   annotations: {}
 
-# -Xmx, such as 1g; if empty, half of the memory limit, up to 2g (4g from 30Gi on). Off-heap network buffers come in addition.
-heap: ""
+# -Xmx. Off-heap network buffers may use the same amount in addition. If empty, the memory limit decides: 1g, 2g from 5Gi on, 4g from 30Gi on.
+heap: 1g
 resources:
   requests: {cpu: "1", memory: 4Gi}
   limits: {memory: 4Gi}

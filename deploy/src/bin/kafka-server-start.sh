@@ -40,21 +40,20 @@ find_logs node
 # The serial collector stops a node for seconds when it has more than a gigabyte to go through.
 large_heap='-Xmx(([2-9]|[1-9][0-9]+)[gG]|([2-9][0-9]{3}|[1-9][0-9]{4,})[mM])( |$)'
 g1='-XX:+UseG1GC -XX:MaxGCPauseMillis=20'
-# By default the heap is half of the machine's or container's memory, up to a limit: the JVM knows every kind of cgroup. G1 costs an idle
-# node 40 MiB, so it is the default only where that is negligible. The serial collector frees its old generation only when that is full,
-# so it gets survivor spaces that hold 10,000 waiting fetches until they complete.
-heap_options='-Xm[nsx]|-XX:(Max|Min|Initial)(HeapSize|RAMPercentage)|-XX:((Max)?NewSize|NewRatio|SurvivorRatio)'
-other_jvm_options
+# The default heap leaves as much again for direct memory, and 1 GiB for the rest of the JVM. G1 costs an idle node 40 MiB, so it is the
+# default only where that is negligible. The serial collector frees its old generation only when that is full, so it gets survivor spaces
+# that hold 10,000 waiting fetches until they complete.
+heap_options='-Xm[nsx]|-XX:(Max|Min|Initial)HeapSize|-XX:((Max)?NewSize|NewRatio|SurvivorRatio)'
 if [ -n "${KAFKA_HEAP_OPTS:-}" ]; then
   heap=$KAFKA_HEAP_OPTS
   if [ -n "$collector" ] && [[ $heap =~ $large_heap ]]; then collector=$g1; fi
-elif [[ $REPLY == *-XX:MaxRAMPercentage=* ]]; then
-  heap=-Xms32m collector=
-elif has_large_memory /proc/meminfo /sys/fs/cgroup/memory.max /sys/fs/cgroup/memory/memory.limit_in_bytes; then
-  heap='-Xms32m -XX:MaxRAMPercentage=50 -XX:ErgoHeapSizeLimit=4g' collector=${collector:+$g1}
 else
-  heap='-Xms32m -XX:MaxRAMPercentage=50 -XX:ErgoHeapSizeLimit=2g'
-  if [ -n "$collector" ] && ! [[ $REPLY =~ $heap_options ]]; then
+  default_heap ''
+  heap="-Xms32m -Xmx$REPLY"
+  other_jvm_options
+  if [[ $heap == *-Xmx4g ]]; then
+    collector=${collector:+$g1}
+  elif [ -n "$collector" ] && ! [[ $REPLY =~ $heap_options ]]; then
     collector+=' -Xms56m -Xmn42m -XX:SurvivorRatio=1 -XX:TargetSurvivorRatio=100 -XX:MaxTenuringThreshold=2'
   fi
 fi

@@ -89,14 +89,35 @@ case "${KAFKA_HEAP_OPTS:-} ${KAFKA_GC_LOG_OPTS:-} ${KAFKA_JMX_OPTS:-} ${KAFKA_OP
   *) collector=-XX:+UseSerialGC ;;
 esac
 
-# Whether the meminfo file $1 shows a machine of the 32 GiB class or above, and none of the other files has a lower cgroup limit.
-has_large_memory() {
-  local least_kib=$((30 << 20)) name kib file bytes
-  { read -r name kib _ < "$1"; } 2> /dev/null || return 1
-  [[ $name == MemTotal: && $kib =~ ^[0-9]+$ ]] && [ "$kib" -ge $least_kib ] || return 1
-  for file in "${@:2}"; do
-    if { read -r bytes < "$file"; } 2> /dev/null && [[ $bytes =~ ^[0-9]{1,18}$ ]] && [ $((bytes >> 10)) -lt $least_kib ]; then return 1; fi
-  done
+# Sets REPLY to the KiB of memory of the machine, or to the lowest limit of this process's cgroup and its ancestors; 0 if it is unknown.
+# $1 is the directory that contains proc and sys.
+available_memory() {
+  local name kib controllers path mount file bytes
+  REPLY=0
+  { read -r name kib _ < "$1/proc/meminfo"; } 2> /dev/null || return 0
+  [[ $name == MemTotal: && $kib =~ ^[0-9]+$ && -r $1/proc/self/cgroup ]] || return 0
+  while IFS=: read -r _ controllers path; do
+    case ,$controllers, in
+      ,,) mount=$1/sys/fs/cgroup file=memory.max ;;
+      *,memory,*) mount=$1/sys/fs/cgroup/memory file=memory.limit_in_bytes ;;
+      *) continue ;;
+    esac
+    # A container may see the host's path, while its own cgroup is at the root of the mount.
+    path+=/
+    while [[ $path == */* ]]; do
+      path=${path%/*}
+      if { read -r bytes < "$mount$path/$file"; } 2> /dev/null && [[ $bytes =~ ^[0-9]{1,18}$ ]] && [ $((bytes >> 10)) -lt "$kib" ]; then
+        kib=$((bytes >> 10))
+      fi
+    done
+  done < "$1/proc/self/cgroup"
+  REPLY=$kib
+}
+
+# Sets REPLY to a node's default -Xmx; $1 as above. It is never below the 1 GiB of earlier releases, because stored state must still fit.
+default_heap() {
+  available_memory "$1"
+  if [ "$REPLY" -ge $((30 << 20)) ]; then REPLY=4g; elif [ "$REPLY" -ge $((5 << 20)) ]; then REPLY=2g; else REPLY=1g; fi
 }
 
 # Whether the JDK's defaults (a password and TLS) apply to JMX in Java $1. Apache Kafka's scripts leave them on whenever KAFKA_JMX_OPTS is

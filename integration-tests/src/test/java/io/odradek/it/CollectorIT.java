@@ -10,6 +10,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -38,16 +40,10 @@ final class CollectorIT {
         assertTrue(output.contains("Using " + collector), output);
     }
 
-    /** {@code -XX:MaxRAM} stands for the memory of the machine or container. */
     @ParameterizedTest
-    @CsvSource({
-        "-XX:MaxRAM=512m, 256",
-        "-XX:MaxRAM=4g, 2048",
-        "-XX:MaxRAM=4g -Xmx48m, 48",
-        "-XX:MaxRAM=8g -XX:MaxRAMPercentage=75, 6144"
-    })
-    void theHeapIsHalfOfTheMemoryUnlessSpecified(String options, long heapMiB, @TempDir Path directory)
-            throws IOException {
+    @CsvSource({"-XX:MaxRAM=512m, 1024|2048|4096", "-XX:MaxRAMPercentage=1, 1024|2048|4096", "-Xmx48m, 48"})
+    void onlyAnExplicitSizeMakesTheHeapSmallerThanInEarlierReleases(
+            String options, String heapMiB, @TempDir Path directory) throws IOException {
         Path config = Files.createFile(directory.resolve("server.properties"));
         String output = Command.script(Distribution.underTest(), "kafka-server-start.sh", config.toString())
                 .environment(Map.of(
@@ -59,32 +55,48 @@ final class CollectorIT {
                         directory.toString()))
                 .run()
                 .all();
-        assertTrue(output.contains("-XX:MaxHeapSize=" + (heapMiB << 20) + " "), output);
+        Matcher heap = Pattern.compile("-XX:MaxHeapSize=(\\d+)").matcher(output);
+        assertTrue(heap.find(), output);
+        assertTrue(String.valueOf(Long.parseLong(heap.group(1)) >> 20).matches(heapMiB), output);
     }
 
     @ParameterizedTest
     @CsvSource({
-        "32700000, max, true",
-        "32700000, 9223372036854771712, true",
-        "32700000, 34359738368, true",
-        "32700000, 4294967296, false",
-        "16000000, max, false",
-        "unknown, max, false"
+        "1000000, 0::/, memory.max, max, 1g",
+        "4194304, 0::/, memory.max, max, 1g",
+        "16000000, 0::/, memory.max, max, 2g",
+        "32700000, 0::/, memory.max, max, 4g",
+        "unknown, 0::/, memory.max, max, 1g",
+        "32700000, 0::/, memory.max, 536870912, 1g",
+        "32700000, 0::/, memory.max, 4294967296, 1g",
+        "32700000, 0::/, memory.max, 5368709120, 2g",
+        "4194304, 0::/, memory.max, 34359738368, 1g",
+        "32700000, 0::/system.slice/kafka.service, system.slice/kafka.service/memory.max, 4294967296, 1g",
+        "32700000, 0::/system.slice/kafka.service, system.slice/memory.max, 8589934592, 2g",
+        "32700000, 0::/system.slice/kafka.service, user.slice/memory.max, 4294967296, 4g",
+        "32700000, 4:memory:/docker/a:b, memory/memory.limit_in_bytes, 4294967296, 1g",
+        "32700000, 4:memory:/, memory/memory.limit_in_bytes, 9223372036854771712, 4g"
     })
-    void memoryIsLargeOnlyIfBothTheMachineAndTheCgroupHaveIt(
-            String totalKiB, String limit, boolean large, @TempDir Path directory)
+    void theDefaultHeapGrowsOnlyIfBothTheMachineAndTheCgroupHaveMemoryForIt(
+            String totalKiB, String cgroup, String limitFile, String limit, String heap, @TempDir Path root)
             throws IOException, InterruptedException {
-        Files.writeString(directory.resolve("meminfo"), "MemTotal:       " + totalKiB + " kB\nMemFree: 1 kB\n");
-        Files.writeString(directory.resolve("limit"), limit + "\n");
+        write(root.resolve("proc/meminfo"), "MemTotal:       " + totalKiB + " kB\nMemFree: 1 kB");
+        write(root.resolve("proc/self/cgroup"), "5:cpu,cpuacct:/other\n" + cgroup);
+        write(root.resolve("sys/fs/cgroup").resolve(limitFile), limit);
         String script = Distribution.underTest()
                 .script("odradek-env.sh")
                 .toAbsolutePath()
                 .toString();
-        Process shell = new ProcessBuilder("bash", "-euc", ". \"$0\"; has_large_memory meminfo missing limit", script)
-                .directory(directory.toFile())
+        Process shell = new ProcessBuilder("bash", "-euc", ". \"$0\"; default_heap .; echo \"$REPLY\"", script)
+                .directory(root.toFile())
                 .redirectErrorStream(true)
                 .start();
-        assertEquals("", new String(shell.getInputStream().readAllBytes(), StandardCharsets.UTF_8));
-        assertEquals(large ? 0 : 1, shell.waitFor());
+        assertEquals(heap + "\n", new String(shell.getInputStream().readAllBytes(), StandardCharsets.UTF_8));
+        assertEquals(0, shell.waitFor());
+    }
+
+    private static void write(Path file, String lines) throws IOException {
+        Files.createDirectories(file.getParent());
+        Files.writeString(file, lines + "\n");
     }
 }
