@@ -94,6 +94,7 @@ record ArchitectureRules(String root) {
                     "store.RetainedLogPurger",
                     "store.HistoryFile",
                     "store.StaleChecksumCleaner",
+                    "store.StartupRecovery",
                     "store.ServedOffsetWriter",
                     "store.ReservedSpaceDisk",
                     "store.StrayPartitionHandler"));
