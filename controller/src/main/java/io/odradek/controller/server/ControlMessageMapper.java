@@ -68,7 +68,8 @@ final class ControlMessageMapper {
                         ? heartbeat.getReplicaReports().getReportsList().stream()
                                 .map(ReplicaReport::fromProto)
                                 .toList()
-                        : null);
+                        : null,
+                heartbeat.getReplicaReports().getOpeningLogs());
     }
 
     static AlterPartitions alterPartitions(AlterPartitionRequest request) {

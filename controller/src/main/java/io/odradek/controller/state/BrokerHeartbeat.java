@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  *     unchanged
  * @param cordonedLogDirs the log directories that accept no new replicas
  * @param replicaReports null from a release that sends none
+ * @param openingLogs the broker is still opening the logs that it found at startup
  */
 public record BrokerHeartbeat(
         int brokerId,
@@ -37,9 +38,25 @@ public record BrokerHeartbeat(
         List<UUID> offlineLogDirs,
         long servedOffset,
         Set<UUID> cordonedLogDirs,
-        @Nullable List<ReplicaReport> replicaReports) {
+        @Nullable List<ReplicaReport> replicaReports,
+        boolean openingLogs) {
 
     private static final Cause SERVED_OFFSET = CauseCode.BROKER_REQUEST.because("a served offset has advanced");
+
+    /** A heartbeat of a broker whose logs are open. */
+    public BrokerHeartbeat(
+            int brokerId,
+            long stream,
+            long brokerEpoch,
+            long metadataOffset,
+            boolean wantFence,
+            boolean wantShutdown,
+            List<UUID> offlineLogDirs,
+            long servedOffset,
+            Set<UUID> cordonedLogDirs,
+            @Nullable List<ReplicaReport> replicaReports) {
+        this(brokerId, stream, brokerEpoch, metadataOffset, wantFence, wantShutdown, offlineLogDirs, servedOffset, cordonedLogDirs, replicaReports, false);
+    }
 
     /** A heartbeat without a new served offset or cordoned directories. */
     public BrokerHeartbeat(
@@ -74,6 +91,7 @@ public record BrokerHeartbeat(
         context.sessions().cordon(brokerId, cordonedLogDirs);
         if (replicaReports != null) {
             context.sessions().reported().receive(brokerId, brokerEpoch, replicaReports, context.nowMs());
+            context.sessions().reported().setOpeningLogs(brokerId, openingLogs, context.nowMs());
         } else if (context.sessions().reported().markWithoutReports(brokerId) && !broker.fenced()) {
             context.sessions().electionsDue(true);
         }

@@ -177,7 +177,8 @@ public record BrokerRegistration(
         records.add(ImageRecords.broker(new BrokerImage(
                 brokerId, epoch, incarnationId, endpoints, rack, true, false, logDirs, clampedOffsets)));
         records.addAll(TieringFeature.onRegistration(context.image(), brokerId, epoch, hasStore));
-        return attached(context, records, epoch, reconciliation.warnings(missingDirs));
+        return attached(context, records, epoch, reconciliation.warnings(missingDirs))
+                .andThen(sessions -> sessions.reported().onRegistered(brokerId, context.nowMs()));
     }
 
     private Decision<Reply> attached(

@@ -86,10 +86,16 @@ public record ElectLeaders(boolean unclean, boolean all, List<Target> partitions
                         ? edit.electUncleanly(context::firstDirectory)
                         : edit.election(PartitionEdit.Election.PREFERRED))
                 .record()
-                .orElseThrow(() -> unavailable(target, partition));
+                .orElseThrow(() -> unavailable(context, target, partition));
     }
 
-    private ItemRejectedException unavailable(Target target, PartitionImage partition) {
+    private ItemRejectedException unavailable(CommandContext context, Target target, PartitionImage partition) {
+        if (unclean && partition.replicas().stream().anyMatch(id -> context.isActive(id, partition.directory(id)))) {
+            return new ItemRejectedException(
+                    ErrorCode.ELIGIBLE_LEADERS_NOT_AVAILABLE,
+                    "The running replicas of %s-%d have not opened their logs yet."
+                            .formatted(target.topic(), target.partition()));
+        }
         return unclean
                 ? new ItemRejectedException(
                         ErrorCode.ELIGIBLE_LEADERS_NOT_AVAILABLE,

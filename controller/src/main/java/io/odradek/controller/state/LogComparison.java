@@ -34,7 +34,7 @@ record LogComparison(
     /** How long an election waits for replicas that are down, when no report shows damage. */
     static final long WAIT_MS = 5_000;
 
-    /** How long it waits at most for a running broker that is still recovering its logs. */
+    /** How long it waits for a running broker that is still opening its logs, if an eligible replica could lead. */
     static final long RECOVERY_WAIT_MS = 60_000;
 
     /** A replica that has every committed record, as far as the reports can show; or {@code NO_LEADER}. */

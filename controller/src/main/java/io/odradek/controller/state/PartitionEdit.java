@@ -1,5 +1,6 @@
 package io.odradek.controller.state;
 
+import io.odradek.controller.image.BrokerImage;
 import static io.odradek.controller.image.PartitionImage.NO_LEADER;
 import static io.odradek.controller.image.Uuids.toProto;
 
@@ -290,7 +291,7 @@ final class PartitionEdit {
     private int electWithoutIsr() {
         List<Integer> eligible = eligible(List.of());
         List<Integer> candidates = eligible.isEmpty() ? lastKnown(NO_LEADER) : eligible;
-        LogComparison logs = compareLogs(candidates);
+        LogComparison logs = compareLogs(candidates, !eligible.isEmpty());
         int leader =
                 firstActive(candidates.stream().filter(id -> !sendsReports(id)).toList());
         if (leader == NO_LEADER) {
@@ -308,7 +309,7 @@ final class PartitionEdit {
         return leader;
     }
 
-    private LogComparison compareLogs(List<Integer> candidates) {
+    private LogComparison compareLogs(List<Integer> candidates, boolean anyEligible) {
         Map<Integer, ReplicaReport> reports = new LinkedHashMap<>();
         long firstMs = context.nowMs();
         // Reports are comparable only in an epoch without a leader, when no log grows.
@@ -323,22 +324,44 @@ final class PartitionEdit {
                 }
             }
         }
-        boolean waited = election == Election.UNCLEAN || hasWaited(context.nowMs() - firstMs, reports.keySet());
+        boolean waited = election == Election.UNCLEAN || hasWaited(context.nowMs() - firstMs, reports.keySet(), anyEligible);
         Set<Integer> withoutDisk = candidates.stream()
                 .filter(id -> context.isActive(id) && !context.isActive(id, directory(id)))
                 .collect(Collectors.toSet());
         return new LogComparison(replicas, candidates, reports, withoutDisk, waited);
     }
 
-    private boolean hasWaited(long elapsedMs, Set<Integer> reported) {
+    /**
+     * A broker that is opening its logs is waited for at least as long as if it had registered only afterwards. Without
+     * an eligible replica there is no limit, because its registration may be what emptied the ELR. Nor does the limit
+     * apply while all brokers that have reported are still opening logs themselves.
+     */
+    private boolean hasWaited(long elapsedMs, Set<Integer> reported, boolean anyEligible) {
         if (elapsedMs < LogComparison.WAIT_MS) {
             return false;
         }
-        return elapsedMs >= LogComparison.RECOVERY_WAIT_MS
-                || replicas.stream()
-                        .noneMatch(id -> !reported.contains(id)
-                                && active(id)
-                                && context.sessions().reported().isStillReporting(id, context.nowMs()));
+        if (replicas.stream().noneMatch(id -> !reported.contains(id) && mayStillReport(id))) {
+            return true;
+        }
+        return anyEligible
+                && elapsedMs >= LogComparison.RECOVERY_WAIT_MS
+                && !reported.stream().allMatch(this::mayStillReport);
+    }
+
+    private boolean mayStillReport(int brokerId) {
+        @Nullable BrokerImage broker = context.image().brokers().get(brokerId);
+        if (broker == null || !sendsReports(brokerId)) {
+            return false;
+        }
+        // A replica loses its eligibility in the decision that registers its broker.
+        return lostData.contains(brokerId)
+                || isOpeningLogs(brokerId)
+                || (broker.hasOnline(directory(brokerId))
+                        && context.sessions().reported().isStillReporting(brokerId, context.nowMs()));
+    }
+
+    private boolean isOpeningLogs(int brokerId) {
+        return active(brokerId) && context.sessions().reported().isOpeningLogs(brokerId);
     }
 
     private boolean sendsReports(int brokerId) {
@@ -354,9 +377,13 @@ final class PartitionEdit {
                                         && !logs.reports().containsKey(id)));
     }
 
+    /** A replica whose log may not be open yet counts as down: it could not serve, and may turn out to be damaged. */
     private int uncleanLeader(LogComparison logs) {
+        List<Integer> opened = replicas.stream()
+                .filter(id -> logs.reports().containsKey(id) || !isOpeningLogs(id))
+                .toList();
         int best = firstActive(logs.candidates().stream()
-                .filter(id -> !logs.reports().containsKey(id))
+                .filter(id -> opened.contains(id) && !logs.reports().containsKey(id))
                 .toList());
         @Nullable RemoteLogHead head = context.image().tiering().head(topicId, old.partition());
         if (best == NO_LEADER && head != null) {
@@ -370,11 +397,11 @@ final class PartitionEdit {
         }
         // A replica that is still being added has the least data.
         int leader =
-                firstActive(replicas.stream().filter(id -> !adding.contains(id)).toList());
+                firstActive(opened.stream().filter(id -> !adding.contains(id)).toList());
         if (leader == NO_LEADER) {
-            leader = firstActive(replicas);
+            leader = firstActive(opened);
         }
-        return leader == NO_LEADER && election == Election.UNCLEAN ? electEmptyReplica() : leader;
+        return election == Election.UNCLEAN && firstActive(replicas) == NO_LEADER ? electEmptyReplica() : leader;
     }
 
     /** No replica's directory is available: elects a running broker with a new, empty replica. */

@@ -28,15 +28,18 @@ final class ReportedReplicas {
     /** Brokers of releases 1 and 2. */
     private final Set<Integer> withoutReports = new HashSet<>();
 
-    /** When each broker last sent a report. */
-    private final Map<Integer, Long> lastReportMs = new HashMap<>();
+    /** The brokers that, by their last heartbeat, are still opening their logs. */
+    private final Set<Integer> openingLogs = new HashSet<>();
+
+    /** When each broker last registered, sent a report, or was opening logs. */
+    private final Map<Integer, Long> lastProgressMs = new HashMap<>();
 
     private long reviewedMs;
 
     void receive(int brokerId, long brokerEpoch, List<ReplicaReport> reports, long nowMs) {
         withoutReports.remove(brokerId);
         if (!reports.isEmpty()) {
-            lastReportMs.put(brokerId, nowMs);
+            lastProgressMs.put(brokerId, nowMs);
         }
         for (ReplicaReport report : reports) {
             var tp = new TopicPartition(report.topicId(), report.partition());
@@ -47,14 +50,35 @@ final class ReportedReplicas {
         }
     }
 
+    /** A new incarnation has registered. Its first heartbeat will tell whether it is opening logs. */
+    void onRegistered(int brokerId, long nowMs) {
+        openingLogs.remove(brokerId);
+        lastProgressMs.put(brokerId, nowMs);
+    }
+
+    void setOpeningLogs(int brokerId, boolean opening, long nowMs) {
+        if (opening) {
+            openingLogs.add(brokerId);
+        }
+        // The reports of the last logs may arrive after the heartbeat that says that they are open.
+        if (opening || openingLogs.remove(brokerId)) {
+            lastProgressMs.put(brokerId, nowMs);
+        }
+    }
+
+    /** As of the broker's last heartbeat, however long ago. */
+    boolean isOpeningLogs(int brokerId) {
+        return openingLogs.contains(brokerId);
+    }
+
     /** Returns whether that was not known yet. */
     boolean markWithoutReports(int brokerId) {
         return withoutReports.add(brokerId);
     }
 
-    /** Whether reports keep arriving from the broker, as they do while it recovers its logs one after another. */
+    /** Whether the broker has registered, sent a report or been opening logs within the last {@link LogComparison#WAIT_MS}. */
     boolean isStillReporting(int brokerId, long nowMs) {
-        @Nullable Long last = lastReportMs.get(brokerId);
+        @Nullable Long last = lastProgressMs.get(brokerId);
         return last != null && nowMs - last < LogComparison.WAIT_MS;
     }
 

@@ -1,5 +1,7 @@
 package io.odradek.controller.state;
 
+import java.util.UUID;
+import java.util.HashSet;
 import static io.odradek.controller.image.PartitionImage.NO_LEADER;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -14,6 +16,8 @@ import org.junit.jupiter.api.Test;
 /** Elections while a registered broker is still recovering its logs, one after another. */
 final class RecoveringBrokerElectionTest {
     private final ControllerHarness harness = ControllerHarness.ofThree(2);
+
+    private final Set<Integer> opening = new HashSet<>();
 
     @BeforeEach
     void crashAndRestart() {
@@ -40,7 +44,8 @@ final class RecoveringBrokerElectionTest {
                 List.of(),
                 0,
                 Set.of(),
-                reports)));
+                reports,
+                opening.contains(broker))));
         harness.run(ControllerState.recoverReplicas());
     }
 
@@ -81,6 +86,76 @@ final class RecoveringBrokerElectionTest {
         harness.nowMs += LogComparison.WAIT_MS;
         send(2, List.of());
         assertEquals(1, harness.partition("t").leader());
+    }
+
+    private void heartbeatFor(int seconds) {
+        for (int i = 0; i < seconds; i++) {
+            harness.nowMs += 1_000;
+            send(1, List.of());
+            send(2, List.of());
+        }
+    }
+
+    @Test
+    void itWaitsForABrokerThatIsOpeningOneLargeLog() {
+        opening.add(2);
+        heartbeatFor(30);
+        opening.clear();
+        heartbeatFor(1);
+        assertEquals(NO_LEADER, harness.partition("t").leader());
+        report(2, "t", 11);
+        assertEquals(2, harness.partition("t").leader());
+    }
+
+    @Test
+    void theLimitAppliesOnlyOnceAReportingBrokerHasOpenedAllItsLogs() {
+        opening.addAll(List.of(1, 2));
+        heartbeatFor(120);
+        assertEquals(NO_LEADER, harness.partition("t").leader());
+        opening.remove(1);
+        heartbeatFor(6);
+        assertEquals(1, harness.partition("t").leader());
+    }
+
+    @Test
+    void anUncleanElectionSkipsALogThatIsNotOpen() {
+        opening.add(2);
+        heartbeatFor(1);
+        harness.run(ControllerState.electLeaders(new ElectLeaders(true, true, List.of())));
+        assertEquals(1, harness.partition("t").leader());
+        assertEquals(NO_LEADER, harness.partition("other").leader());
+    }
+
+    /** Broker 2 may have lost records that were not fsynced, so it leaves the ELR, but its log may be the longest. */
+    @Test
+    void aRegistrationThatEmptiesTheElrIsWaitedForWithoutLimit() {
+        harness.die(1);
+        harness.die(2);
+        harness.join(1);
+        harness.join(2);
+        harness.create("last", 1, 2);
+        harness.die(2);
+        harness.die(1);
+        registerAfterUnflushedCrash(1);
+        send(1, List.of());
+        report(1, "last", 10);
+        harness.nowMs += 2 * LogComparison.WAIT_MS;
+        send(1, List.of());
+        assertEquals(List.of(2), harness.partition("last").eligibleLeaderReplicas());
+
+        registerAfterUnflushedCrash(2);
+        harness.run(ControllerState.recoverReplicas());
+        opening.add(2);
+        heartbeatFor(120);
+        assertEquals(NO_LEADER, harness.partition("last").leader());
+        report(2, "last", 11);
+        assertEquals(2, harness.partition("last").leader());
+    }
+
+    private void registerAfterUnflushedCrash(int id) {
+        BrokerRegistration clean = harness.registration(id, "", new UUID(99, id), -1);
+        harness.register(new BrokerRegistration(
+                clean.clusterId(), id, clean.incarnationId(), clean.endpoints(), "", clean.logDirs(), clean.sessionTimeouts(), -1, true, clean.stream()));
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.odradek.broker.metadata;
 
+import java.util.function.BooleanSupplier;
 import io.odradek.controller.image.ReplicaReport;
 import io.odradek.wire.control.ReplicaReports;
 import java.util.LinkedHashMap;
@@ -19,6 +20,12 @@ public final class ReplicaReportQueue {
     private final Map<Key, ReplicaReport> current = new LinkedHashMap<>();
     private final SequencedMap<Key, ReplicaReport> unsent = new LinkedHashMap<>();
     private Runnable onUnsent = () -> {};
+    private BooleanSupplier openingLogs = () -> false;
+
+    /** Sets the test of whether logs are still being opened, whose reports may follow. */
+    public void setOpeningLogs(BooleanSupplier test) {
+        openingLogs = test;
+    }
 
     /** Replaces the replica's previous report. */
     public void put(ReplicaReport report) {
@@ -48,7 +55,7 @@ public final class ReplicaReportQueue {
     }
 
     ReplicaReports nextBatch() {
-        ReplicaReports.Builder batch = ReplicaReports.newBuilder();
+        ReplicaReports.Builder batch = ReplicaReports.newBuilder().setOpeningLogs(openingLogs.getAsBoolean());
         while (hasUnsent() && batch.getReportsCount() < PER_HEARTBEAT) {
             batch.addReports(unsent.pollFirstEntry().getValue().toProto());
         }

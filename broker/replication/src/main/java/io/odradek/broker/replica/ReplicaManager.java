@@ -136,6 +136,7 @@ public final class ReplicaManager implements MetadataListener {
                 new LogDirStatus(dirs, usable, servedOffsets, settings.rules().durability(), control);
         this.store = new LogStore(
                 disk, usable, new LogDirAssignments(found, directories.startedWithOfflineDirs()), reports, control, io);
+        replicaReports.setOpeningLogs(() -> store.startup().remaining() > 0);
         this.deletedTopicReports = new DeletedTopicReportSender(transport);
         this.purger = new RetainedLogPurger(store, deletedTopicReports, topics.configs(), control, io);
         this.isr =

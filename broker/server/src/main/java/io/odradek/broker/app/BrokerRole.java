@@ -274,11 +274,15 @@ final class BrokerRole implements AutoCloseable {
         return endpoints;
     }
 
-    /** Completes when the broker is unfenced; fails with a timeout after {@code server.max.startup.time.ms}. */
+    /**
+     * Completes when the broker is unfenced and has opened its logs. Fails with a timeout if it is not unfenced within
+     * {@code server.max.startup.time.ms}.
+     */
     CompletableFuture<Void> ready() {
-        return config.isSet(NodeKeys.STARTUP_MS)
+        CompletableFuture<Void> unfenced = config.isSet(NodeKeys.STARTUP_MS)
                 ? core.unfenced().copy().orTimeout(config.get(NodeKeys.STARTUP_MS), TimeUnit.MILLISECONDS)
                 : core.unfenced();
+        return unfenced.thenCompose(_ -> core.replicas().startup().allOpened());
     }
 
     BrokerCore core() {

@@ -1,5 +1,6 @@
 package io.odradek.broker.replica.store;
 
+import java.util.concurrent.CompletableFuture;
 import io.odradek.broker.replica.rules.Durability;
 import io.odradek.log.journal.JournalConfig;
 import io.odradek.log.partition.CheckpointFile.Partition;
@@ -58,6 +59,7 @@ public final class StartupRecovery {
     private final Map<LogDirectory, DirectoryState> states = new LinkedHashMap<>();
     private final List<Partition> unreleased = new ArrayList<>();
     private final Set<String> unrequestedTopics = ConcurrentHashMap.newKeySet();
+    private final CompletableFuture<Void> allOpened = new CompletableFuture<>();
     private JournalConfig journalConfig = new JournalConfig(0, 0);
     private @Nullable Runnable whenStopped;
     private boolean deferFsync;
@@ -122,7 +124,14 @@ public final class StartupRecovery {
                 logProgressLater();
                 openNext();
             });
+        } else {
+            allOpened.complete(null);
         }
+    }
+
+    /** Completes when every log has been opened, or has failed to open. Thread-safe. */
+    public CompletableFuture<Void> allOpened() {
+        return allOpened;
     }
 
     /** The number of logs that are not open yet. Thread-safe. */
@@ -206,6 +215,9 @@ public final class StartupRecovery {
                         release();
                     },
                     RELEASE_NANOS);
+        }
+        if (left == 0) {
+            allOpened.complete(null);
         }
         onTaskDone();
     }
