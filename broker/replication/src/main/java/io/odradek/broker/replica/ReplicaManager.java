@@ -523,6 +523,7 @@ public final class ReplicaManager implements MetadataListener {
     }
 
     private void closeShards(boolean clean, CompletableFuture<Void> done) {
+        store.stopOpening();
         List<CompletableFuture<List<HostedPartition>>> parts = new ArrayList<>();
         for (int i = 0; i < shards.count(); i++) {
             ShardReplicas shardReplicas = replicas.get(i);
@@ -530,15 +531,15 @@ public final class ReplicaManager implements MetadataListener {
             parts.add(released);
             shards.shard(i).execute(() -> shardReplicas.close(released::complete));
         }
-        List<PartitionLog> unclaimed = store.recovered().takeUnclaimed();
+        // The unclaimed logs are taken last, after the deletions that the event loops have requested.
         var _ = CompletableFuture.allOf(parts.toArray(CompletableFuture[]::new))
-                .thenRun(() -> closeLogs(
+                .thenRunAsync(() -> closeLogs(
                         parts.stream()
                                 .flatMap(shardReplicas -> shardReplicas.join().stream())
                                 .toList(),
-                        unclaimed,
+                        store.recovered().takeUnclaimed(),
                         clean,
-                        () -> done.complete(null)));
+                        () -> done.complete(null)), control::execute);
     }
 
     private void closeLogs(

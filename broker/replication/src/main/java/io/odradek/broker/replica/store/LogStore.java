@@ -88,6 +88,7 @@ public final class LogStore {
     private final StrayPartitionHandler strays;
     private final LogOpenProgressLogger progress;
     private final PartitionTaskSerializer serializer = new PartitionTaskSerializer();
+    private boolean opensStopped;
 
     public LogStore(
             Disk disk,
@@ -194,6 +195,14 @@ public final class LogStore {
 
     // ------------------------------------------------------------------ open
 
+    /**
+     * Drops the open requests that have not started. The shutdown closes the unclaimed logs: none of them may be opened
+     * a second time, or go to an event loop that has closed and would not fsync it.
+     */
+    public void stopOpening() {
+        opensStopped = true;
+    }
+
     /** A method that opens a log. */
     @FunctionalInterface
     public interface LogOpener {
@@ -201,7 +210,8 @@ public final class LogStore {
     }
 
     /**
-     * Opens or creates a partition's log. {@code done} is called on any thread, unless the request is abandoned first.
+     * Opens or creates a partition's log. {@code done} is called on any thread, unless the request is abandoned or
+     * {@link #stopOpening dropped} first.
      */
     public void open(
             PartitionKey key, String topic, LogConfig config, OpenRequest request, Consumer<LogOpenResult> done) {
@@ -231,7 +241,7 @@ public final class LogStore {
             if (turn != null) {
                 turn.end();
             }
-            if (request.abandoned) {
+            if (request.abandoned || opensStopped) {
                 openDone(topicPartition);
             } else if (failure != null) {
                 done.accept(new LogOpenResult.Failed(failure));
@@ -244,7 +254,7 @@ public final class LogStore {
             request.started = !request.abandoned;
             if (!PartitionDirScan.isValidReplicaName(topicPartition)) {
                 proceed.accept(invalidName(topicPartition));
-            } else if (turn == null || request.abandoned) {
+            } else if (turn == null || request.abandoned || opensStopped) {
                 proceed.accept(null);
             } else {
                 retained.restore(key, topicPartition, request.assigned, proceed);

@@ -188,6 +188,19 @@ class LogStoreTest {
     }
 
     @Test
+    void aRequestThatArrivesDuringTheShutdownOpensNothing() throws Exception {
+        crashWithLogsOf("a");
+        runIoTasks(11);
+        store.startup().stop(() -> {});
+        store.stopOpening();
+        open("a", 0);
+        assertEquals(10, store.recovered().takeUnclaimed().size());
+        open("a", 1);
+        assertEquals(List.of(), waiting);
+        assertEquals(List.of(), opened);
+    }
+
+    @Test
     void theJournalIsKeptForALogThatCannotBeOpened() throws Exception {
         var config = new JournalConfig(1 << 20, 1);
         store.startup().start(config, Durability.SYNC);
