@@ -55,7 +55,8 @@ public final class LogKeys {
             1,
             "Odradek's own. The most bytes of all its logs that a broker has to read after a crash, besides up to"
                     + " 512 KiB of each log. From half of it on, the logs with the most get a recovery mark, which"
-                    + " costs two fsyncs. At the limit, appends to those logs wait for the disk.");
+                    + " costs two fsyncs. At the limit, appends to those logs wait for the disk. Each log directory has"
+                    + " an equal share.");
     public static final ConfigKey<Integer> RECOVERY_THREADS = ofInt(
                     "num.recovery.threads.per.data.dir", 2, 1, "logs are recovered on num.io.threads.")
             .dynamic()

@@ -1,5 +1,6 @@
 package io.odradek.broker.replica;
 
+import java.util.HashMap;
 import io.odradek.broker.config.ConfiguredLogDirs;
 import io.odradek.broker.convert.ConversionExecutor;
 import io.odradek.broker.limit.HeapBudget;
@@ -145,8 +146,11 @@ public final class ReplicaManager implements MetadataListener {
         this.throttles =
                 new ReplicationQuotas(control, settings.quotaWindows(), settings.quotaWindowNanos(), topics.configs());
         ReplicaSettings perShard = settings.perShard(shards.count());
-        var recoveryBudget = new RecoveryBudget(
-                topics.configs().ofThisBroker(ClusterImage.EMPTY, LogKeys.RECOVERY_MAX_BYTES), shards.count());
+        long recoveryBytes = topics.configs().ofThisBroker(ClusterImage.EMPTY, LogKeys.RECOVERY_MAX_BYTES);
+        Map<Path, RecoveryBudget> recoveryBudgets = new HashMap<>();
+        for (LogDirectory directory : found) {
+            recoveryBudgets.put(directory.path(), new RecoveryBudget(recoveryBytes, shards.count(), found.size()));
+        }
         for (Shard shard : shards.shards()) {
             replicas.add(new ShardReplicas(
                     shard,
@@ -159,7 +163,7 @@ public final class ReplicaManager implements MetadataListener {
                     throttles,
                     replicaReports,
                     integrityStats,
-                    recoveryBudget));
+                    recoveryBudgets));
         }
         this.cleaner = new LogCleaner(
                 CleanerSettings.of(topics.configs(), ClusterImage.EMPTY).fit(settings.heapBytes()),

@@ -1,5 +1,7 @@
 package io.odradek.broker.replica;
 
+import io.odradek.broker.replica.partition.DelayedAppendQueue;
+import java.nio.file.Path;
 import io.odradek.broker.convert.ConversionExecutor;
 import io.odradek.broker.metadata.ReplicaReportQueue;
 import io.odradek.broker.net.InterBrokerRequestSender;
@@ -83,6 +85,7 @@ public final class ShardReplicas {
     private final SegmentRepairer repairs;
     private final TieredReplicas tiers;
     private final AssignedPartitions partitions;
+    private final DelayedAppendQueue delayedAppends;
     private final LogDirMoveQueue moves;
     private final LogScrubber scrubber;
     private final InterBrokerRequestSender verificationCalls;
@@ -99,7 +102,7 @@ public final class ShardReplicas {
             ReplicationQuotas throttles,
             ReplicaReportQueue reports,
             IntegrityStats stats,
-            RecoveryBudget recoveryBudget) {
+            Map<Path, RecoveryBudget> recoveryBudgets) {
         PeerTransport peers = ground.peers();
         var disk = new ShardIoScheduler(loop, ground.io(), store.deletions(), store.directories(), store.journals());
         this.context = new ShardContext(
@@ -110,10 +113,12 @@ public final class ShardReplicas {
                 settings.rules(),
                 ground.events(),
                 ground.usage());
+        Map<Path, RecoveryMarkScheduler> marks = new HashMap<>();
+        recoveryBudgets.forEach((directory, budget) -> marks.put(directory, new RecoveryMarkScheduler(loop, budget)));
         this.maintenance = new ShardMaintenance(
                 new ReplicaTicker(loop),
                 new CheckpointScheduler(loop),
-                new RecoveryMarkScheduler(loop, recoveryBudget),
+                marks,
                 new OpenLogCache(settings.openLogsMax()),
                 new IdleReplicaSweeper(loop, settings.idle()),
                 new ShardCompactionCandidates(loop));
@@ -144,6 +149,7 @@ public final class ShardReplicas {
         this.tiers = new TieredReplicas(context, ground.tier());
         this.partitions = new AssignedPartitions(
                 context, maintenance, shared, store, ground.control(), fetchers, repairs, integrity, tiers);
+        this.delayedAppends = new DelayedAppendQueue(loop, partitions::hosted);
         this.moves = new LogDirMoveQueue(
                 context, partitions, store.futures(), throttles.alterLogDirs().newShardThrottle(loop));
         this.scrubber =
@@ -217,26 +223,55 @@ public final class ShardReplicas {
     /** Returns whether the records' buffer can be released. */
     private boolean append(
             ShardAppendRequest batch, ShardAppendRequest.Item item, @Nullable AssignedPartition assigned) {
+        if (delayedAppends.mustDelay(item.key(), assigned == null ? null : assigned.hosted)) {
+            delayedAppends.add(item.key(), batch, true, () -> appendDelayed(batch, item), () -> timeOut(batch, item));
+            return false;
+        }
+        return appendNow(batch, item, assigned);
+    }
+
+    private boolean appendNow(
+            ShardAppendRequest batch, ShardAppendRequest.Item item, @Nullable AssignedPartition assigned) {
         if (assigned == null || assigned.hosted == null) {
             batch.complete(item.index(), unavailableResult(item.key(), assigned));
             return true;
-        }
-        if (assigned.hosted.mustDelayAppend() && assigned.hosted.replica().isLeader()) {
-            assigned.hosted.delayAppend(() -> appendDelayed(batch, item));
-            return false;
         }
         return assigned.hosted.asLeader().append(batch, item);
     }
 
     private void appendDelayed(ShardAppendRequest batch, ShardAppendRequest.Item item) {
-        if (append(batch, item, partitions.get(item.key()))) {
+        if (appendNow(batch, item, partitions.get(item.key()))) {
             batch.markConsumed(1);
         }
         batch.startTimer(context.loop());
     }
 
-    /** Writes a transaction marker, which is completed or waits for replication like an append. */
+    private void timeOut(ShardAppendRequest batch, ShardAppendRequest.Item item) {
+        @Nullable HostedPartition hosted = partitions.hosted(item.key());
+        if (hosted != null) {
+            hosted.asLeader().onTimedOut(item);
+        }
+        batch.completeUnwritten(item.index());
+        batch.markConsumed(1);
+    }
+
+    /**
+     * Writes a transaction marker, which is completed or waits for replication like an append. It does not overtake
+     * delayed batches, which could otherwise become part of their producer's next transaction.
+     */
     public void writeMarker(PartitionKey key, TxnMarkerRequest marker, ShardAppendRequest batch, int index) {
+        if (!delayedAppends.hasWaiting(key)) {
+            writeMarkerNow(key, marker, batch, index);
+            return;
+        }
+        Runnable write = () -> {
+            writeMarkerNow(key, marker, batch, index);
+            batch.startTimer(context.loop());
+        };
+        delayedAppends.add(key, batch, false, write, () -> batch.completeUnwritten(index));
+    }
+
+    private void writeMarkerNow(PartitionKey key, TxnMarkerRequest marker, ShardAppendRequest batch, int index) {
         @Nullable AssignedPartition assigned = partitions.get(key);
         if (assigned == null || assigned.hosted == null) {
             batch.complete(index, unavailableResult(key, assigned));

@@ -34,6 +34,7 @@ public final class HostedPartition extends ManagedReplica
         implements FetchWatch.WatchedReplica, IdleReplicaSweeper.Deactivatable, RecoveryMarkScheduler.MarkableLog {
     private final ShardContext context;
     private final ShardMaintenance maintenance;
+    private final RecoveryMarkScheduler marks;
     private final ReplicaServices shared;
     private final PartitionAccess access;
     private final PartitionKey key;
@@ -66,6 +67,7 @@ public final class HostedPartition extends ManagedReplica
             long watermark) {
         this.context = context;
         this.maintenance = maintenance;
+        this.marks = maintenance.marks(log);
         this.shared = shared;
         this.key = key;
         this.log = log;
@@ -170,7 +172,7 @@ public final class HostedPartition extends ManagedReplica
     public void start() {
         access.setOwner(this);
         maintenance.files().opened(this);
-        maintenance.marks().appended(this);
+        marks.appended(this);
         maintenance.idle().add(this);
     }
 
@@ -404,7 +406,7 @@ public final class HostedPartition extends ManagedReplica
 
     @Override
     void scheduleFlush() {
-        maintenance.marks().appended(this);
+        marks.appended(this);
         if (context.durability() == Durability.SYNC || active().flushes.appended()) {
             context.iteration().queueFlush(this);
         }
@@ -447,7 +449,7 @@ public final class HostedPartition extends ManagedReplica
 
     @Override
     public boolean checkpoint() {
-        if (maintenance.marks().counts(this) && log.recoveryPoint() < log.logEndOffset()) {
+        if (marks.counts(this) && log.recoveryPoint() < log.logEndOffset()) {
             log.requestRecoveryMark();
         }
         if (parts != null || log.recoveryPoint() < log.logEndOffset()) {
@@ -479,17 +481,17 @@ public final class HostedPartition extends ManagedReplica
 
     /** Whether produced or fetched records must wait, because the {@link RecoveryBudget} is used up. */
     public boolean mustDelayAppend() {
-        return maintenance.marks().mustDelay(this);
+        return marks.mustDelay(this);
     }
 
     /** See {@link RecoveryMarkScheduler#delay}. */
     public void delayAppend(Runnable retry) {
-        maintenance.marks().delay(this, retry);
+        marks.delay(this, retry);
     }
 
     /** Called after a completed fsync. */
     private void onFlushed() {
-        maintenance.marks().flushed(this);
+        marks.flushed(this);
         active().acks.onFlushed();
         active().deleter.resumeLocalDeletion();
         replica.logChanged(context.now());

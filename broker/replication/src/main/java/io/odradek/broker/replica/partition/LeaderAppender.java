@@ -80,6 +80,12 @@ public final class LeaderAppender {
         return true;
     }
 
+    /** The item has timed out before it was appended, and its producer will retry it. */
+    public void onTimedOut(ShardAppendRequest.Item item) {
+        traffic.rejected(ErrorCode.REQUEST_TIMED_OUT, item.records().remaining());
+        shared.unknownProducers().onRejected(key, item.records(), log::lastSequence);
+    }
+
     private boolean checkWritable(ShardAppendRequest batch, ShardAppendRequest.Item item) {
         ErrorCode error = checkAppend(batch.acks() == -1);
         if (error != ErrorCode.NONE) {

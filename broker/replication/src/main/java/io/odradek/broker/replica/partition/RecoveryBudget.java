@@ -3,7 +3,8 @@ package io.odradek.broker.replica.partition;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Bounds the bytes that this broker would have to verify after a crash ({@code log.recovery.max.bytes}). Each log's
+ * Bounds the bytes that this broker would have to verify in one log directory after a crash. The directories have equal
+ * shares of {@code log.recovery.max.bytes}, so that a hung disk cannot use up the budget of the others. Each log's
  * first bytes do not count, because reading them costs less than the fsyncs that would avoid it. Thread-safe: the
  * {@link RecoveryMarkScheduler}s of all event loops share it.
  */
@@ -14,15 +15,25 @@ public final class RecoveryBudget {
     /** Every mark contains the producer state, so a log with many producers is marked less often. */
     private static final int ALLOWANCE_BYTES_PER_PRODUCER = 256;
 
+    /** For each event loop, in all directories together. */
+    private static final int MAX_CONCURRENT_MARKS = 4;
+
     private final long maxBytes;
+    private final int concurrentMarks;
     private final long allowanceBytes;
     private final int eventLoops;
     private final AtomicLong usedBytes = new AtomicLong();
 
-    public RecoveryBudget(long maxBytes, int eventLoops) {
-        this.maxBytes = maxBytes;
-        this.allowanceBytes = Math.min(MAX_ALLOWANCE_BYTES, maxBytes / ALLOWANCE_DIVISOR);
+    public RecoveryBudget(long brokerMaxBytes, int eventLoops, int directories) {
+        this.maxBytes = Math.max(1, brokerMaxBytes / directories);
+        this.concurrentMarks = Math.max(1, MAX_CONCURRENT_MARKS / directories);
+        this.allowanceBytes = Math.min(MAX_ALLOWANCE_BYTES, brokerMaxBytes / ALLOWANCE_DIVISOR);
         this.eventLoops = eventLoops;
+    }
+
+    /** How many of the directory's logs an event loop may mark at once. */
+    int concurrentMarks() {
+        return concurrentMarks;
     }
 
     /** The part of a log's unverified bytes that counts, rounded up so that it changes with few appends. */

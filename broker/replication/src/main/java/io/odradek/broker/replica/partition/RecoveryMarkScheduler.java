@@ -8,13 +8,11 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps an event loop's logs within the {@link RecoveryBudget}: writes recovery marks for those with the most
+ * Keeps an event loop's logs in one log directory within its {@link RecoveryBudget}: writes recovery marks for those with the most
  * unverified bytes, and delays appends while the disk does not keep up with that. Each delayed append belongs to an
  * in-flight request or to one partition's fetch, which bounds their number. Confined to its event loop.
  */
 public final class RecoveryMarkScheduler {
-    private static final int MAX_CONCURRENT = 4;
-
     /** Catches what triggers no call: a failed flush, a role change, or bytes that another event loop has freed. */
     private static final long REVIEW_NANOS = 100_000_000;
 
@@ -56,7 +54,7 @@ public final class RecoveryMarkScheduler {
     /** The log was opened or appended to. */
     void appended(MarkableLog log) {
         long charge = budget.charge(log.unverifiedBytes(), log.producerCount());
-        if (charge > 0 && recharge(log, charge) && marking.size() < MAX_CONCURRENT && budget.needsMark(unmarkedBytes)) {
+        if (charge > 0 && recharge(log, charge) && marking.size() < budget.concurrentMarks() && budget.needsMark(unmarkedBytes)) {
             settleSoon();
         }
     }
@@ -130,7 +128,7 @@ public final class RecoveryMarkScheduler {
                 var _ = recharge(log, budget.charge(log.unverifiedBytes(), log.producerCount()));
             }
         }
-        while (marking.size() < MAX_CONCURRENT && budget.needsMark(unmarkedBytes)) {
+        while (marking.size() < budget.concurrentMarks() && budget.needsMark(unmarkedBytes)) {
             markLargest();
         }
         for (MarkableLog log : List.copyOf(delayed.keySet())) {

@@ -53,6 +53,8 @@ public final class ShardAppendRequest {
     private final List<PendingAck> waiting = new ArrayList<>(1);
     private int unconsumed;
     private int pendingCount;
+    private boolean delayed;
+    private long delayedSinceNanos;
     private Shard.@Nullable Timer timer;
 
     public ShardAppendRequest(AppendResultSink sink, short acks, long timeoutNanos) {
@@ -122,8 +124,33 @@ public final class ShardAppendRequest {
     /** Starts the request timeout, if any appended item is still waiting. */
     public void startTimer(Shard shard) {
         if (pendingCount > 0 && timer == null) {
-            timer = shard.schedule(this::timedOut, timeoutNanos);
+            timer = shard.schedule(this::timedOut, remainingNanos(shard));
         }
+    }
+
+    /** Notes that an item waits to be appended, which counts towards the timeout. Returns the time that is left. */
+    long startDelay(Shard shard) {
+        if (!delayed) {
+            delayed = true;
+            delayedSinceNanos = shard.nanoTime();
+        }
+        return remainingNanos(shard);
+    }
+
+    private long remainingNanos(Shard shard) {
+        return delayed ? Math.max(0, timeoutNanos - (shard.nanoTime() - delayedSinceNanos)) : timeoutNanos;
+    }
+
+    /** Fails an item that the timeout has overtaken before it was appended. */
+    public void completeUnwritten(int index) {
+        complete(
+                index,
+                PartitionAppendResult.failed(
+                        ErrorCode.REQUEST_TIMED_OUT,
+                        "The records were not written, because the leader's disk did not catch up with"
+                                + " log.recovery.max.bytes within the request's timeout.",
+                        -1,
+                        -1));
     }
 
     private void timedOut() {

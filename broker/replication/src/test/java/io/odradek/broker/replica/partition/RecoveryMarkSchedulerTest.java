@@ -19,7 +19,7 @@ final class RecoveryMarkSchedulerTest {
     private static final long BATCH = MIB / 8;
 
     private final ManualShard shard = new ManualShard();
-    private final RecoveryBudget budget = new RecoveryBudget(BUDGET, 2);
+    private final RecoveryBudget budget = new RecoveryBudget(BUDGET, 2, 1);
     private final RecoveryMarkScheduler scheduler = new RecoveryMarkScheduler(shard, budget);
     private final Deque<FakeLog> disk = new ArrayDeque<>();
     private int marks;
