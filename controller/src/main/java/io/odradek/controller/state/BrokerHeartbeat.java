@@ -55,7 +55,18 @@ public record BrokerHeartbeat(
             long servedOffset,
             Set<UUID> cordonedLogDirs,
             @Nullable List<ReplicaReport> replicaReports) {
-        this(brokerId, stream, brokerEpoch, metadataOffset, wantFence, wantShutdown, offlineLogDirs, servedOffset, cordonedLogDirs, replicaReports, false);
+        this(
+                brokerId,
+                stream,
+                brokerEpoch,
+                metadataOffset,
+                wantFence,
+                wantShutdown,
+                offlineLogDirs,
+                servedOffset,
+                cordonedLogDirs,
+                replicaReports,
+                false);
     }
 
     /** A heartbeat without a new served offset or cordoned directories. */

@@ -1,9 +1,9 @@
 package io.odradek.controller.state;
 
-import io.odradek.controller.image.BrokerImage;
 import static io.odradek.controller.image.PartitionImage.NO_LEADER;
 import static io.odradek.controller.image.Uuids.toProto;
 
+import io.odradek.controller.image.BrokerImage;
 import io.odradek.controller.image.PartitionImage;
 import io.odradek.controller.image.RemoteLogHead;
 import io.odradek.controller.image.ReplicaReport;
@@ -324,7 +324,8 @@ final class PartitionEdit {
                 }
             }
         }
-        boolean waited = election == Election.UNCLEAN || hasWaited(context.nowMs() - firstMs, reports.keySet(), anyEligible);
+        boolean waited =
+                election == Election.UNCLEAN || hasWaited(context.nowMs() - firstMs, reports.keySet(), anyEligible);
         Set<Integer> withoutDisk = candidates.stream()
                 .filter(id -> context.isActive(id) && !context.isActive(id, directory(id)))
                 .collect(Collectors.toSet());

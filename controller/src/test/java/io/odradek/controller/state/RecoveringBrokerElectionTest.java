@@ -1,15 +1,15 @@
 package io.odradek.controller.state;
 
-import java.util.UUID;
-import java.util.HashSet;
 import static io.odradek.controller.image.PartitionImage.NO_LEADER;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.odradek.controller.image.ReplicaReport;
 import io.odradek.log.partition.LogCondition;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -131,8 +131,9 @@ final class RecoveringBrokerElectionTest {
     void aRegistrationThatEmptiesTheElrIsWaitedForWithoutLimit() {
         harness.die(1);
         harness.die(2);
-        harness.join(1);
-        harness.join(2);
+        harness.join(1, "");
+        harness.join(2, "");
+        heartbeatFor(1);
         harness.create("last", 1, 2);
         harness.die(2);
         harness.die(1);
@@ -155,7 +156,16 @@ final class RecoveringBrokerElectionTest {
     private void registerAfterUnflushedCrash(int id) {
         BrokerRegistration clean = harness.registration(id, "", new UUID(99, id), -1);
         harness.register(new BrokerRegistration(
-                clean.clusterId(), id, clean.incarnationId(), clean.endpoints(), "", clean.logDirs(), clean.sessionTimeouts(), -1, true, clean.stream()));
+                clean.clusterId(),
+                id,
+                clean.incarnationId(),
+                clean.endpoints(),
+                "",
+                clean.logDirs(),
+                clean.sessionTimeouts(),
+                -1,
+                true,
+                clean.stream()));
     }
 
     @Test

@@ -1,12 +1,12 @@
 package io.odradek.broker.metadata;
 
-import java.util.function.BooleanSupplier;
 import io.odradek.controller.image.ReplicaReport;
 import io.odradek.wire.control.ReplicaReports;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.SequencedMap;
 import java.util.UUID;
+import java.util.function.BooleanSupplier;
 
 /**
  * This broker's current {@link ReplicaReport}s, and which of them the controller still lacks. Confined to the control

@@ -1,6 +1,5 @@
 package io.odradek.broker.replica;
 
-import java.util.HashMap;
 import io.odradek.broker.config.ConfiguredLogDirs;
 import io.odradek.broker.convert.ConversionExecutor;
 import io.odradek.broker.limit.HeapBudget;
@@ -50,6 +49,7 @@ import io.odradek.wire.api.ErrorCode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -537,13 +537,15 @@ public final class ReplicaManager implements MetadataListener {
         }
         // The unclaimed logs are taken last, after the deletions that the event loops have requested.
         var _ = CompletableFuture.allOf(parts.toArray(CompletableFuture[]::new))
-                .thenRunAsync(() -> closeLogs(
-                        parts.stream()
-                                .flatMap(shardReplicas -> shardReplicas.join().stream())
-                                .toList(),
-                        store.recovered().takeUnclaimed(),
-                        clean,
-                        () -> done.complete(null)), control::execute);
+                .thenRunAsync(
+                        () -> closeLogs(
+                                parts.stream()
+                                        .flatMap(shardReplicas -> shardReplicas.join().stream())
+                                        .toList(),
+                                store.recovered().takeUnclaimed(),
+                                clean,
+                                () -> done.complete(null)),
+                        control::execute);
     }
 
     private void closeLogs(

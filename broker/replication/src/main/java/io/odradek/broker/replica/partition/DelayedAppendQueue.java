@@ -59,7 +59,8 @@ public final class DelayedAppendQueue {
      *
      * @param needsBudget false if it waits only for earlier writes
      */
-    public void add(PartitionKey key, ShardAppendRequest request, boolean needsBudget, Runnable write, Runnable onTimeout) {
+    public void add(
+            PartitionKey key, ShardAppendRequest request, boolean needsBudget, Runnable write, Runnable onTimeout) {
         boolean isNew = !queues.containsKey(key);
         SequencedSet<Entry> queue = queues.computeIfAbsent(key, _ -> new LinkedHashSet<>());
         var entry = new Entry(needsBudget, write);

@@ -54,7 +54,10 @@ public final class RecoveryMarkScheduler {
     /** The log was opened or appended to. */
     void appended(MarkableLog log) {
         long charge = budget.charge(log.unverifiedBytes(), log.producerCount());
-        if (charge > 0 && recharge(log, charge) && marking.size() < budget.concurrentMarks() && budget.needsMark(unmarkedBytes)) {
+        if (charge > 0
+                && recharge(log, charge)
+                && marking.size() < budget.concurrentMarks()
+                && budget.needsMark(unmarkedBytes)) {
             settleSoon();
         }
     }

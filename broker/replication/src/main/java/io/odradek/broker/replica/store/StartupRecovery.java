@@ -1,6 +1,5 @@
 package io.odradek.broker.replica.store;
 
-import java.util.concurrent.CompletableFuture;
 import io.odradek.broker.replica.rules.Durability;
 import io.odradek.log.journal.JournalConfig;
 import io.odradek.log.partition.CheckpointFile.Partition;
@@ -15,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;

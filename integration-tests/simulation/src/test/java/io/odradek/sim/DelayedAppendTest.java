@@ -1,0 +1,156 @@
+package io.odradek.sim;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.odradek.controller.image.Uuids;
+import io.odradek.log.batch.BatchBuilder;
+import io.odradek.sim.client.SimClient;
+import io.odradek.wire.api.ErrorCode;
+import io.odradek.wire.codec.ByteRecords;
+import io.odradek.wire.message.ProduceRequest;
+import io.odradek.wire.message.ProduceRequest.PartitionProduceData;
+import io.odradek.wire.message.ProduceRequest.TopicProduceData;
+import io.odradek.wire.message.ProduceResponse;
+import io.odradek.wire.message.ProduceResponse.PartitionProduceResponse;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+/** Produce requests that wait because the disk does not keep up with {@code log.recovery.max.bytes}. */
+final class DelayedAppendTest {
+    private static final long MS = 1_000_000;
+    private static final int BROKER = 4;
+
+    /** More than the whole budget. */
+    private static final String LARGE = "x".repeat(5_000);
+
+    private final TieredScript script = new TieredScript(
+            Map.of("log.flush.policy", "page-cache", "log.recovery.max.bytes", "4096", "log.roll.ms", "3600000"),
+            BROKER,
+            2);
+    private final List<ScriptedPartition> partitions = script.createTopic(
+            "events", List.of(List.of(BROKER), List.of(BROKER)), Map.of("remote.storage.enable", "false"));
+    private final ScriptedPartition events = partitions.getFirst();
+
+    @Test
+    void aHungDiskTimesOutItsOwnRequestsOnly() {
+        ScriptedPartition other = partitions.getLast();
+        assertNotEquals(directoryOf(events), directoryOf(other));
+        other.produce(null, "first");
+        script.host(BROKER).delayIo(60_000 * MS);
+        events.produce(null, LARGE);
+
+        long startMs = script.nowMs();
+        assertEquals(
+                ErrorCode.REQUEST_TIMED_OUT.code(),
+                script.await(send(null, batch("late"), 2_000)).errorCode());
+        assertEquals(2, (script.nowMs() - startMs) / 1_000);
+        assertEquals(1, events.replica(BROKER).log().logEndOffset());
+        assertEquals(0, other.tryProduce(null, batch("second").build()).errorCode());
+
+        script.host(BROKER).delayIo(0);
+        script.run(60_000);
+        assertEquals(1, events.produce(null, "next"));
+    }
+
+    @Test
+    void aMarkerDoesNotOvertakeADelayedBatch() {
+        ScriptedProducer producer = script.producer("app");
+        producer.send(events, "first");
+        script.host(BROKER).delayIo(1_000 * MS);
+        events.produce(null, LARGE);
+        var delayed = send(
+                "app",
+                batch(
+                        "second",
+                        new BatchBuilder().producer(producer.id(), (short) 0, 1).transactional()),
+                10_000);
+        script.run(50);
+        script.host(BROKER).delayIo(0);
+
+        producer.abort();
+        assertFalse(delayed.isDone());
+        assertEquals(2, script.await(delayed).baseOffset());
+        script.run(100);
+        assertEquals(4, events.replica(BROKER).log().logEndOffset());
+        assertEquals(List.of(LARGE), events.values(true));
+    }
+
+    @Test
+    void requestsKeepTheirOrderWhileTheLogMovesBetweenDirectories() {
+        events.leader();
+        script.host(BROKER).delayIo(3 * MS);
+        SimClient client = script.cluster.client();
+        List<Long> offsets = new ArrayList<>();
+        for (int move = 0; move < 6; move++) {
+            Path from = directoryOf(events);
+            Path to = script.host(BROKER).drives().logDirs().stream()
+                    .filter(directory -> !directory.equals(from))
+                    .findFirst()
+                    .orElseThrow();
+            script.broker(BROKER)
+                    .replicas()
+                    .moveReplica("events", 0, Optional.of(events.topicId()), to.toString(), _ -> {});
+            for (int i = 0; i < 100; i++) {
+                client.call(
+                        BROKER,
+                        30_000 * MS,
+                        request(null, batch(LARGE), 20_000),
+                        12,
+                        response ->
+                                offsets.add(result((ProduceResponse) response).baseOffset()),
+                        reason -> {
+                            throw new AssertionError(reason);
+                        });
+                script.run(2);
+            }
+            script.await(
+                    "the log has moved",
+                    () -> events.findReplica(BROKER).isPresent() && to.equals(directoryOf(events)));
+            script.run(200);
+        }
+        script.await("all requests are answered", () -> offsets.size() == 600);
+        List<Long> written = offsets.stream().filter(offset -> offset >= 0).toList();
+        assertTrue(written.size() > 100, written::toString);
+        assertEquals(written.stream().sorted().toList(), written);
+    }
+
+    private Path directoryOf(ScriptedPartition partition) {
+        partition.leader();
+        return Objects.requireNonNull(
+                partition.replica(BROKER).log().directory().getParent());
+    }
+
+    private BatchBuilder batch(String value) {
+        return batch(value, new BatchBuilder());
+    }
+
+    private BatchBuilder batch(String value, BatchBuilder batch) {
+        return batch.add(script.nowMs(), null, ScriptedPartition.bytes(value));
+    }
+
+    private CompletableFuture<PartitionProduceResponse> send(
+            @Nullable String transactionalId, BatchBuilder batch, int timeoutMs) {
+        return script.send(BROKER, request(transactionalId, batch, timeoutMs), 12, ProduceResponse.class)
+                .thenApply(DelayedAppendTest::result);
+    }
+
+    private static ProduceRequest request(@Nullable String transactionalId, BatchBuilder batch, int timeoutMs) {
+        var data = List.of(new PartitionProduceData(0, new ByteRecords(batch.build())));
+        return new ProduceRequest(
+                transactionalId, (short) -1, timeoutMs, List.of(new TopicProduceData("events", Uuids.ZERO, data)));
+    }
+
+    private static PartitionProduceResponse result(ProduceResponse response) {
+        return response.responses().getFirst().partitionResponses().getFirst();
+    }
+}
