@@ -54,12 +54,13 @@ final class LogRecovery {
 
     private LogRecovery(
             Disk disk, Path directory, LogConfig config, OpenInfo info, @Nullable Journal journal, long nowMs) {
-        this.disk = disk;
+        var observed = new ObservedDisk(disk);
+        this.disk = observed;
         this.directory = directory;
         this.config = config;
         this.info = info;
         this.nowMs = nowMs;
-        this.parts = new LogState(disk, directory, config, journal);
+        this.parts = new LogState(observed, directory, config, journal);
         this.replay = new JournalReplay(parts);
         this.listing = new SegmentListing(parts);
         this.bases = listing.bases();

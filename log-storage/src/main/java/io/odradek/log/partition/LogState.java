@@ -1,6 +1,5 @@
 package io.odradek.log.partition;
 
-import io.odradek.log.io.Disk;
 import io.odradek.log.journal.Journal;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -12,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class LogState {
 
-    final Disk disk;
+    final ObservedDisk disk;
     final Path directory;
     final SegmentList segments;
     final EpochHistory epochs = new EpochHistory();
@@ -48,7 +47,7 @@ final class LogState {
     @Nullable
     RecoveryMarks marks;
 
-    LogState(Disk disk, Path directory, LogConfig config, @Nullable Journal journal) {
+    LogState(ObservedDisk disk, Path directory, LogConfig config, @Nullable Journal journal) {
         this.disk = disk;
         this.directory = directory;
         this.config = config;

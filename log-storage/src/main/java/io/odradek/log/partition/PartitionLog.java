@@ -535,6 +535,14 @@ public final class PartitionLog {
         parts.health.whenUnusable(listener);
     }
 
+    /**
+     * Sets a listener that runs before this log opens any file, on the thread that opens it. A file that is opened on
+     * the log's event loop may stay open until {@link #releaseHandles}. The listener must not use this log.
+     */
+    public void beforeFileOpen(Runnable listener) {
+        parts.disk.setListener(listener);
+    }
+
     /** Whether a truncation waits for a flush. */
     public boolean isTruncationPending() {
         return parts.truncation.isPending();

@@ -1,7 +1,5 @@
 package io.odradek.broker.replica;
 
-import io.odradek.broker.replica.partition.DelayedAppendQueue;
-import java.nio.file.Path;
 import io.odradek.broker.convert.ConversionExecutor;
 import io.odradek.broker.metadata.ReplicaReportQueue;
 import io.odradek.broker.net.InterBrokerRequestSender;
@@ -10,6 +8,7 @@ import io.odradek.broker.replica.follow.ReplicaFetcherManager;
 import io.odradek.broker.replica.integrity.IntegrityStats;
 import io.odradek.broker.replica.partition.AlterPartitionManager;
 import io.odradek.broker.replica.partition.CheckpointScheduler;
+import io.odradek.broker.replica.partition.DelayedAppendQueue;
 import io.odradek.broker.replica.partition.DeleteRecordsSink;
 import io.odradek.broker.replica.partition.EndOfIterationQueue;
 import io.odradek.broker.replica.partition.FetchWatch;
@@ -56,6 +55,7 @@ import io.odradek.log.shard.Shard;
 import io.odradek.wire.api.ErrorCode;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -86,6 +86,7 @@ public final class ShardReplicas {
     private final TieredReplicas tiers;
     private final AssignedPartitions partitions;
     private final DelayedAppendQueue delayedAppends;
+    private final RetentionCheck retention;
     private final LogDirMoveQueue moves;
     private final LogScrubber scrubber;
     private final InterBrokerRequestSender verificationCalls;
@@ -119,7 +120,7 @@ public final class ShardReplicas {
                 new ReplicaTicker(loop),
                 new CheckpointScheduler(loop),
                 marks,
-                new OpenLogCache(settings.openLogsMax()),
+                new OpenLogCache(loop, settings.openLogsMax()),
                 new IdleReplicaSweeper(loop, settings.idle()),
                 new ShardCompactionCandidates(loop));
         this.recompression = new RecompressionQueue(loop, conversions);
@@ -150,6 +151,7 @@ public final class ShardReplicas {
         this.partitions = new AssignedPartitions(
                 context, maintenance, shared, store, ground.control(), fetchers, repairs, integrity, tiers);
         this.delayedAppends = new DelayedAppendQueue(loop, partitions::hosted);
+        this.retention = new RetentionCheck(disk);
         this.moves = new LogDirMoveQueue(
                 context, partitions, store.futures(), throttles.alterLogDirs().newShardThrottle(loop));
         this.scrubber =
@@ -516,12 +518,8 @@ public final class ShardReplicas {
 
     /** Enforces retention on every leader, and expires idle producer ids on every replica. */
     void enforceRetention() {
-        for (AssignedPartition assigned : partitions.all()) {
-            if (assigned.hosted != null) {
-                assigned.hosted.enforceRetention(() -> assigned.settings.retention());
-                assigned.hosted.expireProducers();
-            }
-        }
+        retention.start(partitions.all());
+        expireProducers();
     }
 
     void expireProducers() {

@@ -176,9 +176,6 @@ final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequest> {
                             ? ErrorCode.OFFSET_NOT_AVAILABLE
                             : ErrorCode.LEADER_NOT_AVAILABLE));
         }
-        if (version == 0 || requested.timestamp() >= 0 || requested.timestamp() == MAX_TIMESTAMP) {
-            access.touchFiles();
-        }
         try {
             @Nullable PartitionTier tier = access.tier();
             if (tier == null) {

@@ -138,16 +138,24 @@ public final class HostedPartition extends ManagedReplica
         return active().deleter;
     }
 
-    /** See {@link RecordDeleter#enforceRetention}. An inactive replica stays inactive, unless there is work to do. */
-    public void enforceRetention(Supplier<Retention> retention) {
+    /**
+     * See {@link RecordDeleter#enforceRetention}. An inactive replica stays inactive, unless there is work to do.
+     *
+     * @return whether it was inactive, and has deleted records or waits for the disk
+     */
+    public boolean enforceRetention(Supplier<Retention> retention) {
         if (parts != null) {
             parts.deleter.enforceRetention(retention);
         } else if (replica.isLeader()) {
+            long start = log.logStartOffset();
             active().deleter.enforceRetention(retention);
-            if (deactivate()) {
-                maintenance.idle().forget(this);
+            if (!deactivate()) {
+                return true;
             }
+            maintenance.idle().forget(this);
+            return log.logStartOffset() != start;
         }
+        return false;
     }
 
     // ------------------------------------------------------------------ activity
@@ -170,7 +178,7 @@ public final class HostedPartition extends ManagedReplica
 
     /** Registers a replica that has come online. A new log's files are still open. */
     public void start() {
-        access.setOwner(this);
+        log.beforeFileOpen(this::beforeFileOpen);
         maintenance.files().opened(this);
         marks.appended(this);
         maintenance.idle().add(this);
@@ -412,15 +420,27 @@ public final class HostedPartition extends ManagedReplica
         }
     }
 
-    /** Counts the log among those with open files, which are limited, and has them closed once it is idle. */
+    /** Marks the log's files as recently used, so that those of other logs are closed first. */
     public void touchFiles() {
-        if (closed) {
-            return;
+        if (!closed) {
+            maintenance.files().touch(this);
         }
-        maintenance.files().touch(this);
-        if (parts == null) {
+    }
+
+    /**
+     * Counts the log among those with open files, whatever opens one, and has them closed once it is idle. I/O threads
+     * close their files themselves.
+     */
+    private void beforeFileOpen() {
+        if (context.loop().inShard() && !filesOpen && !closed) {
+            maintenance.files().opening(this);
             maintenance.idle().add(this);
         }
+    }
+
+    @Override
+    boolean needsFlush() {
+        return log.needsFlush();
     }
 
     @Override
@@ -559,7 +579,6 @@ public final class HostedPartition extends ManagedReplica
     }
 
     private void onCompacted() {
-        touchFiles();
         maintenance.checkpoints().queue(this);
         shared.onProgress().accept(key);
         afterStateChange();

@@ -64,6 +64,9 @@ abstract class ManagedReplica {
     /** Advances the recovery point with the next flush; returns false if no flush is in flight. */
     abstract boolean checkpoint();
 
+    /** Whether its files can be closed only after a flush. */
+    abstract boolean needsFlush();
+
     /** Closes its files, which are reopened on demand; returns false if they are in use. */
     abstract boolean releaseFiles();
 }

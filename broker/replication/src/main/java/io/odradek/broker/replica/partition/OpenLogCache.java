@@ -1,5 +1,6 @@
 package io.odradek.broker.replica.partition;
 
+import io.odradek.log.shard.Shard;
 import java.util.LinkedHashSet;
 import java.util.SequencedSet;
 
@@ -12,11 +13,13 @@ public final class OpenLogCache {
     /** Enough to keep up even if all other logs are in use whenever one is opened. */
     private static final int MAX_EVICTION_STEPS = 16;
 
+    private final Shard shard;
     private final int capacity;
     private final SequencedSet<ManagedReplica> open = new LinkedHashSet<>();
     private boolean evicting;
 
-    public OpenLogCache(int capacity) {
+    public OpenLogCache(Shard shard, int capacity) {
+        this.shard = shard;
         this.capacity = capacity;
     }
 
@@ -36,22 +39,39 @@ public final class OpenLogCache {
         evict();
     }
 
+    /**
+     * Registers a log that is about to open a file. That happens in the middle of any of its operations, so this
+     * leaves the log itself alone, and leaves the logs that need a flush to a later task.
+     */
+    void opening(ManagedReplica partition) {
+        evict(capacity - 1, false);
+        partition.filesOpen = true;
+        open.add(partition);
+        if (open.size() > capacity) {
+            shard.execute(this::evict);
+        }
+    }
+
     /** A log that was skipped because it was being flushed can be evicted now. */
     void flushed() {
         evict();
     }
 
-    /** Closing a log's files may complete a flush at once, which calls back into this cache. */
     private void evict() {
+        evict(capacity, true);
+    }
+
+    /** Closing a log's files may complete a flush at once, which calls back into this cache. */
+    private void evict(int limit, boolean mayFlush) {
         if (evicting) {
             return;
         }
         evicting = true;
         try {
-            for (int steps = Math.min(MAX_EVICTION_STEPS, open.size()); steps > 0 && open.size() > capacity; steps--) {
+            for (int steps = Math.min(MAX_EVICTION_STEPS, open.size()); steps > 0 && open.size() > limit; steps--) {
                 ManagedReplica partition = open.getFirst();
                 open.addLast(partition);
-                if (partition.filesUsed || !partition.releaseFiles()) {
+                if (partition.filesUsed || (!mayFlush && partition.needsFlush()) || !partition.releaseFiles()) {
                     partition.filesUsed = false;
                 } else {
                     partition.filesOpen = false;

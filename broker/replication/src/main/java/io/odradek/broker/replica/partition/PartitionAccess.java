@@ -16,7 +16,6 @@ public final class PartitionAccess {
     private final PartitionReplica replica;
     private final PartitionLog log;
     private @Nullable PartitionTier tier;
-    private @Nullable HostedPartition owner;
     private int usagePeriod;
 
     public PartitionAccess(PartitionKey key, String topic, PartitionReplica replica, PartitionLog log) {
@@ -55,17 +54,6 @@ public final class PartitionAccess {
 
     void setTier(@Nullable PartitionTier newTier) {
         tier = newTier;
-    }
-
-    void setOwner(HostedPartition hosted) {
-        owner = hosted;
-    }
-
-    /** Call before a lookup that may open the log's files; see {@link HostedPartition#touchFiles}. */
-    public void touchFiles() {
-        if (owner != null) {
-            owner.touchFiles();
-        }
     }
 
     /** Call after an append, as leader or follower. */

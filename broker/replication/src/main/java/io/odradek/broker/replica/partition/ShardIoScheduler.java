@@ -198,6 +198,11 @@ public final class ShardIoScheduler {
         });
     }
 
+    /** Runs {@code callback} on the event loop once the deletions and serial prefetches so far are done. */
+    public void afterDeletions(Runnable callback) {
+        deletions.execute(() -> shard.execute(callback));
+    }
+
     /** A disk that has failed once is not used again until log recovery at the next start. */
     public void logFailed(PartitionAccess partition, LogException e) {
         if (e.category() == LogException.Category.FAILED) {

@@ -35,6 +35,11 @@ final class CheckpointSchedulerTest {
         }
 
         @Override
+        boolean needsFlush() {
+            return false;
+        }
+
+        @Override
         boolean releaseFiles() {
             return true;
         }

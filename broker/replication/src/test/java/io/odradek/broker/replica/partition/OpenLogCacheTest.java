@@ -1,5 +1,6 @@
 package io.odradek.broker.replica.partition;
 
+import io.odradek.broker.support.ManualShard;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.odradek.broker.replica.store.LogCheckpoint;
@@ -9,7 +10,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 final class OpenLogCacheTest {
-    private final OpenLogCache cache = new OpenLogCache(2);
+    private final OpenLogCache cache = new OpenLogCache(new ManualShard(), 2);
     private final List<Replica> replicas =
             Stream.generate(Replica::new).limit(4).toList();
 
@@ -48,6 +49,11 @@ final class OpenLogCacheTest {
 
     private static final class Replica extends ManagedReplica {
         BooleanSupplier onRelease = () -> true;
+
+        @Override
+        boolean needsFlush() {
+            return false;
+        }
 
         @Override
         boolean releaseFiles() {
