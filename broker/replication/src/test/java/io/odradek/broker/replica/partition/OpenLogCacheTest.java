@@ -1,9 +1,9 @@
 package io.odradek.broker.replica.partition;
 
-import io.odradek.broker.support.ManualShard;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.odradek.broker.replica.store.LogCheckpoint;
+import io.odradek.broker.support.ManualShard;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
