@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.broker.replica.ReplicaManager;
 import io.odradek.broker.replica.partition.IdleSettings;
-import io.odradek.broker.replica.partition.ReplicaStats;
+import io.odradek.broker.replica.stats.ReplicaStats;
 import io.odradek.log.io.Disk;
 import io.odradek.log.io.DiskFile;
 import io.odradek.log.shard.Shard;

@@ -4,7 +4,6 @@ import io.odradek.broker.net.RequestContext;
 import io.odradek.broker.replica.ShardReplicas;
 import io.odradek.broker.replica.partition.CompactionProgress;
 import io.odradek.broker.replica.partition.FetchWatch;
-import io.odradek.broker.replica.partition.ParkedFetchLimit;
 import io.odradek.broker.replica.partition.PartitionReadResult;
 import io.odradek.log.io.PageCacheMissException;
 import io.odradek.log.shard.Shard;

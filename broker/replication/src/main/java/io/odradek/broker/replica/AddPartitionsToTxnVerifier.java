@@ -2,9 +2,9 @@ package io.odradek.broker.replica;
 
 import io.odradek.broker.net.InterBrokerRequestSender;
 import io.odradek.broker.replica.partition.ShardBrokerView;
-import io.odradek.broker.replica.partition.TransactionVerifier;
-import io.odradek.broker.replica.partition.TransactionalClient;
-import io.odradek.broker.replica.partition.TransactionalWriter;
+import io.odradek.broker.replica.producer.TransactionVerifier;
+import io.odradek.broker.replica.producer.TransactionalClient;
+import io.odradek.broker.replica.producer.TransactionalWriter;
 import io.odradek.config.TopicConfigs;
 import io.odradek.config.TransactionKeys;
 import io.odradek.controller.image.CoordinatorTopics;

@@ -11,7 +11,7 @@ import io.odradek.broker.replica.ReplicaManager;
 import io.odradek.broker.replica.ShardReplicas;
 import io.odradek.broker.replica.partition.PartitionAppendResult;
 import io.odradek.broker.replica.partition.ShardAppendRequest;
-import io.odradek.broker.replica.partition.TransactionalClient;
+import io.odradek.broker.replica.producer.TransactionalClient;
 import io.odradek.broker.replica.rules.PartitionKey;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.TopicImage;

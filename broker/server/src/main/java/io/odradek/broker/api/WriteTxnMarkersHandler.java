@@ -9,7 +9,7 @@ import io.odradek.broker.replica.ReplicaManager;
 import io.odradek.broker.replica.partition.AppendResultSink;
 import io.odradek.broker.replica.partition.PartitionAppendResult;
 import io.odradek.broker.replica.partition.ShardAppendRequest;
-import io.odradek.broker.replica.partition.TxnMarkerRequest;
+import io.odradek.broker.replica.producer.TxnMarkerRequest;
 import io.odradek.broker.replica.rules.PartitionKey;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.TopicImage;

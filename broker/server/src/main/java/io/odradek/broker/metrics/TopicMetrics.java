@@ -1,8 +1,8 @@
 package io.odradek.broker.metrics;
 
 import io.odradek.broker.replica.ReplicaManager;
-import io.odradek.broker.replica.partition.ShardTraffic;
-import io.odradek.broker.replica.partition.TopicTraffic.Totals;
+import io.odradek.broker.replica.stats.ShardTraffic;
+import io.odradek.broker.replica.stats.TopicTraffic.Totals;
 import io.prometheus.metrics.model.registry.MultiCollector;
 import io.prometheus.metrics.model.snapshots.Labels;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;

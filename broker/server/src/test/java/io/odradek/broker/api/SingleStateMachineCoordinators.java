@@ -7,7 +7,7 @@ import io.odradek.broker.coordinator.runtime.CoordinatorStep;
 import io.odradek.broker.coordinator.runtime.Coordinators;
 import io.odradek.broker.coordinator.runtime.ReplyTo;
 import io.odradek.broker.coordinator.runtime.StepTime;
-import io.odradek.broker.replica.partition.TransactionalWriter;
+import io.odradek.broker.replica.producer.TransactionalWriter;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.coordinator.CoordinatorRecord;

@@ -1,6 +1,6 @@
 package io.odradek.broker.coordinator.runtime;
 
-import io.odradek.broker.replica.partition.TransactionalWriter;
+import io.odradek.broker.replica.producer.TransactionalWriter;
 import io.odradek.wire.api.ErrorCode;
 import java.util.List;
 import java.util.function.Consumer;

@@ -4,7 +4,7 @@ import io.odradek.broker.metadata.MetadataListener;
 import io.odradek.broker.metadata.MetadataView;
 import io.odradek.broker.replica.PartitionShards;
 import io.odradek.broker.replica.ReplicaManager;
-import io.odradek.broker.replica.partition.TransactionalWriter;
+import io.odradek.broker.replica.producer.TransactionalWriter;
 import io.odradek.broker.replica.rules.PartitionKey;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.CoordinatorTopics;

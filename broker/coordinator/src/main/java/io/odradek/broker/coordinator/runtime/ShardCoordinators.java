@@ -3,7 +3,7 @@ package io.odradek.broker.coordinator.runtime;
 import io.odradek.broker.replica.partition.LeaderPartition;
 import io.odradek.broker.replica.partition.LeadershipListener;
 import io.odradek.broker.replica.partition.PartitionAccess;
-import io.odradek.broker.replica.partition.TransactionalWriter;
+import io.odradek.broker.replica.producer.TransactionalWriter;
 import io.odradek.broker.replica.rules.PartitionKey;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.ImageDelta;

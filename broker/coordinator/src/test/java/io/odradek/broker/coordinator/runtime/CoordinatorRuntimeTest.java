@@ -3,7 +3,7 @@ package io.odradek.broker.coordinator.runtime;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.odradek.broker.replica.partition.TransactionalWriter;
+import io.odradek.broker.replica.producer.TransactionalWriter;
 import io.odradek.broker.support.ManualShard;
 import io.odradek.common.history.EventKind;
 import io.odradek.common.history.HistoryEvent;

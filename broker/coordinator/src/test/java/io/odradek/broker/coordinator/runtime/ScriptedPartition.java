@@ -1,7 +1,7 @@
 package io.odradek.broker.coordinator.runtime;
 
 import io.odradek.broker.replica.partition.LeaderPartition;
-import io.odradek.broker.replica.partition.TransactionalWriter;
+import io.odradek.broker.replica.producer.TransactionalWriter;
 import io.odradek.broker.replica.rules.PartitionKey;
 import io.odradek.log.batch.RejectReason;
 import io.odradek.log.batch.TransactionMarker;

@@ -1,5 +1,7 @@
 package io.odradek.broker.replica.partition;
 
+import io.odradek.broker.replica.producer.ProducerLimit;
+import io.odradek.broker.replica.stats.TopicTraffic;
 import io.odradek.log.partition.AppendOutcome;
 import io.odradek.log.partition.LogException;
 import java.nio.ByteBuffer;

@@ -1,8 +1,10 @@
 package io.odradek.broker.replica.partition;
 
+import io.odradek.broker.replica.producer.ProducerLimit;
 import io.odradek.broker.replica.rules.EpochEnd;
 import io.odradek.broker.replica.rules.PartitionKey;
 import io.odradek.broker.replica.rules.PartitionReplica;
+import io.odradek.broker.replica.stats.TopicTraffic;
 import io.odradek.broker.tier.PartitionTier;
 import io.odradek.broker.tier.RecallProgress;
 import io.odradek.broker.tier.rebuild.FollowerRestart;

@@ -1,10 +1,14 @@
 package io.odradek.broker.replica.partition;
 
+import io.odradek.broker.replica.producer.DeferredMarkers;
+import io.odradek.broker.replica.producer.ProducerLimit;
 import io.odradek.broker.replica.rules.AlterIsrResult;
 import io.odradek.broker.replica.rules.Durability;
 import io.odradek.broker.replica.rules.IsrProposal;
 import io.odradek.broker.replica.rules.PartitionKey;
 import io.odradek.broker.replica.rules.PartitionReplica;
+import io.odradek.broker.replica.stats.ReplicaStats;
+import io.odradek.broker.replica.stats.TopicTraffic;
 import io.odradek.broker.replica.store.LogCheckpoint;
 import io.odradek.broker.replica.throttle.ThrottledReplicas;
 import io.odradek.broker.tier.PartitionTier;

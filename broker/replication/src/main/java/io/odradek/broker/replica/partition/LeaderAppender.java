@@ -1,7 +1,11 @@
 package io.odradek.broker.replica.partition;
 
+import io.odradek.broker.replica.producer.DeferredMarkers;
+import io.odradek.broker.replica.producer.ProducerLimit;
+import io.odradek.broker.replica.producer.TxnMarkerRequest;
 import io.odradek.broker.replica.rules.PartitionKey;
 import io.odradek.broker.replica.rules.PartitionReplica;
+import io.odradek.broker.replica.stats.TopicTraffic;
 import io.odradek.log.batch.RejectReason;
 import io.odradek.log.batch.TransactionMarker;
 import io.odradek.log.partition.AppendOutcome;

@@ -1,5 +1,6 @@
 package io.odradek.broker.replica.partition;
 
+import io.odradek.broker.replica.producer.TransactionalWriter;
 import io.odradek.broker.replica.rules.PartitionKey;
 import io.odradek.log.partition.AppendOutcome;
 import io.odradek.log.partition.LogException;

@@ -3,6 +3,7 @@ package io.odradek.broker.replica.partition;
 import io.odradek.broker.replica.rules.EpochEnd;
 import io.odradek.broker.replica.rules.FetchValidation;
 import io.odradek.broker.replica.rules.PartitionReplica;
+import io.odradek.broker.replica.stats.TopicTraffic;
 import io.odradek.broker.replica.throttle.ShardThrottle;
 import io.odradek.broker.tier.PartitionTier;
 import io.odradek.broker.tier.TierListener;

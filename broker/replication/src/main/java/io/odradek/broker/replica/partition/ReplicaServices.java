@@ -1,7 +1,10 @@
 package io.odradek.broker.replica.partition;
 
 import io.odradek.broker.limit.HeapBudget;
+import io.odradek.broker.replica.producer.TransactionVerifier;
+import io.odradek.broker.replica.producer.UnknownProducerGuard;
 import io.odradek.broker.replica.rules.PartitionKey;
+import io.odradek.broker.replica.stats.ShardTraffic;
 import io.odradek.broker.replica.throttle.ShardThrottle;
 import java.util.Map;
 import java.util.function.Consumer;

@@ -1,5 +1,6 @@
 package io.odradek.broker.replica.partition;
 
+import io.odradek.broker.replica.producer.TransactionalClient;
 import io.odradek.broker.replica.rules.PartitionKey;
 import io.odradek.log.shard.Shard;
 import io.odradek.wire.api.ErrorCode;

@@ -1,5 +1,9 @@
 package io.odradek.broker.replica.partition;
 
+import io.odradek.broker.replica.producer.TransactionVerifier;
+import io.odradek.broker.replica.producer.TransactionalClient;
+import io.odradek.broker.replica.producer.TransactionalWriter;
+import io.odradek.broker.replica.producer.TxnMarkerRequest;
 import io.odradek.log.batch.BatchFormat;
 import io.odradek.log.batch.RecordBatchView;
 import io.odradek.log.partition.ProducerState;

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.odradek.broker.replica.partition.ParkedFetchLimit;
+import io.odradek.broker.fetch.ParkedFetchLimit;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 

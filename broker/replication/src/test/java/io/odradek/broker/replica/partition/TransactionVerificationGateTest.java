@@ -4,6 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.odradek.broker.replica.producer.TransactionVerifier;
+import io.odradek.broker.replica.producer.TransactionalClient;
+import io.odradek.broker.replica.producer.TransactionalWriter;
+import io.odradek.broker.replica.producer.TxnMarkerRequest;
 import io.odradek.broker.replica.rules.Durability;
 import io.odradek.broker.replica.rules.PartitionKey;
 import io.odradek.broker.replica.rules.PartitionReplica;

@@ -1,4 +1,4 @@
-package io.odradek.broker.replica.partition;
+package io.odradek.broker.fetch;
 
 import io.odradek.wire.message.FetchRequest;
 

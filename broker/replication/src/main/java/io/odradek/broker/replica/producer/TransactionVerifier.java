@@ -1,4 +1,4 @@
-package io.odradek.broker.replica.partition;
+package io.odradek.broker.replica.producer;
 
 import io.odradek.wire.api.ErrorCode;
 import java.util.function.Consumer;
@@ -10,10 +10,10 @@ public interface TransactionVerifier {
      * @param startedMs the transaction's start time, by which the coordinator distinguishes it from the
      *     producer's other transactions; -1 if not provided
      */
-    record VerificationResult(ErrorCode error, long startedMs) {}
+    public record VerificationResult(ErrorCode error, long startedMs) {}
 
     /** Calls back exactly once, now or later, on the caller's event loop. */
-    void verify(
+    public void verify(
             TransactionalClient client,
             TransactionalWriter writer,
             String topic,

@@ -1,4 +1,4 @@
-package io.odradek.broker.replica.partition;
+package io.odradek.broker.replica.producer;
 
 import io.odradek.broker.replica.rules.PartitionKey;
 import io.odradek.log.batch.BatchFormat;
@@ -38,7 +38,7 @@ public final class UnknownProducerGuard {
      * @param lastSequence a producer's last sequence number in the log; -1 if unknown
      * @return whether {@code records} must be retried, so that earlier batches can arrive first
      */
-    boolean mustRetry(PartitionKey partition, ByteBuffer records, LongToIntFunction lastSequence) {
+    public boolean mustRetry(PartitionKey partition, ByteBuffer records, LongToIntFunction lastSequence) {
         if (!isUnknownProducer(records, lastSequence)) {
             return false;
         }
@@ -57,7 +57,7 @@ public final class UnknownProducerGuard {
     }
 
     /** Notes that {@code records} were rejected for another reason and will be retried. */
-    void onRejected(PartitionKey partition, ByteBuffer records, LongToIntFunction lastSequence) {
+    public void onRejected(PartitionKey partition, ByteBuffer records, LongToIntFunction lastSequence) {
         if (isUnknownProducer(records, lastSequence)) {
             recordAttempt(new ProducerKey(partition, view.producerId()), view.baseSequence());
         }

@@ -1,4 +1,4 @@
-package io.odradek.broker.replica.partition;
+package io.odradek.broker.replica.producer;
 
 import org.jspecify.annotations.Nullable;
 

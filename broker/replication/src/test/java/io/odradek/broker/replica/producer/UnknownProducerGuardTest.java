@@ -1,4 +1,4 @@
-package io.odradek.broker.replica.partition;
+package io.odradek.broker.replica.producer;
 
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;

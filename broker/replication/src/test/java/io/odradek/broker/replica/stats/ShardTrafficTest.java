@@ -1,8 +1,8 @@
-package io.odradek.broker.replica.partition;
+package io.odradek.broker.replica.stats;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.odradek.broker.replica.partition.TopicTraffic.Totals;
+import io.odradek.broker.replica.stats.TopicTraffic.Totals;
 import io.odradek.wire.api.ErrorCode;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -1,4 +1,4 @@
-package io.odradek.broker.replica.partition;
+package io.odradek.broker.replica.producer;
 
 import io.odradek.broker.limit.AllocationKind;
 import io.odradek.broker.limit.HeapBudget;
@@ -8,7 +8,7 @@ import io.odradek.log.partition.PartitionLog;
 import java.nio.ByteBuffer;
 
 /** Charges one replica's producer state to {@code producer.state.max.bytes}. Confined to the replica's event loop. */
-final class ProducerLimit {
+public final class ProducerLimit {
     /** One producer id in one replica, with five remembered batches. */
     static final long PRODUCER_BYTES = 320;
 
@@ -21,14 +21,14 @@ final class ProducerLimit {
     private int sweepAt;
     private boolean closed;
 
-    ProducerLimit(HeapBudget budget, PartitionLog log) {
+    public ProducerLimit(HeapBudget budget, PartitionLog log) {
         this.budget = budget;
         this.log = log;
         update();
     }
 
     /** Call when the log may have gained or lost producers. */
-    void update() {
+    public void update() {
         int count = closed ? 0 : log.producerCount();
         if (count != charged) {
             budget.charge(PRODUCER_BYTES * (count - charged));
@@ -37,7 +37,7 @@ final class ProducerLimit {
     }
 
     /** Whether the leader may append {@code records}. Only a producer id that is new to the partition is rejected. */
-    boolean admits(ByteBuffer records) {
+    public boolean admits(ByteBuffer records) {
         if (budget.allows(charged < FEW_PRODUCERS ? AllocationKind.GROWTH : AllocationKind.NEW, PRODUCER_BYTES)
                 || records.remaining() < BatchFormat.RECORDS) {
             return true;
@@ -52,7 +52,7 @@ final class ProducerLimit {
      * Call after an append to a replica that is catching up. It meets every producer in the log's history as if that were
      * active now, including those that the leader expired long ago. If memory is short, record timestamps decide instead.
      */
-    void catchingUp(long nowMs) {
+    public void catchingUp(long nowMs) {
         update();
         if (charged >= sweepAt && !budget.allows(AllocationKind.NEW, PRODUCER_BYTES)) {
             log.expireProducersByTimestamp(nowMs);
@@ -61,7 +61,7 @@ final class ProducerLimit {
         }
     }
 
-    void close() {
+    public void close() {
         closed = true;
         update();
     }

@@ -1,4 +1,4 @@
-package io.odradek.broker.replica.partition;
+package io.odradek.broker.replica.stats;
 
 import io.odradek.wire.api.ErrorCode;
 import org.jspecify.annotations.Nullable;
@@ -74,7 +74,7 @@ public final class TopicTraffic {
         this.all = all;
     }
 
-    void written(long records, int bytes) {
+    public void written(long records, int bytes) {
         writes++;
         messagesIn += records;
         bytesIn += bytes;
@@ -83,7 +83,7 @@ public final class TopicTraffic {
         }
     }
 
-    void rejected(ErrorCode reason, int bytes) {
+    public void rejected(ErrorCode reason, int bytes) {
         writes++;
         failedWrites++;
         switch (reason) {
@@ -96,21 +96,21 @@ public final class TopicTraffic {
         }
     }
 
-    void fetched() {
+    public void fetched() {
         fetches++;
         if (all != null) {
             all.fetched();
         }
     }
 
-    void fetchFailed() {
+    public void fetchFailed() {
         failedFetches++;
         if (all != null) {
             all.fetchFailed();
         }
     }
 
-    void read(boolean byFollower, int bytes) {
+    public void read(boolean byFollower, int bytes) {
         if (byFollower) {
             replicationBytesOut += bytes;
         } else {
@@ -121,7 +121,7 @@ public final class TopicTraffic {
         }
     }
 
-    void replicatedIn(int bytes) {
+    public void replicatedIn(int bytes) {
         replicationBytesIn += bytes;
         if (all != null) {
             all.replicatedIn(bytes);

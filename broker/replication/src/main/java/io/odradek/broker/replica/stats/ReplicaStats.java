@@ -1,4 +1,4 @@
-package io.odradek.broker.replica.partition;
+package io.odradek.broker.replica.stats;
 
 import io.odradek.broker.replica.rules.PartitionKey;
 import java.util.OptionalLong;

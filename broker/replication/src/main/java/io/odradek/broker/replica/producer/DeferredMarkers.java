@@ -1,4 +1,4 @@
-package io.odradek.broker.replica.partition;
+package io.odradek.broker.replica.producer;
 
 import io.odradek.broker.replica.rules.PartitionKey;
 import io.odradek.controller.image.ClusterImage;
@@ -15,13 +15,13 @@ import org.jspecify.annotations.Nullable;
  * Finds the markers that a restored partition lacks: those of transactions that ended while its topic was deleted, and
  * whose outcomes the metadata holds.
  */
-final class DeferredMarkers {
+public final class DeferredMarkers {
     private DeferredMarkers() {}
 
     /** The marker that ends one open transaction. */
-    record Due(long producerId, short producerEpoch, TransactionMarker marker) {}
+    public record Due(long producerId, short producerEpoch, TransactionMarker marker) {}
 
-    static List<Due> of(ClusterImage image, PartitionKey key, PartitionLog log) {
+    public static List<Due> of(ClusterImage image, PartitionKey key, PartitionLog log) {
         @Nullable DeletedTopic topic = image.deletedTopics().byId().get(key.topicId());
         if (topic == null) {
             return List.of();

@@ -1,4 +1,4 @@
-package io.odradek.broker.replica.partition;
+package io.odradek.broker.replica.producer;
 
 /**
  * The transactional id under which a request writes.

@@ -1,4 +1,4 @@
-package io.odradek.broker.replica.partition;
+package io.odradek.broker.replica.producer;
 
 import io.odradek.log.partition.ProducerState;
 
@@ -26,7 +26,7 @@ public record TxnMarkerRequest(
      *
      * @param openSinceMs when the open transaction began; -1 if unknown
      */
-    boolean isLate(ProducerState producer, long openSinceMs) {
+    public boolean isLate(ProducerState producer, long openSinceMs) {
         if (!producer.isInTransaction()) {
             return false;
         }

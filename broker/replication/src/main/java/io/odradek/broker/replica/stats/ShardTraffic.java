@@ -1,4 +1,4 @@
-package io.odradek.broker.replica.partition;
+package io.odradek.broker.replica.stats;
 
 import java.util.HashMap;
 import java.util.Map;
@@ -12,14 +12,14 @@ public final class ShardTraffic {
     private final Map<String, TopicTraffic> topics = new HashMap<>();
 
     /** Registers a partition of {@code topic}. */
-    TopicTraffic addPartition(String topic) {
+    public TopicTraffic addPartition(String topic) {
         TopicTraffic traffic = topics.computeIfAbsent(topic, _ -> new TopicTraffic(all));
         traffic.partitions++;
         return traffic;
     }
 
     /** Unregisters a partition; the topic's counters are dropped with its last one. */
-    void removePartition(String topic) {
+    public void removePartition(String topic) {
         topics.computeIfPresent(topic, (_, traffic) -> --traffic.partitions == 0 ? null : traffic);
     }
 
