@@ -356,7 +356,7 @@ final class AssignedPartitions implements SuspendableReplicas {
 
     private void unregister(HostedPartition hosted) {
         fetchers.remove(hosted);
-        maintenance.remove(hosted);
+        hosted.leaveMaintenance();
     }
 
     /** Takes every replica in the directory offline. They stay assigned to it. */

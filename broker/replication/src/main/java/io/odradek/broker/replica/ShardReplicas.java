@@ -119,7 +119,7 @@ public final class ShardReplicas {
         this.maintenance = new ShardMaintenance(
                 new ReplicaTicker(loop),
                 new CheckpointScheduler(loop),
-                marks,
+                log -> Objects.requireNonNull(marks.get(log.directory().getParent())),
                 new OpenLogCache(loop, settings.openLogsMax()),
                 new IdleReplicaSweeper(loop, settings.idle()),
                 new ShardCompactionCandidates(loop));

@@ -71,7 +71,7 @@ public final class HostedPartition extends ManagedReplica
             long watermark) {
         this.context = context;
         this.maintenance = maintenance;
-        this.marks = maintenance.marks(log);
+        this.marks = maintenance.marks().apply(log);
         this.shared = shared;
         this.key = key;
         this.log = log;
@@ -617,6 +617,15 @@ public final class HostedPartition extends ManagedReplica
     @Override
     public boolean isClosed() {
         return closed;
+    }
+
+    /** Takes a replica that has gone offline out of its event loop's maintenance. */
+    public void leaveMaintenance() {
+        maintenance.replicaTicker().forget(this);
+        maintenance.checkpoints().forget(this);
+        marks.forget(this);
+        maintenance.files().forget(this);
+        maintenance.idle().forget(this);
     }
 
     /** Takes the replica offline; {@code callback} runs once no flush and no compaction is in flight. */
