@@ -2,6 +2,7 @@ package io.odradek.broker.net;
 
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.odradek.broker.net.limit.ConnectionRateQuota;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;

@@ -3,6 +3,7 @@ package io.odradek.broker.net;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.util.concurrent.Future;
 import io.odradek.broker.net.OverflowSlots.ClientKind;
+import io.odradek.broker.net.limit.ConnectionLimits;
 import io.odradek.wire.api.ApiKey;
 import io.odradek.wire.codec.Request;
 import io.odradek.wire.message.FetchRequest;

@@ -1,4 +1,4 @@
-package io.odradek.broker.net;
+package io.odradek.broker.net.limit;
 
 import java.util.HashMap;
 import java.util.Map;
@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * Enforces {@code max.connection.creation.rate}, broker-wide (except for the inter-broker listener) and per listener.
  * After an idle second, a burst of one second's quota is allowed. Thread-safe.
  */
-final class ConnectionRateQuota {
+public final class ConnectionRateQuota {
     private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
 
     private final Rate broker = new Rate();
@@ -21,18 +21,18 @@ final class ConnectionRateQuota {
      *
      * @param listener the listener that is exempt from it
      */
-    synchronized void update(int perSecond, String listener) {
+    public synchronized void update(int perSecond, String listener) {
         broker.interval = SECOND / perSecond;
         exemptListener = listener;
     }
 
     /** Sets the rate of one listener, which may be the inter-broker listener. */
-    synchronized void limitListener(String listener, int perSecond) {
+    public synchronized void limitListener(String listener, int perSecond) {
         listeners.computeIfAbsent(listener, _ -> new Rate()).interval = SECOND / perSecond;
     }
 
     /** Records a connection accepted at {@code now} and returns the nanoseconds to wait before accepting the next. */
-    synchronized long accepted(String listener, long now) {
+    public synchronized long accepted(String listener, long now) {
         @Nullable Rate listenerRate = listeners.get(listener);
         return Math.max(
                 listener.equals(exemptListener) ? 0 : broker.accepted(now),

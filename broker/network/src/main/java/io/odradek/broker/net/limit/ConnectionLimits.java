@@ -1,4 +1,4 @@
-package io.odradek.broker.net;
+package io.odradek.broker.net.limit;
 
 import java.net.InetAddress;
 import java.util.HashMap;
@@ -7,9 +7,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Counts open connections and enforces their limits. The per-IP and per-listener limits are strict; a connection above
- * the broker's {@code max.connections} becomes an {@link OverflowConnection}. Thread-safe.
+ * the broker's {@code max.connections} becomes an overflow connection. Thread-safe.
  */
-final class ConnectionLimits {
+public final class ConnectionLimits {
     private final Map<InetAddress, Integer> perAddress = new HashMap<>();
     private Map<InetAddress, Integer> overrides = Map.of();
     private final Map<String, Integer> perListener = new HashMap<>();
@@ -18,23 +18,23 @@ final class ConnectionLimits {
     private int maxPerAddress;
     private int total;
 
-    ConnectionLimits(int maxConnections, int maxPerAddress) {
+    public ConnectionLimits(int maxConnections, int maxPerAddress) {
         this.maxConnections = maxConnections;
         this.maxPerAddress = maxPerAddress;
     }
 
     /** Applies to new connections only. */
-    synchronized void update(int newMaxConnections, int newMaxPerAddress) {
+    public synchronized void update(int newMaxConnections, int newMaxPerAddress) {
         maxConnections = newMaxConnections;
         maxPerAddress = newMaxPerAddress;
     }
 
     /** Sets the per-IP overrides, for new connections only. */
-    synchronized void setOverrides(Map<InetAddress, Integer> limits) {
+    public synchronized void setOverrides(Map<InetAddress, Integer> limits) {
         overrides = Map.copyOf(limits);
     }
 
-    synchronized void limitListener(String listener, int limit) {
+    public synchronized void limitListener(String listener, int limit) {
         listenerLimits.put(listener, limit);
     }
 
@@ -42,7 +42,7 @@ final class ConnectionLimits {
      * Returns a description of the per-IP or per-listener limit that another connection would exceed. If the result is
      * empty, the connection is counted until {@link #closed}.
      */
-    synchronized String tryOpen(InetAddress address, String listener) {
+    public synchronized String tryOpen(InetAddress address, String listener) {
         int listenerLimit = listenerLimits.getOrDefault(listener, Integer.MAX_VALUE);
         if (perListener.getOrDefault(listener, 0) >= listenerLimit) {
             return "max.connections=" + listenerLimit + " of this listener has been reached";
@@ -60,7 +60,7 @@ final class ConnectionLimits {
         return "";
     }
 
-    synchronized void closed(InetAddress address, String listener) {
+    public synchronized void closed(InetAddress address, String listener) {
         perListener.merge(listener, -1, Integer::sum);
         perAddress.computeIfPresent(address, (_, n) -> n == 1 ? null : n - 1);
     }
@@ -69,7 +69,7 @@ final class ConnectionLimits {
      * Returns a description of the broker's limit if it has been reached. If the result is empty, the caller holds a
      * slot until {@link #releaseSlot}.
      */
-    synchronized String tryTakeSlot() {
+    public synchronized String tryTakeSlot() {
         if (total >= maxConnections) {
             return "max.connections=" + maxConnections + " has been reached";
         }
@@ -88,7 +88,7 @@ final class ConnectionLimits {
         return maxPerAddress == 0 && overrides.isEmpty();
     }
 
-    synchronized void releaseSlot() {
+    public synchronized void releaseSlot() {
         total--;
     }
 }

@@ -1,4 +1,4 @@
-package io.odradek.broker.net;
+package io.odradek.broker.net.limit;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 

@@ -1,4 +1,4 @@
-package io.odradek.broker.net;
+package io.odradek.broker.net.limit;
 
 import io.odradek.controller.image.quota.ClientQuotaLimits;
 import io.odradek.controller.image.quota.QuotaTrackers;
@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** Enforces the per-IP quota {@code connection_creation_rate} (KIP-612). Thread-safe. */
-final class IpConnectionRateQuota {
+public final class IpConnectionRateQuota {
     /** An idle address may burst up to 10 s of its quota. */
     private final QuotaTrackers quotaTrackers = new QuotaTrackers(10, TimeUnit.SECONDS.toNanos(1));
 
@@ -24,7 +24,7 @@ final class IpConnectionRateQuota {
      * @param overrides the quotas of individual addresses
      * @param defaultRate the default quota; empty for unlimited
      */
-    void update(Map<InetAddress, Double> overrides, OptionalDouble defaultRate) {
+    public void update(Map<InetAddress, Double> overrides, OptionalDouble defaultRate) {
         rates = new Rates(Map.copyOf(overrides), defaultRate);
     }
 
@@ -32,7 +32,7 @@ final class IpConnectionRateQuota {
      * Records a new connection and returns its throttle time in nanoseconds. Throttled connections are closed and do
      * not count against the quota.
      */
-    long recordConnection(InetAddress address, long nowNanos) {
+    public long recordConnection(InetAddress address, long nowNanos) {
         Rates current = rates;
         @Nullable Double override = current.overrides.get(address);
         if (override == null && current.defaultRate.isEmpty()) {

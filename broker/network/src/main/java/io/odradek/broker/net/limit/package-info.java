@@ -1,0 +1,5 @@
+/** Limits on the number of connections and on their creation rate, for the broker, a listener or an address. */
+@NullMarked
+package io.odradek.broker.net.limit;
+
+import org.jspecify.annotations.NullMarked;
