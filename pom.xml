@@ -33,6 +33,9 @@
     <module>schemas/formats</module>
     <module>schemas/registry</module>
     <module>schemas/http</module>
+    <module>schemas/proxy</module>
+    <module>schemas/service</module>
+    <module>schemas/client</module>
     <module>tools/cli</module>
     <module>tools/operations</module>
     <module>tools/migration</module>
@@ -129,6 +132,9 @@
       <dependency><groupId>io.odradek</groupId><artifactId>odradek-schemas-formats</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.odradek</groupId><artifactId>odradek-schemas-registry</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.odradek</groupId><artifactId>odradek-schemas-http</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.odradek</groupId><artifactId>odradek-schemas-proxy</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.odradek</groupId><artifactId>odradek-schemas-service</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.odradek</groupId><artifactId>odradek-schemas-client</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.odradek</groupId><artifactId>odradek-tools</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.odradek</groupId><artifactId>odradek-tools</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.odradek</groupId><artifactId>odradek-tools-operations</artifactId><version>${project.version}</version></dependency>

@@ -8,6 +8,7 @@
     <jetty.version>12.1.13</jetty.version>
   </properties>
   <dependencies>
+    <dependency><groupId>io.odradek</groupId><artifactId>odradek-common</artifactId></dependency>
     <dependency><groupId>io.odradek</groupId><artifactId>odradek-schemas-formats</artifactId></dependency>
     <dependency><groupId>io.odradek</groupId><artifactId>odradek-schemas-registry</artifactId></dependency>
     <!-- HTTP parsing, TLS and non-blocking I/O. The JDK's server needs a thread for a connection that is still sending its headers. -->

@@ -1,8 +1,8 @@
 package io.odradek.schemas.registry;
 
+import io.odradek.common.schemas.SchemaLog;
 import io.odradek.schemas.format.SchemaFormat;
 import io.odradek.schemas.format.SchemaType;
-import io.odradek.schemas.registry.log.SchemaLog;
 import io.odradek.schemas.registry.model.ConfigUpdate;
 import io.odradek.schemas.registry.model.ContextId;
 import io.odradek.schemas.registry.model.DeletedFilter;

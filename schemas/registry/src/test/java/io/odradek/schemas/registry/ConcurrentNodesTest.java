@@ -4,9 +4,9 @@ import static io.odradek.schemas.registry.RegistryFixture.assertRefused;
 import static io.odradek.schemas.registry.RegistryFixture.schema;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.odradek.common.schemas.LogRecord;
+import io.odradek.common.schemas.SchemaLog;
 import io.odradek.schemas.registry.log.InMemorySchemaLog;
-import io.odradek.schemas.registry.log.LogRecord;
-import io.odradek.schemas.registry.log.SchemaLog;
 import io.odradek.schemas.registry.model.RegisteredSchema;
 import io.odradek.schemas.registry.model.RegistrySettings;
 import java.io.IOException;

@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.odradek.common.schemas.LogRecord;
+import io.odradek.common.schemas.SchemaLog;
 import io.odradek.schemas.registry.log.InMemorySchemaLog;
-import io.odradek.schemas.registry.log.LogRecord;
-import io.odradek.schemas.registry.log.SchemaLog;
 import io.odradek.schemas.registry.model.CompatibilityLevel;
 import io.odradek.schemas.registry.model.ConfigUpdate;
 import io.odradek.schemas.registry.model.DeletedFilter;

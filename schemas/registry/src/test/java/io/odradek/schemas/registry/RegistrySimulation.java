@@ -2,7 +2,7 @@ package io.odradek.schemas.registry;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.odradek.schemas.registry.log.LogRecord;
+import io.odradek.common.schemas.LogRecord;
 import io.odradek.schemas.registry.model.ContextId;
 import io.odradek.schemas.registry.model.QualifiedSubject;
 import io.odradek.schemas.registry.model.RegisteredSchema;

@@ -1,8 +1,8 @@
 package io.odradek.schemas.registry;
 
+import io.odradek.common.schemas.LogRecord;
+import io.odradek.common.schemas.SchemaLog;
 import io.odradek.schemas.registry.log.InMemorySchemaLog;
-import io.odradek.schemas.registry.log.LogRecord;
-import io.odradek.schemas.registry.log.SchemaLog;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

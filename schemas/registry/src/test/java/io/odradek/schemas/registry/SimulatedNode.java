@@ -1,7 +1,7 @@
 package io.odradek.schemas.registry;
 
+import io.odradek.common.schemas.SchemaLog;
 import io.odradek.log.shard.Shard;
-import io.odradek.schemas.registry.log.SchemaLog;
 import io.odradek.schemas.registry.model.QualifiedSubject;
 import io.odradek.schemas.registry.model.RegisteredSchema;
 import io.odradek.schemas.registry.model.RegistrySettings;

@@ -1,6 +1,6 @@
 package io.odradek.schemas.http.registry;
 
-import static io.odradek.schemas.http.access.Operation.READ;
+import static io.odradek.common.schemas.access.Operation.READ;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.odradek.schemas.http.server.Exchange;

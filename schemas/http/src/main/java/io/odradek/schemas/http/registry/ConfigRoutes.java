@@ -1,7 +1,7 @@
 package io.odradek.schemas.http.registry;
 
-import static io.odradek.schemas.http.access.Operation.ALTER_CONFIGS;
-import static io.odradek.schemas.http.access.Operation.DESCRIBE_CONFIGS;
+import static io.odradek.common.schemas.access.Operation.ALTER_CONFIGS;
+import static io.odradek.common.schemas.access.Operation.DESCRIBE_CONFIGS;
 import static io.odradek.schemas.http.registry.RegistryAccess.requires;
 import static io.odradek.schemas.http.registry.RegistryRoute.route;
 

@@ -1,7 +1,7 @@
 package io.odradek.schemas.http.registry;
 
-import static io.odradek.schemas.http.access.Operation.DELETE;
-import static io.odradek.schemas.http.access.Operation.DESCRIBE;
+import static io.odradek.common.schemas.access.Operation.DELETE;
+import static io.odradek.common.schemas.access.Operation.DESCRIBE;
 import static io.odradek.schemas.http.registry.RegistryAccess.filteredBy;
 import static io.odradek.schemas.http.registry.RegistryAccess.requires;
 import static io.odradek.schemas.http.registry.RegistryRoute.route;

@@ -1,8 +1,8 @@
 package io.odradek.schemas.http.registry;
 
-import io.odradek.schemas.http.access.Operation;
-import io.odradek.schemas.http.access.Permission;
-import io.odradek.schemas.http.access.ResourceType;
+import io.odradek.common.schemas.access.Operation;
+import io.odradek.common.schemas.access.Permission;
+import io.odradek.common.schemas.access.ResourceType;
 import io.odradek.schemas.http.server.Access;
 import io.odradek.schemas.registry.model.QualifiedSubject;
 

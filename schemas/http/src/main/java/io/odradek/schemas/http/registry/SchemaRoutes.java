@@ -1,14 +1,14 @@
 package io.odradek.schemas.http.registry;
 
-import static io.odradek.schemas.http.access.Operation.DESCRIBE;
-import static io.odradek.schemas.http.access.Operation.READ;
+import static io.odradek.common.schemas.access.Operation.DESCRIBE;
+import static io.odradek.common.schemas.access.Operation.READ;
 import static io.odradek.schemas.http.registry.RegistryAccess.AUTHENTICATED;
 import static io.odradek.schemas.http.registry.RegistryAccess.filteredBy;
 import static io.odradek.schemas.http.registry.RegistryRoute.route;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
-import io.odradek.schemas.http.access.Permission;
+import io.odradek.common.schemas.access.Permission;
 import io.odradek.schemas.http.server.Exchange;
 import io.odradek.schemas.http.server.HttpError;
 import io.odradek.schemas.http.server.Json;

@@ -1,6 +1,6 @@
 package io.odradek.schemas.http.registry;
 
-import io.odradek.schemas.http.access.Operation;
+import io.odradek.common.schemas.access.Operation;
 import io.odradek.schemas.http.server.Exchange;
 import io.odradek.schemas.http.server.Reply;
 import io.odradek.schemas.http.server.Route;

@@ -1,9 +1,9 @@
 package io.odradek.schemas.http.registry;
 
-import static io.odradek.schemas.http.access.Operation.DELETE;
-import static io.odradek.schemas.http.access.Operation.DESCRIBE;
-import static io.odradek.schemas.http.access.Operation.READ;
-import static io.odradek.schemas.http.access.Operation.WRITE;
+import static io.odradek.common.schemas.access.Operation.DELETE;
+import static io.odradek.common.schemas.access.Operation.DESCRIBE;
+import static io.odradek.common.schemas.access.Operation.READ;
+import static io.odradek.common.schemas.access.Operation.WRITE;
 
 import com.fasterxml.jackson.databind.node.IntNode;
 import io.odradek.schemas.http.server.Exchange;

@@ -1,8 +1,8 @@
 package io.odradek.schemas.http.server;
 
-import io.odradek.schemas.http.access.Operation;
-import io.odradek.schemas.http.access.Permission;
-import io.odradek.schemas.http.access.ResourceType;
+import io.odradek.common.schemas.access.Operation;
+import io.odradek.common.schemas.access.Permission;
+import io.odradek.common.schemas.access.ResourceType;
 import java.util.function.Function;
 
 /** What a route demands of an authenticated caller. */

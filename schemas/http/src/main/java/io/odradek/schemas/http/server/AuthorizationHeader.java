@@ -1,7 +1,7 @@
 package io.odradek.schemas.http.server;
 
-import io.odradek.schemas.http.access.AuthenticationException;
-import io.odradek.schemas.http.access.Credentials;
+import io.odradek.common.schemas.access.AuthenticationException;
+import io.odradek.common.schemas.access.Credentials;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;

@@ -1,8 +1,8 @@
 package io.odradek.schemas.http.server;
 
-import io.odradek.schemas.http.access.AccessControl;
-import io.odradek.schemas.http.access.Caller;
-import io.odradek.schemas.http.access.Permission;
+import io.odradek.common.schemas.access.AccessControl;
+import io.odradek.common.schemas.access.Caller;
+import io.odradek.common.schemas.access.Permission;
 import java.io.IOException;
 import java.util.Locale;
 import java.util.Map;

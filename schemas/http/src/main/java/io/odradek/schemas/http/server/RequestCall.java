@@ -1,11 +1,11 @@
 package io.odradek.schemas.http.server;
 
-import io.odradek.schemas.http.access.AuthenticationException;
-import io.odradek.schemas.http.access.Authenticator;
-import io.odradek.schemas.http.access.Caller;
-import io.odradek.schemas.http.access.Credentials;
-import io.odradek.schemas.http.access.Peer;
-import io.odradek.schemas.http.access.RequestSummary;
+import io.odradek.common.schemas.access.AuthenticationException;
+import io.odradek.common.schemas.access.Authenticator;
+import io.odradek.common.schemas.access.Caller;
+import io.odradek.common.schemas.access.Credentials;
+import io.odradek.common.schemas.access.Peer;
+import io.odradek.common.schemas.access.RequestSummary;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;

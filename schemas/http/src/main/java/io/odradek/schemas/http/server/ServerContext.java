@@ -1,7 +1,7 @@
 package io.odradek.schemas.http.server;
 
-import io.odradek.schemas.http.access.AccessControl;
-import io.odradek.schemas.http.access.Authenticator;
+import io.odradek.common.schemas.access.AccessControl;
+import io.odradek.common.schemas.access.Authenticator;
 
 /** What the requests of one server share. */
 record ServerContext(

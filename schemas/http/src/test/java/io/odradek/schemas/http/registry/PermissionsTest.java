@@ -1,8 +1,8 @@
 package io.odradek.schemas.http.registry;
 
-import static io.odradek.schemas.http.access.Operation.DESCRIBE;
-import static io.odradek.schemas.http.access.Operation.READ;
-import static io.odradek.schemas.http.access.Operation.WRITE;
+import static io.odradek.common.schemas.access.Operation.DESCRIBE;
+import static io.odradek.common.schemas.access.Operation.READ;
+import static io.odradek.common.schemas.access.Operation.WRITE;
 import static io.odradek.schemas.http.registry.TestRegistry.INT;
 import static io.odradek.schemas.http.registry.TestRegistry.STRING;
 import static io.odradek.schemas.http.registry.TestRegistry.avroRecord;
@@ -11,8 +11,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.odradek.schemas.http.access.Permission;
-import io.odradek.schemas.http.access.ResourceType;
+import io.odradek.common.schemas.access.Permission;
+import io.odradek.common.schemas.access.ResourceType;
 import io.odradek.schemas.http.server.Access;
 import io.odradek.schemas.http.server.Route;
 import io.odradek.schemas.http.server.TestResponse;

@@ -7,9 +7,9 @@ import static io.odradek.schemas.http.registry.TestRegistry.body;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import io.odradek.common.schemas.LogRecord;
+import io.odradek.common.schemas.SchemaLog;
 import io.odradek.schemas.registry.log.InMemorySchemaLog;
-import io.odradek.schemas.registry.log.LogRecord;
-import io.odradek.schemas.registry.log.SchemaLog;
 import io.odradek.schemas.registry.model.RegistrySettings;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -1,6 +1,7 @@
 package io.odradek.schemas.http.registry;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.odradek.common.schemas.SchemaLog;
 import io.odradek.schemas.format.SchemaLimits;
 import io.odradek.schemas.format.builtin.SchemaFormats;
 import io.odradek.schemas.http.server.HttpLimits;
@@ -9,7 +10,6 @@ import io.odradek.schemas.http.server.TestSecurity;
 import io.odradek.schemas.http.server.TestServer;
 import io.odradek.schemas.registry.SchemaRegistry;
 import io.odradek.schemas.registry.log.InMemorySchemaLog;
-import io.odradek.schemas.registry.log.SchemaLog;
 import io.odradek.schemas.registry.model.RegistrySettings;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;

@@ -1,11 +1,11 @@
 package io.odradek.schemas.http.server;
 
-import static io.odradek.schemas.http.access.Operation.WRITE;
+import static io.odradek.common.schemas.access.Operation.WRITE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import io.odradek.schemas.http.access.Credentials;
-import io.odradek.schemas.http.access.Permission;
+import io.odradek.common.schemas.access.Credentials;
+import io.odradek.common.schemas.access.Permission;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;

@@ -1,12 +1,12 @@
 package io.odradek.schemas.http.server;
 
-import static io.odradek.schemas.http.access.Operation.READ;
-import static io.odradek.schemas.http.access.Operation.WRITE;
+import static io.odradek.common.schemas.access.Operation.READ;
+import static io.odradek.common.schemas.access.Operation.WRITE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.node.IntNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.odradek.schemas.http.access.ResourceType;
+import io.odradek.common.schemas.access.ResourceType;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

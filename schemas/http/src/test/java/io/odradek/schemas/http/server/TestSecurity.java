@@ -2,14 +2,14 @@ package io.odradek.schemas.http.server;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.odradek.schemas.http.access.AccessControl;
-import io.odradek.schemas.http.access.AuthenticationException;
-import io.odradek.schemas.http.access.Authenticator;
-import io.odradek.schemas.http.access.Caller;
-import io.odradek.schemas.http.access.Credentials;
-import io.odradek.schemas.http.access.Peer;
-import io.odradek.schemas.http.access.Permission;
-import io.odradek.schemas.http.access.RequestSummary;
+import io.odradek.common.schemas.access.AccessControl;
+import io.odradek.common.schemas.access.AuthenticationException;
+import io.odradek.common.schemas.access.Authenticator;
+import io.odradek.common.schemas.access.Caller;
+import io.odradek.common.schemas.access.Credentials;
+import io.odradek.common.schemas.access.Peer;
+import io.odradek.common.schemas.access.Permission;
+import io.odradek.common.schemas.access.RequestSummary;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;

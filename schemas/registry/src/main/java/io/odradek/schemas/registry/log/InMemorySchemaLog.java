@@ -2,6 +2,8 @@ package io.odradek.schemas.registry.log;
 
 import static java.util.Objects.requireNonNullElse;
 
+import io.odradek.common.schemas.LogRecord;
+import io.odradek.common.schemas.SchemaLog;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashSet;

@@ -1,4 +1,4 @@
-/** The contract between the registry and the partition of {@code _schemas}. */
+/** A {@link io.odradek.common.schemas.SchemaLog} in memory, for tests and benchmarks. */
 @NullMarked
 package io.odradek.schemas.registry.log;
 

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.odradek.schemas.registry.log.LogRecord;
+import io.odradek.common.schemas.LogRecord;
 import io.odradek.schemas.registry.model.Mode;
 import io.odradek.schemas.registry.model.ModelJson;
 import io.odradek.schemas.registry.model.QualifiedSubject;

@@ -1,6 +1,6 @@
 package io.odradek.schemas.registry.record;
 
-import io.odradek.schemas.registry.log.LogRecord;
+import io.odradek.common.schemas.LogRecord;
 import io.odradek.schemas.registry.model.QualifiedSubject;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

@@ -1,6 +1,6 @@
 package io.odradek.schemas.registry.rules;
 
-import io.odradek.schemas.registry.log.LogRecord;
+import io.odradek.common.schemas.LogRecord;
 import io.odradek.schemas.registry.model.QualifiedSubject;
 import io.odradek.schemas.registry.model.RegistryError;
 import io.odradek.schemas.registry.model.RegistryException;

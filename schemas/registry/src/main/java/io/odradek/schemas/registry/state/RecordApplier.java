@@ -1,7 +1,7 @@
 package io.odradek.schemas.registry.state;
 
+import io.odradek.common.schemas.LogRecord;
 import io.odradek.schemas.format.MessageText;
-import io.odradek.schemas.registry.log.LogRecord;
 import io.odradek.schemas.registry.model.DeletedFilter;
 import io.odradek.schemas.registry.model.JsonFields;
 import io.odradek.schemas.registry.model.Mode;

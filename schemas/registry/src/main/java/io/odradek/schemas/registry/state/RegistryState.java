@@ -1,6 +1,6 @@
 package io.odradek.schemas.registry.state;
 
-import io.odradek.schemas.registry.log.LogRecord;
+import io.odradek.common.schemas.LogRecord;
 import io.odradek.schemas.registry.model.DeletedFilter;
 import io.odradek.schemas.registry.model.Mode;
 import io.odradek.schemas.registry.model.QualifiedSubject;

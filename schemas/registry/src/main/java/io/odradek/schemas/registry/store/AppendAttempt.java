@@ -1,6 +1,6 @@
 package io.odradek.schemas.registry.store;
 
-import io.odradek.schemas.registry.log.SchemaLog;
+import io.odradek.common.schemas.SchemaLog;
 import io.odradek.schemas.registry.rules.Decision;
 import java.util.ArrayList;
 import java.util.List;

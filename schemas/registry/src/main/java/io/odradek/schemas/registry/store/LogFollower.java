@@ -1,7 +1,7 @@
 package io.odradek.schemas.registry.store;
 
 import io.odradek.common.retry.Backoff;
-import io.odradek.schemas.registry.log.SchemaLog;
+import io.odradek.common.schemas.SchemaLog;
 import io.odradek.schemas.registry.state.RecordApplier;
 import io.odradek.schemas.registry.state.RegistryState;
 import java.util.ArrayDeque;

@@ -3,8 +3,8 @@ package io.odradek.schemas.registry.store;
 import static java.util.Objects.requireNonNullElse;
 
 import io.odradek.common.retry.Backoff;
+import io.odradek.common.schemas.SchemaLog;
 import io.odradek.log.shard.Shard;
-import io.odradek.schemas.registry.log.SchemaLog;
 import io.odradek.schemas.registry.model.RegistryError;
 import io.odradek.schemas.registry.model.RegistryException;
 import io.odradek.schemas.registry.rules.Decision;

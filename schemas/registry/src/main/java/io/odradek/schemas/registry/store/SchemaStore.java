@@ -1,7 +1,7 @@
 package io.odradek.schemas.registry.store;
 
+import io.odradek.common.schemas.SchemaLog;
 import io.odradek.log.shard.Shard;
-import io.odradek.schemas.registry.log.SchemaLog;
 import io.odradek.schemas.registry.model.RegistryError;
 import io.odradek.schemas.registry.model.RegistryException;
 import io.odradek.schemas.registry.rules.Operation;

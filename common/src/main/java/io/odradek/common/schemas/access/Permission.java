@@ -1,4 +1,4 @@
-package io.odradek.schemas.http.access;
+package io.odradek.common.schemas.access;
 
 /** An operation on a resource. The name comes from the client: escape it before writing it to a log. */
 public record Permission(Operation operation, ResourceType type, String name) {

@@ -1,4 +1,4 @@
-package io.odradek.schemas.registry.log;
+package io.odradek.common.schemas;
 
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

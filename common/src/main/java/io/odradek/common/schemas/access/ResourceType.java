@@ -1,9 +1,13 @@
-package io.odradek.schemas.http.access;
+package io.odradek.common.schemas.access;
 
 /** What a {@link Permission} applies to. */
 public enum ResourceType {
     /** A subject, named {@code :.CONTEXT:SUBJECT} outside the default context. {@code :.CONTEXT:} is the context itself. */
     SUBJECT,
     /** The schema registry as a whole. Its name is empty. */
-    REGISTRY
+    REGISTRY,
+    TOPIC,
+    GROUP,
+    /** The Kafka cluster. Its name is empty. */
+    CLUSTER
 }

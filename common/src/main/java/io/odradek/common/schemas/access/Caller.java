@@ -1,4 +1,4 @@
-package io.odradek.schemas.http.access;
+package io.odradek.common.schemas.access;
 
 /** An authenticated client. The {@link AccessControl} receives the object that the {@link Authenticator} returned. */
 public interface Caller {

@@ -3,6 +3,6 @@
  * the JDK. Implementations are called concurrently on virtual threads, and may block.
  */
 @NullMarked
-package io.odradek.schemas.http.access;
+package io.odradek.common.schemas.access;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,4 @@
-package io.odradek.schemas.registry.log;
+package io.odradek.common.schemas;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 

@@ -1,4 +1,4 @@
-package io.odradek.schemas.http.access;
+package io.odradek.common.schemas.access;
 
 /** The contents of a request's {@code Authorization} header. {@code toString} never shows a secret. */
 public sealed interface Credentials {

@@ -1,4 +1,4 @@
-package io.odradek.schemas.http.access;
+package io.odradek.common.schemas.access;
 
 import java.net.InetSocketAddress;
 import javax.net.ssl.SSLSession;

@@ -1,4 +1,4 @@
-package io.odradek.schemas.http.access;
+package io.odradek.common.schemas.access;
 
 /**
  * A finished request of an authenticated caller, for quotas, metrics and the audit log.

@@ -1,9 +1,10 @@
-package io.odradek.schemas.http.access;
+package io.odradek.common.schemas.access;
 
 /** The operations of Kafka's ACLs that routes need. Which operation implies another is up to the {@link AccessControl}. */
 public enum Operation {
     READ,
     WRITE,
+    CREATE,
     DELETE,
     DESCRIBE,
     DESCRIBE_CONFIGS,

@@ -1,4 +1,4 @@
-package io.odradek.schemas.http.access;
+package io.odradek.common.schemas.access;
 
 import java.util.List;
 
