@@ -16,6 +16,7 @@ public final class RawRecordCursor {
     private final long baseTimestamp;
     private final int count;
     private final ByteBuffer in;
+    private final int recordBytes;
     private int index = -1;
     private int start;
     private int end;
@@ -38,11 +39,12 @@ public final class RawRecordCursor {
         ByteBuffer compressed =
                 batch.buffer().slice(batch.position() + BatchFormat.RECORDS, batch.sizeInBytes() - BatchFormat.RECORDS);
         in = Codecs.decompress(batch.compression(), compressed, maxBytes);
+        recordBytes = in.limit();
     }
 
     /** The size of all records, decompressed. */
     public int recordBytes() {
-        return in.limit();
+        return recordBytes;
     }
 
     /** Moves back to before the first record. */
@@ -107,6 +109,18 @@ public final class RawRecordCursor {
     /** Returns the key, which shares memory with the batch or its decompressed copy; null if there is none. */
     public @Nullable ByteBuffer key() {
         return keyLength < 0 ? null : in.slice(keyAt, keyLength);
+    }
+
+    /** Returns the value, which shares memory like the key; null for a tombstone. */
+    public @Nullable ByteBuffer value() {
+        try {
+            in.limit(end).position(keyAt + Math.max(0, keyLength));
+            return Varints.readField(in);
+        } catch (BufferUnderflowException e) {
+            throw new MalformedRecordException("a record ends before its last field", e);
+        } finally {
+            in.limit(recordBytes).position(end);
+        }
     }
 
     /** Whether the record has no value. */

@@ -41,17 +41,30 @@ public final class AutoTopicCreator {
     private final int partitions;
     private final short replicationFactor;
     private final ControllerForwarder forwarder;
+    private final Map<String, InternalTopicCreator.TopicSpec> specs;
     private final Map<String, CompletableFuture<ErrorCode>> inFlight = new ConcurrentHashMap<>();
 
     public AutoTopicCreator(boolean enabled, ControllerForwarder forwarder) {
         this(enabled, CONTROLLER_DEFAULT, CONTROLLER_DEFAULT, forwarder);
     }
 
+    public AutoTopicCreator(boolean enabled, int partitions, int replicationFactor, ControllerForwarder forwarder) {
+        this(enabled, partitions, replicationFactor, forwarder, Map.of());
+    }
+
     /**
      * The partition count and replication factor are those set explicitly on this broker; they override the
      * controller's defaults.
+     *
+     * @param specs the topics that must not get the defaults, by name
      */
-    public AutoTopicCreator(boolean enabled, int partitions, int replicationFactor, ControllerForwarder forwarder) {
+    public AutoTopicCreator(
+            boolean enabled,
+            int partitions,
+            int replicationFactor,
+            ControllerForwarder forwarder,
+            Map<String, InternalTopicCreator.TopicSpec> specs) {
+        this.specs = specs;
         this.partitions = partitions;
         this.replicationFactor = (short) Math.min(replicationFactor, Short.MAX_VALUE);
         this.enabled = enabled;
@@ -65,9 +78,10 @@ public final class AutoTopicCreator {
     /**
      * Creates {@code names}, then passes on the error to return for each topic that is still missing.
      *
+     * @param brokers the number of registered brokers
      * @param callback called on the control event loop, or immediately if there is nothing to do
      */
-    void create(RequestContext context, Set<String> names, Consumer<Map<String, ErrorCode>> callback) {
+    void create(RequestContext context, Set<String> names, int brokers, Consumer<Map<String, ErrorCode>> callback) {
         List<String> toCreate = new ArrayList<>();
         Map<String, CompletableFuture<ErrorCode>> results = new HashMap<>();
         for (String name : names) {
@@ -87,18 +101,14 @@ public final class AutoTopicCreator {
                     callback.accept(errors);
                 });
         if (!toCreate.isEmpty()) {
-            forward(context, toCreate);
+            forward(context, toCreate, brokers);
         }
     }
 
-    private void forward(RequestContext context, List<String> toCreate) {
+    private void forward(RequestContext context, List<String> toCreate, int brokers) {
         CreateTopicsRequest request = CreateTopicsRequest.builder()
                 .topics(toCreate.stream()
-                        .map(name -> CreatableTopic.builder()
-                                .name(name)
-                                .numPartitions(partitions)
-                                .replicationFactor(replicationFactor)
-                                .build())
+                        .map(name -> toCreatable(name, brokers))
                         .toList())
                 .timeoutMs((int) TIMEOUT_MS)
                 .build();
@@ -108,6 +118,17 @@ public final class AutoTopicCreator {
                 Objects.requireNonNull(inFlight.remove(name)).complete(failures.getOrDefault(name, NOT_VISIBLE_YET));
             }
         });
+    }
+
+    private CreatableTopic toCreatable(String name, int brokers) {
+        InternalTopicCreator.TopicSpec spec = specs.get(name);
+        return spec != null
+                ? spec.toCreatable(brokers)
+                : CreatableTopic.builder()
+                        .name(name)
+                        .numPartitions(partitions)
+                        .replicationFactor(replicationFactor)
+                        .build();
     }
 
     private static Map<String, ErrorCode> failures(Outcome outcome) {

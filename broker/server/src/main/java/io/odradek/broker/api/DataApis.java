@@ -53,7 +53,8 @@ public final class DataApis {
             Disk disk,
             Executor io) {
         return List.of(
-                new ProduceHandler(replicas, metadata, replicas.conversions()),
+                new ConditionalAppendHandler(
+                        new ProduceHandler(replicas, metadata, replicas.conversions()), replicas, metadata),
                 new FetchHandler(replicas.shards(), sessions),
                 new DeleteRecordsHandler(replicas, metadata, topicConfigs),
                 new ListOffsetsHandler(replicas, metadata),

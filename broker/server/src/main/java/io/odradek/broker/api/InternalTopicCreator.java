@@ -16,7 +16,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Creates the internal topics that hold coordinator state when they are first needed. At most one creation per topic is
+ * Creates the internal topics that hold coordinator state or schemas when they are first needed. At most one creation per topic is
  * in flight, however many clients trigger it. Thread-safe.
  */
 public final class InternalTopicCreator {
@@ -38,8 +38,17 @@ public final class InternalTopicCreator {
             Map<String, String> configs,
             String replicasKey) {
 
-        private int replicationFactorFor(int brokers) {
-            return allowSingleReplica && brokers == 1 ? 1 : replicas;
+        /** @param brokers the number of registered brokers */
+        CreatableTopic toCreatable(int brokers) {
+            int factor = allowSingleReplica && brokers == 1 ? 1 : replicas;
+            return CreatableTopic.builder()
+                    .name(name)
+                    .numPartitions(partitions)
+                    .replicationFactor((short) factor)
+                    .configs(configs.entrySet().stream()
+                            .map(e -> new CreatableTopicConfig(e.getKey(), cappedValue(factor, e)))
+                            .toList())
+                    .build();
         }
     }
 
@@ -65,17 +74,8 @@ public final class InternalTopicCreator {
         if (!inFlight.add(spec.name())) {
             return;
         }
-        int replicas = spec.replicationFactorFor(brokers);
-        CreatableTopic topic = CreatableTopic.builder()
-                .name(spec.name())
-                .numPartitions(spec.partitions())
-                .replicationFactor((short) replicas)
-                .configs(spec.configs().entrySet().stream()
-                        .map(e -> new CreatableTopicConfig(e.getKey(), cappedValue(replicas, e)))
-                        .toList())
-                .build();
         CreateTopicsRequest request = CreateTopicsRequest.builder()
-                .topics(List.of(topic))
+                .topics(List.of(spec.toCreatable(brokers)))
                 .timeoutMs(TIMEOUT_MS)
                 .build();
         forwarder.forward(context.asInternal(), request, VERSION, TIMEOUT_MS, outcome -> {
@@ -114,7 +114,7 @@ public final class InternalTopicCreator {
             LOG.info("Created internal topic {}", spec.name());
         } else if (!failure.equals(lastFailures.put(spec.name(), failure))) {
             LOG.warn(
-                    "Failed to create internal topic {}, so its coordinators are unavailable: {}. The"
+                    "Failed to create internal topic {}: {}. The"
                             + " topic is configured with {}={}; clients will keep retrying.",
                     spec.name(),
                     failure,

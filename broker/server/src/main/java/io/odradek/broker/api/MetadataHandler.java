@@ -7,6 +7,7 @@ import io.odradek.broker.net.RequestContext;
 import io.odradek.broker.net.Responder;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.PartitionImage;
+import io.odradek.controller.image.SchemasTopic;
 import io.odradek.controller.image.TopicImage;
 import io.odradek.wire.api.ApiKey;
 import io.odradek.wire.api.ErrorCode;
@@ -70,7 +71,10 @@ public final class MetadataHandler implements ApiHandler<MetadataRequest> {
             responder.reply(response(context, request, Map.of()));
         } else {
             autoTopicCreator.create(
-                    context, missing, failures -> responder.reply(response(context, request, failures)));
+                    context,
+                    missing,
+                    metadata.current().brokers().size(),
+                    failures -> responder.reply(response(context, request, failures)));
         }
     }
 
@@ -87,7 +91,9 @@ public final class MetadataHandler implements ApiHandler<MetadataRequest> {
                     && topic.topicId().equals(Limits.ZERO_UUID)
                     && image.topic(name).isEmpty()
                     && TopicNames.isLegal(name)
-                    && !TopicNames.isInternal(name)) {
+                    && !TopicNames.isInternal(name)
+                    // An empty topic would make the registry assign the deleted topic's ids again.
+                    && !(name.equals(SchemasTopic.NAME) && SchemasTopic.isRestorable(image))) {
                 missing.add(name);
             }
         }

@@ -38,6 +38,7 @@ import io.odradek.broker.metadata.RequestIdGenerator;
 import io.odradek.broker.net.ApiHandler;
 import io.odradek.broker.net.HandlerRegistry;
 import io.odradek.broker.replica.EndOffsetLookup;
+import io.odradek.broker.schemas.store.SchemasTopicRules;
 import io.odradek.broker.share.SharePartitionManager;
 import io.odradek.config.ConfigKey;
 import io.odradek.config.GroupKeys;
@@ -49,6 +50,7 @@ import io.odradek.config.TopicConfigs;
 import io.odradek.config.TransactionKeys;
 import io.odradek.controller.image.BrokerImage;
 import io.odradek.controller.image.CoordinatorTopics;
+import io.odradek.controller.image.SchemasTopic;
 import io.odradek.controller.image.TokenSecret;
 import io.odradek.log.shard.Shard;
 import java.util.ArrayList;
@@ -149,7 +151,8 @@ final class ApiHandlerFactory {
                         config.get(ReplicationKeys.AUTO_CREATE_TOPICS),
                         ifSet(config, ReplicationKeys.NUM_PARTITIONS),
                         ifSet(config, ReplicationKeys.REPLICATION_FACTOR),
-                        forwarder),
+                        forwarder,
+                        Map.of(SchemasTopic.NAME, schemas(config))),
                 nodeId,
                 onTopicRequested));
         handlers.add(new DescribeClusterHandler(view, nodeId));
@@ -195,6 +198,18 @@ final class ApiHandlerFactory {
                 ShareKeys.TOPIC_PARTITIONS,
                 ShareKeys.TOPIC_REPLICAS,
                 ShareConfig.topicConfigs(config));
+    }
+
+    /** The schemas are replicated like the committed offsets, so that a small cluster needs no further setting. */
+    static InternalTopicCreator.TopicSpec schemas(BrokerConfig config) {
+        InternalTopicCreator.TopicSpec offsets = offsets(config);
+        return new InternalTopicCreator.TopicSpec(
+                SchemasTopic.NAME,
+                1,
+                offsets.replicas(),
+                offsets.allowSingleReplica(),
+                SchemasTopicRules.configs(offsets.replicas()),
+                offsets.replicasKey());
     }
 
     private static InternalTopicCreator.TopicSpec spec(

@@ -1,6 +1,7 @@
 package io.odradek.broker.app;
 
 import io.odradek.broker.api.DataApis;
+import io.odradek.broker.api.SchemasTopicCreator;
 import io.odradek.broker.backup.BackupSources;
 import io.odradek.broker.backup.BrokerBackups;
 import io.odradek.broker.config.BrokerConfig;
@@ -47,6 +48,7 @@ import io.odradek.broker.replica.PartitionShards;
 import io.odradek.broker.replica.ReplicaContext;
 import io.odradek.broker.replica.ReplicaManager;
 import io.odradek.broker.replica.ReplicaSettings;
+import io.odradek.broker.schemas.store.TopicSchemaLog;
 import io.odradek.broker.share.SharePartitionConfig;
 import io.odradek.broker.share.SharePartitionManager;
 import io.odradek.broker.telemetry.ClientMetricsSubscriptions;
@@ -118,6 +120,7 @@ public final class BrokerCore {
     private final SharePartitionManager sharePartitions;
     private final List<FetchSessionCache> fetchSessions;
     private final ClientTelemetryStore clientTelemetryStore = new ClientTelemetryStore(CLIENT_METRICS_MAX_BYTES);
+    private final ApiHandlerFactory.ControllerClients controllers;
     private final HandlerRegistry handlers;
     private @Nullable BrokerSession session;
 
@@ -211,7 +214,7 @@ public final class BrokerCore {
         this.tierMaintenance = tier == null ? null : openTierMaintenance(tier);
         this.backups = tier == null ? null : openBackups(tier);
         this.fetchSessions = DataApis.sessions(replicas, view, config, env.io(), env.random());
-        var controllers = ApiHandlerFactory.ControllerClients.of(
+        this.controllers = ApiHandlerFactory.ControllerClients.of(
                 identity.clusterId(),
                 plan.nodeId(),
                 env.control(),
@@ -333,13 +336,36 @@ public final class BrokerCore {
         return coordinators;
     }
 
-    private SharePartitionManager openSharePartitions(ApiHandlerFactory.ControllerClients controllerClients) {
+    private RequestContext internalContext() {
         String self = "broker-" + plan.nodeId();
-        var internalContext = new RequestContext(
-                        (short) 0, self, "", "User:" + self, plan.interBrokerListener(), env.control())
+        return new RequestContext((short) 0, self, "", "User:" + self, plan.interBrokerListener(), env.control())
                 .asInternal();
+    }
+
+    /** Opens {@code _schemas} for a schema registry. Does not block; any thread may call it, also before {@link #start}. */
+    public TopicSchemaLog openSchemaLog() {
+        var creator = new SchemasTopicCreator(
+                internalContext(),
+                view,
+                controllers.internalTopicCreator(),
+                ApiHandlerFactory.schemas(config),
+                env.transport()::forward);
+        return TopicSchemaLog.open(new TopicSchemaLog.Context(
+                env.shards().getLast(),
+                env.io(),
+                peers,
+                view,
+                configs,
+                plan.interBrokerListener(),
+                config.suspectTimeoutMs(),
+                env.limits().heapBytes(),
+                creator::create,
+                creator::controllerOffset));
+    }
+
+    private SharePartitionManager openSharePartitions(ApiHandlerFactory.ControllerClients controllerClients) {
         var topics = new ShareTopicCreator(
-                internalContext,
+                internalContext(),
                 view,
                 controllerClients.internalTopicCreator(),
                 ApiHandlerFactory.shares(config),

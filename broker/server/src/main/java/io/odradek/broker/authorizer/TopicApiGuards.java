@@ -12,6 +12,7 @@ import static io.odradek.broker.authorizer.AclOperation.WRITE;
 import io.odradek.config.TopicKeys;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.ConfigResource;
+import io.odradek.controller.image.SchemasTopic;
 import io.odradek.wire.api.ApiKey;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.message.CreatePartitionsRequest;
@@ -92,17 +93,20 @@ final class TopicApiGuards {
                 })
                 .requiresPerPart(
                         ProduceRequest::topicData,
-                        (_, topic) -> toWrite(ids.name(topic.name(), topic.topicId())),
+                        (request, topic) -> toWrite(request, ids.name(topic.name(), topic.topicId())),
                         (request, subset) ->
                                 request.toBuilder().topicData(subset).build(),
                         ProduceResponse::responses,
                         (response, all) -> response.toBuilder().responses(all).build());
     }
 
-    /** Brokers may produce dead-letter records, and nothing else. */
-    private @Nullable AclAction toWrite(@Nullable String topic) {
+    /** Brokers may produce dead-letter records and the schema registry's conditional appends, and nothing else. */
+    private @Nullable AclAction toWrite(ProduceRequest request, @Nullable String topic) {
         if (topic == null) {
             return null;
+        }
+        if (request.acks() == SchemasTopic.CONDITIONAL_ACKS && topic.equals(SchemasTopic.NAME)) {
+            return WRITE.topic(topic).or(CLUSTER_ACTION.cluster());
         }
         Map<String, String> configs = metadata.get().configsOf(ConfigResource.topic(topic));
         return configs.containsKey(TopicKeys.DEAD_LETTER_QUEUE_ENABLE.name())
@@ -122,12 +126,18 @@ final class TopicApiGuards {
                         : null)
                 .requiresPerPart(
                         FetchRequest::topics,
-                        (request, topic) ->
-                                isBroker(request) ? null : READ.topicIfKnown(ids.name(topic.topic(), topic.topicId())),
+                        (request, topic) -> isBroker(request) ? null : toRead(ids.name(topic.topic(), topic.topicId())),
                         (request, subset) -> request.toBuilder().topics(subset).build(),
                         FetchResponse::responses,
                         (response, all) -> response.toBuilder().responses(all).build())
                 .rewritesRemainder((request, _) -> withoutSession(request));
+    }
+
+    /** Brokers read the schemas as consumers. ClusterAction already allows reading any topic as a follower. */
+    private static @Nullable AclAction toRead(@Nullable String topic) {
+        return SchemasTopic.NAME.equals(topic)
+                ? READ.topic(SchemasTopic.NAME).or(CLUSTER_ACTION.cluster())
+                : READ.topicIfKnown(topic);
     }
 
     /** A full fetch then opens no session, and an incremental fetch does not find its session. */

@@ -121,6 +121,10 @@ public final class LeaderAppender {
     }
 
     private void write(ShardAppendRequest batch, ShardAppendRequest.Item item) {
+        if (batch.conflictsWith(log)) {
+            batch.complete(item.index(), errorResult(ErrorCode.OFFSET_OUT_OF_RANGE));
+            return;
+        }
         try {
             switch (log.appendAsLeader(item.records(), replica.leaderEpoch(), context.wallClockMs())) {
                 case AppendOutcome.Appended appended -> {

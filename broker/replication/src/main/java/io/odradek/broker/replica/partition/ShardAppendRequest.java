@@ -2,6 +2,7 @@ package io.odradek.broker.replica.partition;
 
 import io.odradek.broker.replica.producer.TransactionalClient;
 import io.odradek.broker.replica.rules.PartitionKey;
+import io.odradek.log.partition.PartitionLog;
 import io.odradek.log.shard.Shard;
 import io.odradek.wire.api.ErrorCode;
 import java.nio.ByteBuffer;
@@ -52,6 +53,8 @@ public final class ShardAppendRequest {
     private final @Nullable TransactionalClient client;
     private final List<Item> items = new ArrayList<>(1);
     private final List<PendingAck> waiting = new ArrayList<>(1);
+    private boolean conditional;
+    private long expectedEnd;
     private int unconsumed;
     private int pendingCount;
     private boolean delayed;
@@ -71,6 +74,18 @@ public final class ShardAppendRequest {
         this.acks = acks;
         this.timeoutNanos = timeoutNanos;
         this.client = client;
+    }
+
+    /** A request with acks=all for one batch, which is appended only if the log end offset is {@code expectedEnd}. */
+    public static ShardAppendRequest conditional(AppendResultSink sink, long timeoutNanos, long expectedEnd) {
+        ShardAppendRequest request = new ShardAppendRequest(sink, (short) -1, timeoutNanos);
+        request.conditional = true;
+        request.expectedEnd = expectedEnd;
+        return request;
+    }
+
+    boolean conflictsWith(PartitionLog log) {
+        return conditional && expectedEnd != log.logEndOffset();
     }
 
     public void add(int index, PartitionKey key, ByteBuffer records) {

@@ -237,7 +237,7 @@ public final class PartitionReplica {
     }
 
     /** Whether no other replica can have more committed records than this one. */
-    private boolean isConfirmedLeader() {
+    public boolean isConfirmedLeader() {
         return leaderState != null && eligibility.hasLease();
     }
 

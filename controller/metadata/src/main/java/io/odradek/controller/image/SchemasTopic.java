@@ -1,0 +1,19 @@
+package io.odradek.controller.image;
+
+/** The topic in which the schema registry stores its state. It is not internal: clients may create and write it. */
+public final class SchemasTopic {
+    public static final String NAME = "_schemas";
+
+    /**
+     * The {@code acks} of a Produce request that appends to this topic conditionally. Earlier releases and Apache Kafka
+     * reject the value, whereas they would skip a tagged field and append unconditionally.
+     */
+    public static final short CONDITIONAL_ACKS = -2;
+
+    private SchemasTopic() {}
+
+    /** Whether a deleted topic of this name can still be restored. */
+    public static boolean isRestorable(ClusterImage image) {
+        return image.deletedTopics().formerlyNamed(NAME).stream().anyMatch(topic -> !topic.isRestored());
+    }
+}
