@@ -63,7 +63,7 @@ final class AvroSchema implements ParsedSchema {
     @Override
     public Optional<PayloadError> validate(MessagePath path, ByteBuffer payload) {
         try {
-            PayloadValidator.validate(schema.root(), payload, limits);
+            PayloadValidator.validate(schema.root(), encoded(payload), limits);
             return Optional.empty();
         } catch (ValueException e) {
             return Optional.of(e.toError());
@@ -73,8 +73,9 @@ final class AvroSchema implements ParsedSchema {
     @Override
     public String toJson(MessagePath path, ByteBuffer payload) throws InvalidPayloadException {
         try {
-            PayloadValidator.validate(schema.root(), payload, limits);
-            return BinaryToJson.convert(schema.root(), payload, limits);
+            ByteBuffer encoded = encoded(payload);
+            PayloadValidator.validate(schema.root(), encoded, limits);
+            return BinaryToJson.convert(schema.root(), encoded, limits);
         } catch (ValueException e) {
             throw new InvalidPayloadException(e.toError());
         }
@@ -85,9 +86,14 @@ final class AvroSchema implements ParsedSchema {
         try {
             byte[] payload = JsonToBinary.convert(schema.root(), json, limits);
             PayloadValidator.validate(schema.root(), ByteBuffer.wrap(payload), limits);
-            return payload;
+            return RawBytes.appliesTo(schema.root()) ? RawBytes.withoutLength(payload) : payload;
         } catch (ValueException e) {
             throw new InvalidPayloadException(e.toError());
         }
+    }
+
+    /** The payload in Avro's binary encoding. */
+    private ByteBuffer encoded(ByteBuffer payload) {
+        return RawBytes.appliesTo(schema.root()) ? RawBytes.withLength(payload) : payload;
     }
 }

@@ -38,7 +38,7 @@ final class MessageIndex {
 
     /**
      * The message at a record's path. Indexes count map entries, as in a descriptor. An index that points at an entry
-     * comes from a Java client that has not counted them, and is read that way.
+     * comes from a client that has not counted them, and is read that way.
      */
     @Nullable
     MessageLayout at(MessagePath path) {
@@ -60,5 +60,19 @@ final class MessageIndex {
             type = candidates.get(index);
         }
         return type == null ? null : layout(type);
+    }
+
+    /** The message at the path of a client that never counts map entries, as Confluent's JavaScript client. */
+    @Nullable
+    MessageLayout atSkippingEntries(MessagePath path) {
+        MessageLayout type = null;
+        for (int index : path.indexes()) {
+            List<Descriptor> candidates = type == null ? topLevel : type.nestedWithoutEntries();
+            if (index >= candidates.size()) {
+                return null;
+            }
+            type = layout(candidates.get(index));
+        }
+        return type;
     }
 }

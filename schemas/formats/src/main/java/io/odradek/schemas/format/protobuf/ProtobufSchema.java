@@ -100,7 +100,15 @@ final class ProtobufSchema implements ParsedSchema {
     @Override
     public Optional<PayloadError> validate(MessagePath path, ByteBuffer payload) {
         try {
-            new PayloadValidator(payload, limits.payloadDepthMax()).validate(layout(path), 0, payload.remaining(), 1);
+            return check(layout(path, payload), payload);
+        } catch (FieldException e) {
+            return Optional.of(e.toError());
+        }
+    }
+
+    private Optional<PayloadError> check(MessageLayout type, ByteBuffer payload) {
+        try {
+            new PayloadValidator(payload, limits.payloadDepthMax()).validate(type, 0, payload.remaining(), 1);
             return Optional.empty();
         } catch (FieldException e) {
             return Optional.of(e.toError());
@@ -110,7 +118,7 @@ final class ProtobufSchema implements ParsedSchema {
     @Override
     public String toJson(MessagePath path, ByteBuffer payload) throws InvalidPayloadException {
         try {
-            return PayloadToJson.convert(layout(path), payload, messages, limits);
+            return PayloadToJson.convert(layout(path, payload), payload, messages, limits);
         } catch (FieldException e) {
             throw new InvalidPayloadException(e.toError());
         }
@@ -123,6 +131,19 @@ final class ProtobufSchema implements ParsedSchema {
         } catch (FieldException e) {
             throw new InvalidPayloadException(e.toError());
         }
+    }
+
+    /** Clients disagree on whether a path counts map entries. Where that matters, the payload decides. */
+    private MessageLayout layout(MessagePath path, ByteBuffer payload) throws FieldException {
+        MessageLayout other = path.indexes().size() > 1 ? messages.atSkippingEntries(path) : null;
+        if (other == null) {
+            return layout(path);
+        }
+        MessageLayout usual = messages.at(path);
+        if (usual == null || usual.equals(other)) {
+            return other;
+        }
+        return check(usual, payload).isPresent() && check(other, payload).isEmpty() ? other : usual;
     }
 
     private MessageLayout layout(MessagePath path) throws FieldException {

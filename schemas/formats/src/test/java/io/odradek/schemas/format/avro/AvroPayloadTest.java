@@ -52,13 +52,22 @@ class AvroPayloadTest {
         assertEquals("", errorOf("'long'", "ffffffffffffffffff01"));
         assertContains("64 bits", errorOf("'long'", "ffffffffffffffffff02"));
         assertContains("enum index", errorOf("{'type':'enum','name':'E','symbols':['A']}", "01"));
-        assertContains("negative", errorOf("'bytes'", "01"));
+        assertContains("negative", errorOf("['bytes']", "00 01"));
         assertContains("exceeds", errorOf("'string'", "feffffff0f 61"));
         assertContains("ends before", errorOf("{'type':'fixed','name':'F','size':2000000000}", "00"));
         assertContains("item count", errorOf(INTS, "feffffffffffffffff01 00"));
         assertContains("item count", errorOf(INTS, "ffffffffffffffffff01 00"));
         assertEquals("", errorOf(INTS, "03 04 0204 02 06 00"));
         assertContains("stated size", errorOf(INTS, "03 02 0204 00"));
+    }
+
+    @Test
+    void aSchemaThatIsJustBytesHasNoLengthInItsPayload() throws Exception {
+        ParsedSchema bytes = parse("'bytes'");
+        assertEquals("", errorOf("'bytes'", "01 ff"));
+        assertEquals("\"ab\"", bytes.toJson(FIRST, hex("6162")));
+        String text = "x".repeat(200);
+        assertEquals(text, new String(bytes.fromJson(FIRST, '"' + text + '"'), UTF_8));
     }
 
     @Test
@@ -72,8 +81,8 @@ class AvroPayloadTest {
         assertEquals("86399999999", time.toJson(FIRST, ByteBuffer.wrap(time.fromJson(FIRST, "86399999999"))));
         assertThrows(InvalidPayloadException.class, () -> time.fromJson(FIRST, "86400000000"));
         assertContains("time of day", errorOf("{'type':'int','logicalType':'time-millis'}", "01"));
-        assertContains("no bytes", errorOf("{'type':'bytes','logicalType':'decimal','precision':2}", "00"));
-        assertEquals("", errorOf("{'type':'bytes','logicalType':'decimal','precision':2,'scale':3}", "00"));
+        assertContains("no bytes", errorOf("{'type':'bytes','logicalType':'decimal','precision':2}", ""));
+        assertEquals("", errorOf("{'type':'bytes','logicalType':'decimal','precision':2,'scale':3}", ""));
     }
 
     @Test

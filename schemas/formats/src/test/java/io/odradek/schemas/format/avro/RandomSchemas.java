@@ -23,7 +23,9 @@ final class RandomSchemas {
     }
 
     JsonNode generate() {
-        return random.nextInt(5) == 0 ? type(1) : record(0);
+        JsonNode schema = random.nextInt(5) == 0 ? type(1) : record(0);
+        // The payload of a schema that is just bytes is not in Avro's encoding.
+        return schema.asText().equals("bytes") || schema.path("type").asText().equals("bytes") ? generate() : schema;
     }
 
     /** A copy in which about one in eight types and fields has changed. */

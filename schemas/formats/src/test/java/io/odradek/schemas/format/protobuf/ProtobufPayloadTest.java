@@ -95,6 +95,24 @@ class ProtobufPayloadTest {
     }
 
     @Test
+    void thePayloadDecidesWhetherAPathCountsMapEntries() throws Exception {
+        ParsedSchema schema = parse(
+                PROTO3
+                        + "message A { map<string, string> m = 1; message B { string text = 1; } message C { int32 number = 1; } }");
+        ByteBuffer b = ByteBuffer.wrap(HexFormat.of().parseHex("0a0178"));
+        ByteBuffer c = ByteBuffer.wrap(HexFormat.of().parseHex("0807"));
+        assertEquals("{\"text\":\"x\"}", schema.toJson(MessagePath.of(0, 1), b));
+        assertEquals("{\"number\":7}", schema.toJson(MessagePath.of(0, 1), c));
+        assertTrue(schema.validate(MessagePath.of(0, 1), c).isEmpty());
+        assertTrue(schema.validate(MessagePath.of(0, 0), c).isPresent());
+        assertTrue(schema.validate(MessagePath.of(0, 2), b).isPresent());
+        ByteBuffer neither = ByteBuffer.wrap(HexFormat.of().parseHex("0d00000000"));
+        assertEquals(
+                "text",
+                schema.validate(MessagePath.of(0, 1), neither).orElseThrow().field());
+    }
+
+    @Test
     void moreThan64RequiredFieldsAreTracked() throws Exception {
         ParsedSchema wide =
                 parse(PROTO2 + "message A {" + times(70, i -> "required bool f" + i + " = " + i + ";") + "}");
