@@ -4,12 +4,15 @@ import io.odradek.schemas.format.ParsedSchema;
 import io.odradek.schemas.registry.model.ContextId;
 import io.odradek.schemas.registry.model.QualifiedSubject;
 import io.odradek.schemas.registry.model.RegisteredSchema;
+import io.odradek.schemas.registry.rules.RegistryRules;
 import io.odradek.schemas.registry.rules.SchemaParser;
+import io.odradek.schemas.registry.rules.Scopes;
 import io.odradek.schemas.registry.state.RegistryState;
 import io.odradek.schemas.registry.state.StoredVersion;
 import io.odradek.schemas.registry.state.VersionTable;
 import io.odradek.schemas.registry.store.SchemaStore;
 import java.util.Collection;
+import java.util.Iterator;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -21,11 +24,13 @@ import org.jspecify.annotations.Nullable;
 public final class SchemaIndex {
     private final VersionTable versions;
     private final SchemaParser parser;
+    private final Scopes scopes;
     private final SchemaStore store;
 
-    SchemaIndex(RegistryState state, SchemaParser parser, SchemaStore store) {
+    SchemaIndex(RegistryState state, RegistryRules rules, SchemaStore store) {
         this.versions = state.versions();
-        this.parser = parser;
+        this.parser = rules.parser();
+        this.scopes = rules.scopes();
         this.store = store;
     }
 
@@ -42,24 +47,34 @@ public final class SchemaIndex {
         return store.catchUp().copy();
     }
 
+    /** The subject that this one's alias names, or else the subject itself. The other queries do not follow aliases. */
+    public QualifiedSubject resolveAlias(QualifiedSubject subject) {
+        return scopes.resolveAlias(subject);
+    }
+
     /** The subject's version with this id, or null. It is a soft-deleted one only if no live one has the id. */
     public @Nullable RegisteredSchema find(QualifiedSubject subject, int id) {
-        return preferLive(versions.byId().get(new ContextId(subject.context(), id), subject));
+        ContextId key = new ContextId(subject.context(), id);
+        RegisteredSchema live = first(versions.liveById().get(key, subject));
+        return live != null ? live : first(versions.byId().get(key, subject));
     }
 
     /** The subject's version with this GUID, or null. It is a soft-deleted one only if no live one has the GUID. */
     public @Nullable RegisteredSchema find(QualifiedSubject subject, UUID guid) {
-        return preferLive(versions.byGuid().get(guid, subject));
+        RegisteredSchema live = first(versions.liveByGuid().get(guid, subject));
+        return live != null ? live : first(versions.byGuid().get(guid, subject));
     }
 
     /** Some version with this id, or null. Strategies that derive the subject from the record's name start here. */
     public @Nullable RegisteredSchema findInAnySubject(ContextId id) {
-        return preferLive(versions.byId().get(id));
+        RegisteredSchema live = first(versions.liveById().get(id));
+        return live != null ? live : first(versions.byId().get(id));
     }
 
     /** Some version with this GUID, in any context, or null. */
     public @Nullable RegisteredSchema findInAnySubject(UUID guid) {
-        return preferLive(versions.byGuid().get(guid));
+        RegisteredSchema live = first(versions.liveByGuid().get(guid));
+        return live != null ? live : first(versions.byGuid().get(guid));
     }
 
     /**
@@ -71,16 +86,8 @@ public final class SchemaIndex {
         return parser.stored(schema);
     }
 
-    private static @Nullable RegisteredSchema preferLive(Collection<StoredVersion> candidates) {
-        RegisteredSchema deleted = null;
-        for (StoredVersion version : candidates) {
-            if (version.isLive()) {
-                return version.schema();
-            }
-            if (deleted == null) {
-                deleted = version.schema();
-            }
-        }
-        return deleted;
+    private static @Nullable RegisteredSchema first(Collection<StoredVersion> candidates) {
+        Iterator<StoredVersion> iterator = candidates.iterator();
+        return iterator.hasNext() ? iterator.next().schema() : null;
     }
 }

@@ -65,7 +65,7 @@ public final class SchemaRegistry implements AutoCloseable {
         this.subjects = rules.subjects();
         this.ids = new IdQueries(state);
         this.store = new SchemaStore(log, state, thread, settings.timeoutMs());
-        this.index = new SchemaIndex(state, rules.parser(), store);
+        this.index = new SchemaIndex(state, rules, store);
     }
 
     /** Starts a thread that follows the log, and returns without waiting for it. */

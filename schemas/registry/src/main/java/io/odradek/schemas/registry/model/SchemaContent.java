@@ -42,6 +42,11 @@ public record SchemaContent(
         return new SchemaContent(schemaType, text, references, metadata, ruleSet);
     }
 
+    /** Whether the text is a base64 Protobuf descriptor rather than the text of a {@code .proto} file. */
+    public boolean isDescriptor() {
+        return schemaType.equals("PROTOBUF") && !text.isBlank() && !text.contains(";") && !text.contains("{");
+    }
+
     /** The value of a metadata property, or null. */
     public @Nullable String property(String name) {
         return metadata == null ? null : metadata.properties().get(name);

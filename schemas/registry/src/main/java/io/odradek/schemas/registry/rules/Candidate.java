@@ -20,6 +20,7 @@ import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -94,6 +95,22 @@ final class Candidate {
         QualifiedSubject subject = version.schema().subject();
         return isPrintedLike(version)
                 && targets(subject, stored.references()).equals(targets(subject, requestedReferences));
+    }
+
+    /** {@link #hasTextOf} implies that one of these is among the version's {@link #hashesOf}. */
+    Stream<String> hashes() {
+        return Stream.of(printedHash, normalizedHash, hash(source.text())).filter(hash -> !hash.isEmpty());
+    }
+
+    /** Does not depend on this candidate. */
+    Stream<String> hashesOf(StoredVersion version) {
+        StoredVersion.Fingerprints known = version.fingerprints(this::fingerprints);
+        return Stream.of(
+                        known.printed(),
+                        known.normalized(),
+                        known.inlined(),
+                        hash(version.content().text()))
+                .filter(hash -> !hash.isEmpty());
     }
 
     private boolean isPrintedLike(StoredVersion version) {

@@ -40,12 +40,13 @@ public final class IdQueries {
     /** Whether a live version has the id, in the hint's context and, if the hint names one, in its subject. */
     public boolean isLive(int id, QualifiedSubject hint) {
         ContextId key = new ContextId(hint.context(), id);
-        return anyLive(
-                hint.isContext() ? versions.byId().get(key) : versions.byId().get(key, hint));
+        return hint.isContext()
+                ? versions.liveById().contains(key)
+                : !versions.liveById().get(key, hint).isEmpty();
     }
 
     public boolean isLive(UUID guid) {
-        return anyLive(versions.byGuid().get(guid));
+        return versions.liveByGuid().contains(guid);
     }
 
     public RegisteredSchema byId(int id, QualifiedSubject hint, Predicate<String> readable) {
@@ -64,7 +65,11 @@ public final class IdQueries {
                             .map(StoredVersion::content);
             meant = version -> content.equals(Optional.of(version.content()));
         }
-        return firstReadable(List.of(inSubject, all), meant, readable).orElseThrow(() -> notFound(id));
+        Collection<StoredVersion> liveInSubject =
+                inSubject.isEmpty() ? List.of() : versions.liveById().get(key, located);
+        return firstReadable(
+                        List.of(liveInSubject, inSubject, versions.liveById().get(key), all), meant, readable)
+                .orElseThrow(() -> notFound(id));
     }
 
     public List<RegisteredSchema> versionsById(int id, QualifiedSubject hint, boolean deleted) {
@@ -80,7 +85,12 @@ public final class IdQueries {
     }
 
     public RegisteredSchema byGuid(UUID guid, Predicate<String> readable) {
-        return firstReadable(List.of(versions.byGuid().get(guid)), _ -> true, readable)
+        return firstReadable(
+                        List.of(
+                                versions.liveByGuid().get(guid),
+                                versions.byGuid().get(guid)),
+                        _ -> true,
+                        readable)
                 .orElseThrow(() -> notFound(guid));
     }
 
@@ -116,25 +126,18 @@ public final class IdQueries {
                 .isEmpty();
     }
 
-    /** Within each group, a live version is preferred. */
+    /** The first version of the first group that has one. */
     private static Optional<RegisteredSchema> firstReadable(
             List<Collection<StoredVersion>> groups, Predicate<StoredVersion> meant, Predicate<String> readable) {
         for (Collection<StoredVersion> group : groups) {
-            for (boolean live : List.of(true, false)) {
-                for (StoredVersion version : group) {
-                    if (version.isLive() == live
-                            && meant.test(version)
-                            && readable.test(version.schema().subject().toString())) {
-                        return Optional.of(version.schema());
-                    }
+            for (StoredVersion version : group) {
+                if (meant.test(version)
+                        && readable.test(version.schema().subject().toString())) {
+                    return Optional.of(version.schema());
                 }
             }
         }
         return Optional.empty();
-    }
-
-    private static boolean anyLive(Collection<StoredVersion> versions) {
-        return versions.stream().anyMatch(StoredVersion::isLive);
     }
 
     private static RegistryException notFound(Object idOrGuid) {

@@ -22,6 +22,7 @@ import java.util.stream.Stream;
 public final class RegistryRules {
     private final RegistryState state;
     private final SchemaParser parser;
+    private final TextIndex texts;
     private final Scopes scopes;
     private final Admission admission;
     private final SubjectQueries subjects;
@@ -31,6 +32,7 @@ public final class RegistryRules {
     public RegistryRules(RegistryState state, Function<SchemaType, SchemaFormat> formats, RegistrySettings settings) {
         this.state = state;
         this.parser = new SchemaParser(state, formats, settings.parsedCacheCharsMax());
+        this.texts = new TextIndex(state.versions());
         this.scopes = new Scopes(state, settings);
         this.admission = new Admission(state, settings.limits());
         this.subjects = new SubjectQueries(state);
@@ -106,6 +108,10 @@ public final class RegistryRules {
 
     RegistryState state() {
         return state;
+    }
+
+    TextIndex texts() {
+        return texts;
     }
 
     Admission admission() {

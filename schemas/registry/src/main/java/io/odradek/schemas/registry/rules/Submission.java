@@ -5,7 +5,6 @@ import static java.util.Objects.requireNonNullElse;
 
 import io.odradek.schemas.format.CompatibilityPolicy;
 import io.odradek.schemas.format.ResolvedReference;
-import io.odradek.schemas.format.SchemaType;
 import io.odradek.schemas.registry.model.CompatibilityLevel;
 import io.odradek.schemas.registry.model.DeletedFilter;
 import io.odradek.schemas.registry.model.QualifiedSubject;
@@ -79,22 +78,20 @@ final class Submission {
 
     /** The content to import. Its text stays as it is, because existing records may name the schema by its GUID. */
     SchemaContent imported(Prepared prepared) {
-        String text = requested.text();
-        boolean descriptor =
-                requested.schemaType().equals(SchemaType.PROTOBUF.name()) && !text.contains(";") && !text.contains("{");
-        return normalize || descriptor || text.isBlank()
+        return normalize || requested.isDescriptor() || requested.text().isBlank()
                 ? prepared.given()
                 : requested.withReferences(pinnedReferences(requested.references(), false));
     }
 
     /** The latest of the eligible versions that has this schema with the metadata and rules of {@code wanted}. */
     Optional<RegisteredSchema> find(Prepared prepared, SchemaContent wanted, Predicate<StoredVersion> eligible) {
-        // Trying the hash first spares a large subject the comparison with each of its versions.
+        // A hit by GUID needs no parsing of stored versions.
         Predicate<StoredVersion> matches = eligible.and(version -> matches(prepared, wanted, version));
         return versions.byGuid().get(Guids.of(wanted), subject).stream()
                 .filter(matches)
                 .findFirst()
-                .or(() -> versions.newestFirst(subject, DeletedFilter.ALL)
+                .or(() -> rules.texts()
+                        .possibleMatches(subject, prepared.candidate())
                         .filter(matches)
                         .findFirst())
                 .map(StoredVersion::schema);

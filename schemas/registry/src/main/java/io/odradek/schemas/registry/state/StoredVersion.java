@@ -6,7 +6,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** A version with what the state knows about its record. Thread-safe: the only mutable field is a volatile cache. */
-public final class StoredVersion {
+public final class StoredVersion implements VersionIndex.Entry {
     /**
      * Hashes of the forms in which a client may send this schema. A hash is empty if the text does not parse.
      *

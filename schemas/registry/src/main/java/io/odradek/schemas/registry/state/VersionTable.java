@@ -7,6 +7,7 @@ import io.odradek.schemas.registry.model.RegisteredSchema;
 import io.odradek.schemas.registry.model.SchemaContent;
 import io.odradek.schemas.registry.model.SubjectVersion;
 import io.odradek.schemas.registry.record.Guids;
+import java.util.List;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
@@ -23,23 +24,27 @@ public final class VersionTable {
     private final VersionIndex<QualifiedSubject> bySubject = new VersionIndex<>();
     private final VersionIndex<ContextId> byId = new VersionIndex<>();
     private final VersionIndex<UUID> byGuid = new VersionIndex<>();
+    private final VersionIndex<QualifiedSubject> liveBySubject = new VersionIndex<>();
+    private final VersionIndex<ContextId> liveById = new VersionIndex<>();
+    private final VersionIndex<UUID> liveByGuid = new VersionIndex<>();
     private final VersionIndex<SubjectVersion> byReference = new VersionIndex<>();
     private final NavigableSet<QualifiedSubject> subjects = new ConcurrentSkipListSet<>();
     private final Set<ContextId> ambiguousIds = ConcurrentHashMap.newKeySet();
     private final AtomicInteger count = new AtomicInteger();
     private final AtomicLong sizeBytes = new AtomicLong();
     private final AtomicLong referenceEpoch = new AtomicLong();
+    private final AtomicLong rewriteEpoch = new AtomicLong();
 
     VersionTable() {}
 
     public @Nullable StoredVersion get(SubjectVersion version) {
-        return bySubject.sorted(version.subject()).get(version);
+        return bySubject.find(version.subject(), version);
     }
 
     /** The subject's versions, the highest first. */
     public Stream<StoredVersion> newestFirst(QualifiedSubject subject, DeletedFilter filter) {
-        return bySubject.sorted(subject).descendingMap().values().stream()
-                .filter(version -> filter.accepts(!version.isLive()));
+        return (filter == DeletedFilter.LIVE ? liveBySubject : bySubject)
+                .get(subject, subject).stream().filter(version -> filter.accepts(!version.isLive()));
     }
 
     public Optional<StoredVersion> latest(QualifiedSubject subject, DeletedFilter filter) {
@@ -74,6 +79,15 @@ public final class VersionTable {
         return byGuid;
     }
 
+    /** Spares a lookup the soft-deleted versions of an id that many subjects have had. */
+    public VersionIndex<ContextId> liveById() {
+        return liveById;
+    }
+
+    public VersionIndex<UUID> liveByGuid() {
+        return liveByGuid;
+    }
+
     /** The versions that refer to a version. */
     public VersionIndex<SubjectVersion> byReference() {
         return byReference;
@@ -92,12 +106,17 @@ public final class VersionTable {
         return referenceEpoch.get();
     }
 
+    /** Grows after each change of a subject's contents other than a new highest version. A soft delete is none. */
+    public long rewriteEpoch() {
+        return rewriteEpoch.get();
+    }
+
     public int count() {
         return count.get();
     }
 
     public int count(QualifiedSubject subject) {
-        return bySubject.sorted(subject).size();
+        return bySubject.get(subject).size();
     }
 
     int subjectCount() {
@@ -126,11 +145,17 @@ public final class VersionTable {
         StoredVersion version =
                 new StoredVersion(sameAsOthers ? withContent(schema, shared) : schema, offset, recordBytes);
         byId.put(schema.contextId(), version);
-        guids(schema).forEach(guid -> byGuid.put(guid, version));
+        List<UUID> guids = guids(schema);
+        guids.forEach(guid -> byGuid.put(guid, version));
         schema.content()
                 .references()
                 .forEach(reference -> byReference.put(reference.target(schema.subject()), version));
         bySubject.put(schema.subject(), version);
+        if (version.isLive()) {
+            liveById.put(schema.contextId(), version);
+            guids.forEach(guid -> liveByGuid.put(guid, version));
+            liveBySubject.put(schema.subject(), version);
+        }
         subjects.add(schema.subject());
         count.incrementAndGet();
         sizeBytes.addAndGet(recordBytes);
@@ -152,12 +177,16 @@ public final class VersionTable {
 
     private void unlink(StoredVersion version) {
         RegisteredSchema schema = version.schema();
+        List<UUID> guids = guids(schema);
+        liveBySubject.remove(schema.subject(), version);
+        liveById.remove(schema.contextId(), version);
+        guids.forEach(guid -> liveByGuid.remove(guid, version));
         bySubject.remove(schema.subject(), version);
         if (!bySubject.contains(schema.subject())) {
             subjects.remove(schema.subject());
         }
         byId.remove(schema.contextId(), version);
-        guids(schema).forEach(guid -> byGuid.remove(guid, version));
+        guids.forEach(guid -> byGuid.remove(guid, version));
         schema.content()
                 .references()
                 .forEach(reference -> byReference.remove(reference.target(schema.subject()), version));
@@ -179,10 +208,17 @@ public final class VersionTable {
                 || (before != null && !before.content().references().isEmpty())) {
             referenceEpoch.incrementAndGet();
         }
+        if (before != null
+                || latest(address.subject(), DeletedFilter.ALL)
+                        .filter(highest -> highest.schema().version() > address.version())
+                        .isPresent()) {
+            rewriteEpoch.incrementAndGet();
+        }
     }
 
-    private static Stream<UUID> guids(RegisteredSchema schema) {
-        return Stream.of(schema.guid(), Guids.of(schema.content())).distinct();
+    private static List<UUID> guids(RegisteredSchema schema) {
+        UUID hash = Guids.of(schema.content());
+        return hash.equals(schema.guid()) ? List.of(hash) : List.of(schema.guid(), hash);
     }
 
     private static RegisteredSchema withContent(RegisteredSchema schema, SchemaContent content) {

@@ -1,0 +1,124 @@
+package io.odradek.schemas.registry;
+
+import static io.odradek.schemas.registry.RegistryFixture.ANY;
+import static io.odradek.schemas.registry.RegistryFixture.assertRefused;
+import static io.odradek.schemas.registry.RegistryFixture.schema;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.odradek.schemas.registry.model.ContextId;
+import io.odradek.schemas.registry.model.Mode;
+import io.odradek.schemas.registry.model.QualifiedSubject;
+import io.odradek.schemas.registry.model.RegistrySettings;
+import io.odradek.schemas.registry.rules.RegistryRules;
+import io.odradek.schemas.registry.state.RecordApplier;
+import io.odradek.schemas.registry.state.RegistryState;
+import java.lang.management.ManagementFactory;
+import java.util.function.IntConsumer;
+import org.junit.jupiter.api.Test;
+
+/** Subjects with many versions, and ids with many subjects. Costs are the thread's CPU time, as a ratio within the run. */
+class LargeRegistryTest {
+    private static final int CALLS = 200;
+    private static final int ROUNDS = 15;
+
+    /** A scan would cost about 100 times as much. */
+    private static final double RATIO_MAX = 10;
+
+    @Test
+    void aLookupDoesNotScanTheSubjectsOfAnId() {
+        try (RegistryFixture fixture = new RegistryFixture()) {
+            append(fixture, "alone", 1, 1, "a", false);
+            for (int i = 0; i < 5000; i++) {
+                append(fixture, "gone-" + i, 1, 2, "b", true);
+            }
+            append(fixture, "last", 1, 2, "b", false);
+            SchemaRegistry registry = fixture.registry;
+            registry.index().catchUp().join();
+            assertEquals("last", registry.schemaById(2, null, ANY).subject().name());
+            assertEquals(
+                    "gone-7", registry.schemaById(2, "gone-7", ANY).subject().name());
+            IntConsumer lookUp = id -> {
+                assertEquals(id, registry.schemaById(id, null, ANY).id());
+                assertNotNull(registry.index().findInAnySubject(new ContextId(".", id)));
+            };
+            assertSimilarCost(_ -> lookUp.accept(1), _ -> lookUp.accept(2));
+        }
+    }
+
+    @Test
+    void aRegistrationDoesNotScanTheVersionsOfItsSubject() {
+        RegistryState state = new RegistryState();
+        RecordApplier applier = new RecordApplier(state);
+        RegistryRules rules = new RegistryRules(state, new FieldListFormat(), RegistrySettings.DEFAULT);
+        for (int version = 1; version <= 5000; version++) {
+            rules.register(QualifiedSubject.parse(version <= 2 ? "small" : "large"), schema("f" + version + "?"), false)
+                    .decide(1)
+                    .records()
+                    .forEach(record -> applier.apply(state.nextOffset(), record));
+        }
+        assertSimilarCost(
+                i -> assertEquals(3, nextVersion(rules, "small", i)),
+                i -> assertEquals(4999, nextVersion(rules, "large", i)));
+    }
+
+    @Test
+    void aLargeSubjectFindsOtherSpellingsAlsoAfterItsVersionsWereRewritten() {
+        try (RegistryFixture fixture = new RegistryFixture()) {
+            for (int version = 2; version <= 50; version++) {
+                append(fixture, "s", version, version, " f" + version + "? ", false);
+            }
+            assertEquals(7, fixture.register("s", "f7?").version());
+            append(fixture, "s", 51, 51, " appended? ", false);
+            assertEquals(51, fixture.register("s", "appended?").version());
+
+            append(fixture, "s", 1, 1, " earlier? ", false);
+            assertEquals(1, fixture.register("s", "earlier?").version());
+
+            fixture.registry.deleteVersion("s", 51, false);
+            fixture.registry.deleteVersion("s", 51, true);
+            assertRefused(40403, () -> fixture.registry.lookUp("s", schema("appended?"), false, true));
+            fixture.registry.setMode("s", Mode.IMPORT, true);
+            fixture.importSchema("s", " imported? ", 99, 51);
+            assertEquals(
+                    99,
+                    fixture.registry
+                            .lookUp("s", schema("imported?"), false, false)
+                            .id());
+        }
+    }
+
+    private static int nextVersion(RegistryRules rules, String subject, int field) {
+        return rules.register(QualifiedSubject.parse(subject), schema("new" + field + "?"), false)
+                .decide(1)
+                .result()
+                .version();
+    }
+
+    private static void append(
+            RegistryFixture fixture, String subject, int version, int id, String text, boolean deleted) {
+        String address = "'subject':'" + subject + "','version':" + version;
+        fixture.append(
+                "{'keytype':'SCHEMA'," + address + ",'magic':1}",
+                "{" + address + ",'id':" + id + ",'schema':'" + text + "','deleted':" + deleted + "}");
+    }
+
+    private static void assertSimilarCost(IntConsumer small, IntConsumer large) {
+        long smallNanos = Long.MAX_VALUE;
+        long largeNanos = Long.MAX_VALUE;
+        for (int round = 0; round < ROUNDS; round++) {
+            smallNanos = Math.min(smallNanos, cpuNanos(small));
+            largeNanos = Math.min(largeNanos, cpuNanos(large));
+        }
+        assertTrue(largeNanos <= RATIO_MAX * smallNanos, largeNanos + " ns against " + smallNanos + " ns");
+    }
+
+    private static long cpuNanos(IntConsumer call) {
+        long start = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
+        for (int i = 0; i < CALLS; i++) {
+            call.accept(i);
+        }
+        return ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime() - start;
+    }
+}
