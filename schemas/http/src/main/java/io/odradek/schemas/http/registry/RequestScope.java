@@ -25,9 +25,8 @@ final class RequestScope {
         return hint.isEmpty() ? null : hint;
     }
 
-    /** The {@code subjectPrefix} of a list; null for all subjects of all contexts. */
-    static @Nullable String subjectPrefix(Exchange exchange) {
-        Optional<String> prefix = exchange.query().possiblyEmpty("subjectPrefix");
+    /** Qualifies the {@code subjectPrefix} of a list; null for all subjects of all contexts. */
+    static @Nullable String subjectPrefix(Exchange exchange, Optional<String> prefix) {
         if (prefix.isEmpty() && exchange.optionalPath("context").isEmpty()) {
             return null;
         }

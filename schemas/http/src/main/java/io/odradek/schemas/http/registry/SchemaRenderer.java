@@ -28,7 +28,11 @@ final class SchemaRenderer {
 
     /** The schema with its text in the requested {@code format}. */
     RegisteredSchema formatted(Exchange exchange, RegisteredSchema schema) {
-        String format = exchange.query().text("format").orElse("").strip();
+        return formatted(exchange, schema, "");
+    }
+
+    RegisteredSchema formatted(Exchange exchange, RegisteredSchema schema, String defaultFormat) {
+        String format = exchange.query().text("format").orElse(defaultFormat).strip();
         if (format.isEmpty()) {
             return schema;
         }
@@ -55,6 +59,14 @@ final class SchemaRenderer {
         return acceptsUnknownFields(exchange)
                 ? extended(schema, address(schema))
                 : ModelJson.writeContent(schema.content(), Json.object());
+    }
+
+    /**
+     * Confluent's Python client caches the response to a lookup by id as the subject's version, and later writes records with
+     * the id that it finds there. Others must not get the id: they pass the response on to a registration.
+     */
+    static boolean needsIdRepeated(Exchange exchange) {
+        return exchange.header("Confluent-Client-Version").orElse("").startsWith("python/");
     }
 
     /** A client that uses metadata or rules needs them back, because the subject's config may have added to them. */

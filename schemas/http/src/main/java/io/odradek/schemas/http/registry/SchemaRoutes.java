@@ -85,8 +85,10 @@ record SchemaRoutes(SchemaRegistry registry, SchemaRenderer renderer) {
 
     private Reply list(Exchange exchange) {
         QueryParameters query = exchange.query();
-        List<RegisteredSchema> schemas =
-                registry.schemas(RequestScope.subjectPrefix(exchange), query.flag("deleted"), query.flag("latestOnly"));
+        List<RegisteredSchema> schemas = registry.schemas(
+                RequestScope.subjectPrefix(exchange, query.possiblyEmpty("subjectPrefix")),
+                query.flag("deleted"),
+                query.flag("latestOnly"));
         return Paging.page(exchange, visible(exchange, schemas), schema -> SchemaRenderer.version(exchange, schema));
     }
 
@@ -97,6 +99,9 @@ record SchemaRoutes(SchemaRegistry registry, SchemaRenderer renderer) {
     private Reply byId(Exchange exchange) {
         RegisteredSchema schema = findById(exchange);
         ObjectNode json = SchemaRenderer.byId(exchange, schema);
+        if (SchemaRenderer.needsIdRepeated(exchange)) {
+            json.put("id", schema.id());
+        }
         if (exchange.query().flag("fetchMaxId")) {
             json.put("maxId", registry.maxId(schema.subject().contextScope().toString()));
         }

@@ -21,6 +21,7 @@ import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** {@code /subjects} and {@code /subjects/S}. */
 record SubjectRoutes(SchemaRegistry registry, SubjectAuthorizer authorizer, SchemaRenderer renderer) {
@@ -34,6 +35,8 @@ record SubjectRoutes(SchemaRegistry registry, SubjectAuthorizer authorizer, Sche
                         "subjectPrefix",
                         "deleted",
                         "deletedOnly",
+                        "subject",
+                        "deleted_only",
                         "offset",
                         "limit"),
                 authorizer.route(
@@ -58,10 +61,15 @@ record SubjectRoutes(SchemaRegistry registry, SubjectAuthorizer authorizer, Sche
 
     private Reply list(Exchange exchange) {
         QueryParameters query = exchange.query();
-        List<String> subjects = registry.subjects(
-                RequestScope.subjectPrefix(exchange),
-                DeletedFilter.of(query.flag("deleted"), query.flag("deletedOnly")));
+        // Confluent's Python client sends the prefix as "subject".
+        Optional<String> prefix = query.possiblyEmpty("subjectPrefix").or(() -> query.text("subject"));
+        List<String> subjects = registry.subjects(RequestScope.subjectPrefix(exchange, prefix), deletedFilter(query));
         return Paging.page(exchange, subjects.stream().filter(exchange.visible()), TextNode::valueOf);
+    }
+
+    /** Confluent's Python client spells the second parameter with an underscore. */
+    static DeletedFilter deletedFilter(QueryParameters query) {
+        return DeletedFilter.of(query.flag("deleted"), query.flag("deletedOnly") || query.flag("deleted_only"));
     }
 
     private Reply lookUp(Exchange exchange, QualifiedSubject subject) throws IOException {

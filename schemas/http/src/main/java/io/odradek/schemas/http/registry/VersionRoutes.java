@@ -8,7 +8,6 @@ import static io.odradek.common.schemas.access.Operation.WRITE;
 import com.fasterxml.jackson.databind.node.IntNode;
 import io.odradek.schemas.http.server.Exchange;
 import io.odradek.schemas.http.server.HttpError;
-import io.odradek.schemas.http.server.QueryParameters;
 import io.odradek.schemas.http.server.Reply;
 import io.odradek.schemas.http.server.Route;
 import io.odradek.schemas.registry.SchemaRegistry;
@@ -36,6 +35,7 @@ record VersionRoutes(SchemaRegistry registry, SubjectAuthorizer authorizer, Sche
                         this::list,
                         "deleted",
                         "deletedOnly",
+                        "deleted_only",
                         "offset",
                         "limit"),
                 authorizer.route("registerSchema", "POST " + VERSIONS, WRITE, this::register, "normalize", "format"),
@@ -47,8 +47,7 @@ record VersionRoutes(SchemaRegistry registry, SubjectAuthorizer authorizer, Sche
     }
 
     private Reply list(Exchange exchange, QualifiedSubject subject) {
-        QueryParameters query = exchange.query();
-        DeletedFilter filter = DeletedFilter.of(query.flag("deleted"), query.flag("deletedOnly"));
+        DeletedFilter filter = SubjectRoutes.deletedFilter(exchange.query());
         return Paging.page(exchange, registry.versions(subject.toString(), filter).stream(), IntNode::valueOf);
     }
 
@@ -60,13 +59,15 @@ record VersionRoutes(SchemaRegistry registry, SubjectAuthorizer authorizer, Sche
         }
         RegisteredSchema registered =
                 registry.register(subject.toString(), request, exchange.query().flag("normalize"));
-        return Reply.json(SchemaRenderer.registration(exchange, formattedIfPossible(exchange, registered)));
+        // Confluent's Python client caches the response for its deserializer, which can only read a descriptor.
+        String format = request.content().isDescriptor() ? "serialized" : "";
+        return Reply.json(SchemaRenderer.registration(exchange, formattedIfPossible(exchange, registered, format)));
     }
 
     /** The schema is stored by now, so the response must not be an error. */
-    private RegisteredSchema formattedIfPossible(Exchange exchange, RegisteredSchema registered) {
+    private RegisteredSchema formattedIfPossible(Exchange exchange, RegisteredSchema registered, String defaultFormat) {
         try {
-            return renderer.formatted(exchange, registered);
+            return renderer.formatted(exchange, registered, defaultFormat);
         } catch (HttpError | RegistryException e) {
             return registered;
         }

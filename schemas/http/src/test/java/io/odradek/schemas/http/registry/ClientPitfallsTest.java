@@ -160,6 +160,36 @@ class ClientPitfallsTest {
     }
 
     @Test
+    void thePythonClientCanUseTheResponsesThatItCaches() {
+        int id = api.register("text", "syntax = \"proto3\"; message M {}", PROTOBUF);
+        JsonNode serialized = api.get("/schemas/ids/1?format=serialized").json().path("schema");
+        assertEquals(
+                serialized,
+                api.post("/subjects/descriptor/versions", body(serialized.asText(), PROTOBUF))
+                        .json()
+                        .path("schema"));
+        assertEquals(
+                id,
+                api.get("/schemas/ids/1", "Confluent-Client-Version", "python/2.14.0")
+                        .json()
+                        .path("id")
+                        .intValue());
+        assertFalse(api.get("/schemas/ids/1").json().has("id"));
+    }
+
+    @Test
+    void thePythonClientsParameterNamesFilterLists() {
+        api.register("a", INT);
+        api.register("b", INT);
+        api.register("b", "\"long\"");
+        api.delete("/subjects/a").assertOk();
+        api.delete("/subjects/b/versions/1").assertOk();
+        api.get("/subjects?deleted=true&subject=b").assertJson("['b']");
+        api.get("/subjects?deleted_only=true").assertJson("['a']");
+        api.get("/subjects/b/versions?deleted_only=true").assertJson("[1]");
+    }
+
+    @Test
     void wellKnownProtobufImportsNeedNoReference() {
         String text = """
                 syntax = "proto3";
