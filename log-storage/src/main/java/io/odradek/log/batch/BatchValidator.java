@@ -57,9 +57,18 @@ public final class BatchValidator {
     }
 
     /** Checks only the size, format and checksum of a batch, not its contents. */
-    static @Nullable BatchProblem checkIntegrity(RecordBatchView batch, int available) {
+    public static @Nullable BatchProblem checkIntegrity(RecordBatchView batch, int available) {
         BatchProblem problem = checkBytes(batch, available);
         return problem == null ? checkCrc(batch) : problem;
+    }
+
+    /** Checks that the records of a client's batch can be iterated. It reads only the header. */
+    public static @Nullable BatchProblem checkProducedHeader(RecordBatchView batch, int available) {
+        BatchProblem problem = checkBytes(batch, available);
+        if (problem == null) {
+            problem = checkHeader(batch);
+        }
+        return problem == null && batch.isControl() ? invalid("Clients cannot write control batches") : problem;
     }
 
     private static @Nullable BatchProblem checkCrc(RecordBatchView batch) {

@@ -76,10 +76,16 @@ public final class Repacking {
      * Offsets, timestamps, producer fields and order are preserved. The result must still pass {@link BatchValidator}.
      */
     public static Outcome of(ByteBuffer records, BatchRules rules, Packing packing, long nowMs) {
-        return new Repacking(records, rules, packing, nowMs).run(records);
+        return new Repacking(records, rules, packing, nowMs).run(records, null);
     }
 
-    private Outcome run(ByteBuffer records) {
+    /** Like {@link #of}, for a single batch whose records the caller has from {@link RecordFieldCursor#recordsOf}. */
+    public static Outcome ofDecompressed(
+            ByteBuffer batch, ByteBuffer decompressed, BatchRules rules, Packing packing, long nowMs) {
+        return new Repacking(batch, rules, packing, nowMs).run(batch, decompressed);
+    }
+
+    private Outcome run(ByteBuffer records, @Nullable ByteBuffer decompressed) {
         for (int at = records.position(); at < records.limit(); at += view.sizeInBytes()) {
             view.wrap(records, at);
             BatchProblem problem = BatchValidator.checkIntegrity(view, records.limit() - at);
@@ -91,7 +97,10 @@ public final class Repacking {
                 continue;
             }
             try {
-                problem = recompress();
+                problem = recompress(
+                        decompressed != null
+                                ? decompressed
+                                : Codecs.decompress(view.compression(), recordsOf(view), packing.unpackedBytesMax()));
             } catch (MalformedRecordException e) {
                 problem = new BatchProblem(e.reason(), "The record batch was rejected: " + e.getMessage());
             }
@@ -102,8 +111,7 @@ public final class Repacking {
         return new Outcome.Packed(out.view());
     }
 
-    private @Nullable BatchProblem recompress() {
-        ByteBuffer records = Codecs.decompress(view.compression(), recordsOf(view), packing.unpackedBytesMax());
+    private @Nullable BatchProblem recompress(ByteBuffer records) {
         RecordBatchView uncompressed = assemble(view, Compression.NONE, records);
         BatchProblem problem = validator.checkProduced(uncompressed, uncompressed.sizeInBytes(), rules, nowMs);
         if (problem == null) {

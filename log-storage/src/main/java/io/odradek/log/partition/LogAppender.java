@@ -78,6 +78,14 @@ final class LogAppender {
         return appendAssigned(records, leaderEpoch, nowMs, null);
     }
 
+    /** See {@link PartitionLog#isDuplicate}. */
+    boolean isDuplicate(ByteBuffer records) {
+        return records.remaining() >= BatchFormat.RECORDS
+                && view.wrap(records, records.position()).magic() == BatchFormat.CURRENT_MAGIC
+                && view.hasProducerId()
+                && parts.producers.check(view) instanceof ProducerCheckResult.Duplicate;
+    }
+
     /** See {@link PartitionLog#appendMarker}. */
     AppendOutcome appendMarker(
             long producerId, short producerEpoch, TransactionMarker marker, int leaderEpoch, long nowMs)

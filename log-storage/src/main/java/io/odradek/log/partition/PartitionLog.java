@@ -289,6 +289,11 @@ public final class PartitionLog {
                         records, leaderEpoch, nowMs, parts.config.rules().withMaxMessageBytes(bytesMax));
     }
 
+    /** Whether these records repeat an idempotent producer's batch, so that {@link #appendAsLeader} would write nothing. */
+    public boolean isDuplicate(ByteBuffer records) {
+        return helpers().appender.isDuplicate(records);
+    }
+
     /** Ends a producer's transaction on this partition. */
     public AppendOutcome appendMarker(
             long producerId, short producerEpoch, TransactionMarker marker, int leaderEpoch, long nowMs)
