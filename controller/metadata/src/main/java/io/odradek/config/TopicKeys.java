@@ -120,6 +120,7 @@ public final class TopicKeys {
 
     static {
         withSynonym("preallocate", LogKeys.PREALLOCATE);
+        SchemaValidationKeys.ALL.forEach(key -> add(ResourceKey.withoutSynonym(key)));
     }
 
     /** All keys, by name. */

@@ -2,6 +2,7 @@ package io.odradek.controller.runtime;
 
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.FeatureLevels;
+import io.odradek.controller.image.SchemaValidationLevel;
 import io.odradek.controller.image.TieringImage;
 import io.odradek.raft.RaftStatus;
 import io.odradek.wire.control.metadata.FeatureRecord;
@@ -16,9 +17,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps controllers of earlier releases out of a cluster with tiered storage. As the active controller, one would admit
- * brokers without an object store, and delete topics without their objects. Thread-safe, except for the methods about
- * snapshots and images, which are confined to the controller's event loop.
+ * Keeps controllers of earlier releases out of a cluster with tiered storage or schema validation. As the active
+ * controller, one would admit brokers that lack these features, and delete topics without their objects. Thread-safe,
+ * except for the methods about snapshots and images, which are confined to the controller's event loop.
  */
 public final class TieringLevelGuard {
 
@@ -29,9 +30,11 @@ public final class TieringLevelGuard {
     /** The highest supported level that each peer last advertised. */
     private final Map<Integer, Integer> levels = new ConcurrentHashMap<>();
 
-    private volatile boolean enabled;
+    /** A feature at level 1 that earlier releases lack; empty if there is none. */
+    private volatile String required = "";
+
     private volatile boolean reported;
-    private boolean snapshotRequiresFeature;
+    private String requiredBySnapshot = "";
 
     /** Notes the level in a peer's Raft message, and returns whether the message may be passed to Raft. */
     public boolean admits(int peer, int level) {
@@ -40,16 +43,17 @@ public final class TieringLevelGuard {
             levels.put(peer, level);
             reported = false;
         }
-        if (!enabled || level >= TieringImage.LEVEL) {
+        String feature = required;
+        if (feature.isEmpty() || level >= TieringImage.LEVEL) {
             return true;
         }
         if (!reported) {
             reported = true;
             LOG.error(
-                    "Ignoring controller {}: its release has no tiered storage, and the cluster is at {}={}. Upgrade it.",
+                    "Ignoring controller {}: its release has no {}, and the cluster is at {}=1. Upgrade it.",
                     peer,
-                    TieringImage.FEATURE,
-                    TieringImage.LEVEL);
+                    feature.equals(TieringImage.FEATURE) ? "tiered storage" : "schema validation",
+                    feature);
         }
         return false;
     }
@@ -65,26 +69,32 @@ public final class TieringLevelGuard {
     }
 
     void applied(ClusterImage image) {
-        enabled = FeatureLevels.hasTieredStorage(image);
+        required = FeatureLevels.hasTieredStorage(image)
+                ? TieringImage.FEATURE
+                : SchemaValidationLevel.isEnabled(image) ? SchemaValidationLevel.FEATURE : "";
     }
 
     void restored(List<MetadataRecord> snapshot) {
-        snapshotRequiresFeature = snapshot.stream().anyMatch(MetadataRecord::hasRequiredFeature);
+        requiredBySnapshot = snapshot.stream()
+                .filter(MetadataRecord::hasRequiredFeature)
+                .map(record -> record.getRequiredFeature().getName())
+                .findFirst()
+                .orElse("");
     }
 
     /** Whether the level has changed since the last snapshot, which decides whether an earlier release starts on this log. */
     boolean needsSnapshot() {
-        return enabled != snapshotRequiresFeature;
+        return !required.equals(requiredBySnapshot);
     }
 
     /** The records to add to the snapshot that is being taken: while the feature is on, one that stops earlier releases. */
     List<MetadataRecord> onSnapshot() {
-        snapshotRequiresFeature = enabled;
-        return enabled
+        requiredBySnapshot = required;
+        return !requiredBySnapshot.isEmpty()
                 ? List.of(MetadataRecord.newBuilder()
                         .setRequiredFeature(FeatureRecord.newBuilder()
-                                .setName(TieringImage.FEATURE)
-                                .setLevel(TieringImage.LEVEL))
+                                .setName(requiredBySnapshot)
+                                .setLevel(1))
                         .build())
                 : List.of();
     }

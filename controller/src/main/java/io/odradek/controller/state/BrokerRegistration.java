@@ -115,6 +115,7 @@ public record BrokerRegistration(
         try {
             validate(context);
             TieringFeature.validateRegistration(context.image(), brokerId, hasStore);
+            SchemaValidationFeature.validateRegistration(context.image(), brokerId, incarnationId);
         } catch (ItemRejectedException rejection) {
             return Decision.reply(new Reply(rejection.error(), -1, -1, List.of()));
         }
@@ -177,6 +178,7 @@ public record BrokerRegistration(
         records.add(ImageRecords.broker(new BrokerImage(
                 brokerId, epoch, incarnationId, endpoints, rack, true, false, logDirs, clampedOffsets)));
         records.addAll(TieringFeature.onRegistration(context.image(), brokerId, epoch, hasStore));
+        records.addAll(SchemaValidationFeature.onRegistration(context.image()));
         return attached(context, records, epoch, reconciliation.warnings(missingDirs))
                 .andThen(sessions -> sessions.reported().onRegistered(brokerId, context.nowMs()));
     }

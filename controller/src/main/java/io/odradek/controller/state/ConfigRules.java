@@ -17,6 +17,7 @@ import io.odradek.config.UnknownConfigKeys;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.control.metadata.MetadataRecord;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -115,11 +116,12 @@ final class ConfigRules {
     static List<MetadataRecord> validateTopic(
             CommandContext context, ClusterImage image, String topic, Map<String, String> configs)
             throws ItemRejectedException {
-        List<MetadataRecord> feature = TieredTopicRules.validate(context, image, topic, configs);
+        List<MetadataRecord> features = new ArrayList<>(TieredTopicRules.validate(context, image, topic, configs));
+        features.addAll(SchemaValidationFeature.validateTopic(context, image, topic, configs));
         requireNotGreater(topic, configs, TopicKeys.LOCAL_RETENTION_MS, TopicKeys.RETENTION_MS);
         requireNotGreater(topic, configs, TopicKeys.LOCAL_RETENTION_BYTES, TopicKeys.RETENTION_BYTES);
         requireNotGreater(topic, configs, TopicKeys.COMPACTION_LAG_MIN_MS, TopicKeys.COMPACTION_LAG_MAX_MS);
-        return feature;
+        return features;
     }
 
     /** Validates a group's resulting configs against the broker bounds in {@code staticConfigs}. */

@@ -47,19 +47,24 @@ final class TieringFeature {
                     "Brokers %s have no tiered storage: restart them on this release with %s=true, or unregister those that are gone."
                             .formatted(brokers, SYSTEM_ENABLE));
         }
-        // A controller that has not been heard from is known by the registration of the broker in its process.
-        List<Integer> controllers = context.voterTieringLevels().get().entrySet().stream()
-                .filter(voter -> voter.getValue().isPresent()
-                        ? voter.getValue().getAsInt() < TieringImage.LEVEL
-                        : !image.brokers().containsKey(voter.getKey()))
-                .map(Map.Entry::getKey)
-                .sorted()
-                .toList();
+        List<Integer> controllers = outdatedControllers(context);
         return controllers.isEmpty()
                 ? Optional.empty()
                 : Optional.of(
                         "Controllers %s are unreachable, or run a release without tiered storage: start them on this release."
                                 .formatted(controllers));
+    }
+
+    /** The voters that run, or may run, a release from before tiered storage and schema validation. */
+    static List<Integer> outdatedControllers(CommandContext context) {
+        // A controller that has not been heard from is known by the registration of the broker in its process.
+        return context.voterTieringLevels().get().entrySet().stream()
+                .filter(voter -> voter.getValue().isPresent()
+                        ? voter.getValue().getAsInt() < TieringImage.LEVEL
+                        : !context.image().brokers().containsKey(voter.getKey()))
+                .map(Map.Entry::getKey)
+                .sorted()
+                .toList();
     }
 
     /**

@@ -5,6 +5,7 @@ import io.odradek.controller.image.BrokerImage;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.FeatureLevels;
 import io.odradek.controller.image.ImageRecords;
+import io.odradek.controller.image.SchemaValidationLevel;
 import io.odradek.controller.image.SecurityLevel;
 import io.odradek.controller.image.TieringImage;
 import io.odradek.wire.api.ErrorCode;
@@ -49,6 +50,8 @@ public record UpdateFeatures(List<Item> features, boolean validateOnly) {
                 if (item.level() != currentLevel) {
                     if (item.name().equals(SecurityLevel.FEATURE)) {
                         validateSecurityLevel(item.level(), context.image());
+                    } else if (item.name().equals(SchemaValidationLevel.FEATURE)) {
+                        SchemaValidationFeature.validateUpdate(context, item.level());
                     }
                     records.addAll(
                             item.name().equals(TieringImage.FEATURE)

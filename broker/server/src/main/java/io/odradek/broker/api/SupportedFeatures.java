@@ -2,6 +2,7 @@ package io.odradek.broker.api;
 
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.FeatureLevels;
+import io.odradek.controller.image.SchemaValidationLevel;
 import io.odradek.controller.image.TieringImage;
 import java.util.List;
 
@@ -16,15 +17,14 @@ final class SupportedFeatures {
                     e.getKey(), (short) e.getValue().min(), (short) e.getValue().max()))
             .toList();
 
-    private static final List<Range> WITHOUT_TIERING = ALL.stream()
-            .filter(range -> !range.name().equals(TieringImage.FEATURE))
-            .toList();
-
-    /** Tiered storage is listed only if some broker has an object store. */
+    /** Tiered storage is listed only if some broker has an object store, and schema validation only while it is on. */
     static List<Range> of(ClusterImage image) {
-        return FeatureLevels.hasTieredStorage(image)
-                        || !image.tiering().supportingBrokers().isEmpty()
-                ? ALL
-                : WITHOUT_TIERING;
+        boolean tiering = FeatureLevels.hasTieredStorage(image)
+                || !image.tiering().supportingBrokers().isEmpty();
+        boolean validation = SchemaValidationLevel.isEnabled(image);
+        return ALL.stream()
+                .filter(range -> tiering || !range.name().equals(TieringImage.FEATURE))
+                .filter(range -> validation || !range.name().equals(SchemaValidationLevel.FEATURE))
+                .toList();
     }
 }

@@ -69,6 +69,7 @@ import io.odradek.config.TieredStorageKeys;
 import io.odradek.config.TopicConfigs;
 import io.odradek.controller.image.BrokerImage;
 import io.odradek.controller.image.CoordinatorTopics;
+import io.odradek.controller.image.SchemaValidationLevel;
 import io.odradek.log.io.Disk;
 import io.odradek.log.shard.Shard;
 import io.odradek.wire.coordinator.CoordinatorRecord;
@@ -162,7 +163,8 @@ public final class BrokerCore {
         this.plan = plan;
         this.identity = identity;
         this.env = env;
-        this.incarnationId = BrokerClientIds.incarnation(KafkaUuid.random(env.random()));
+        this.incarnationId =
+                SchemaValidationLevel.declaringSupport(BrokerClientIds.incarnation(KafkaUuid.random(env.random())));
         this.peers = env.peers().withClientId(BrokerClientIds.of(plan.nodeId(), incarnationId));
         this.metadataFollower = new MetadataFollower(
                 env.control(),

@@ -33,7 +33,10 @@ public final class FeatureLevels {
             new Range(0, SecurityLevel.STRICT),
             // Specific to Odradek. 1: topics can be tiered, and every broker has an object store.
             TieringImage.FEATURE,
-            new Range(0, TieringImage.LEVEL)));
+            new Range(0, TieringImage.LEVEL),
+            // Specific to Odradek: see SchemaValidationLevel.
+            SchemaValidationLevel.FEATURE,
+            new Range(0, SchemaValidationLevel.LEVEL)));
 
     public static boolean hasTieredStorage(ClusterImage image) {
         return image.features().getOrDefault(TieringImage.FEATURE, 0) >= TieringImage.LEVEL;

@@ -17,7 +17,8 @@ record MirrorSettings(Properties file) {
     /**
      * The topic configs that MirrorMaker excludes by default, plus those that Kafka 4 has removed: a single unknown key
      * makes topic creation fail. So does tiering if the target has no object store, and switching it off on the source
-     * must not delete the target's remote records.
+     * must not delete the target's remote records. Schema validation would stop the mirror at the first record that
+     * predates it, or whose schema the target does not have yet.
      */
     private static final String EXCLUDED = String.join(
             ",",
@@ -32,7 +33,11 @@ record MirrorSettings(Properties file) {
             "remote.storage.enable",
             "remote.log.copy.disable",
             "remote.log.delete.on.disable",
-            "remote.copy.max.age.ms");
+            "remote.copy.max.age.ms",
+            "confluent.(key|value).schema.validation",
+            "confluent.(key|value).subject.name.strategy",
+            "confluent.schema.validation.context.name",
+            "schema.validation..*");
 
     List<String> clusters() {
         return Arrays.stream(file.getProperty("clusters", "").split(","))

@@ -23,6 +23,9 @@ final class FeatureCatalog {
     /** Specific to Odradek. The controller raises it when the first topic is tiered. */
     private static final String TIERED_STORAGE_VERSION = "tiered.storage.version";
 
+    /** Specific to Odradek. The controller raises it when the first topic is validated. */
+    private static final String SCHEMA_VALIDATION_VERSION = "schema.validation.version";
+
     /** The features that a new cluster can start with at any level. */
     static final List<String> SELECTABLE =
             List.of("group.version", "share.version", "streams.version", "transaction.version");
@@ -143,6 +146,13 @@ final class FeatureCatalog {
                 }
                 return;
             }
+            if (name.equals(SCHEMA_VALIDATION_VERSION)) {
+                if (level != 0) {
+                    throw new CommandException(
+                            "A new cluster has schema.validation.version=0. The controller raises it when the first topic gets schema validation.");
+                }
+                return;
+            }
             if (name.equals(SECURITY_VERSION)) {
                 if (level != 1) {
                     throw new CommandException(
@@ -168,7 +178,10 @@ final class FeatureCatalog {
             return "%s (%s) has no dependencies."
                     .formatted(label, metadataLevel(level).name());
         }
-        if ((name.equals(SECURITY_VERSION) || name.equals(TIERED_STORAGE_VERSION)) && level <= 1) {
+        if ((name.equals(SECURITY_VERSION)
+                        || name.equals(TIERED_STORAGE_VERSION)
+                        || name.equals(SCHEMA_VALIDATION_VERSION))
+                && level <= 1) {
             return label + " has no dependencies.";
         }
         Feature feature = feature(name).orElseThrow(() -> new CommandException("Unknown feature: " + name));

@@ -62,6 +62,10 @@ public final class OdradekOnlyConfigs {
         return ": Apache Kafka has no such setting"
                 + switch (key) {
                     case "delivery.delay.ms" -> ", and delivers all records at once";
+                    case "confluent.key.schema.validation",
+                            "confluent.value.schema.validation",
+                            "schema.validation.key.payload",
+                            "schema.validation.value.payload" -> ", and does not validate records";
                     case FLUSH_POLICY -> ", and acknowledges records without an fsync";
                     default -> "";
                 };

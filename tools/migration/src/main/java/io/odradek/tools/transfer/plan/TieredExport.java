@@ -76,7 +76,9 @@ final class TieredExport {
 
     /** Apache Kafka refuses to start with a feature that it does not know, whatever its level. */
     static boolean isFeature(MetadataRecord record) {
-        return record.hasRequiredFeature() || record.getFeature().getName().equals("tiered.storage.version");
+        return record.hasRequiredFeature()
+                || record.getFeature().getName().equals("tiered.storage.version")
+                || record.getFeature().getName().equals("schema.validation.version");
     }
 
     private static boolean isMetadata(ConfigRecord setting) {
