@@ -36,10 +36,13 @@ final class RecompressionQueue {
         this.conversions = conversions;
     }
 
+    boolean hasWaiting(PartitionKey key) {
+        return !queues.isEmpty() && queues.containsKey(key);
+    }
+
     /** Whether the records need decompression, or must queue behind earlier ones that do. */
     boolean mustHandle(PartitionKey key, ByteBuffer records, TopicSettings topic) {
-        return (!queues.isEmpty() && queues.containsKey(key))
-                || Repacking.isNeeded(records, topic.log().rules(), topic.compression());
+        return hasWaiting(key) || Repacking.isNeeded(records, topic.log().rules(), topic.compression());
     }
 
     /**

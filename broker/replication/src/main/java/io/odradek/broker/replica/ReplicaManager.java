@@ -32,6 +32,7 @@ import io.odradek.broker.replica.store.StartupRecovery;
 import io.odradek.broker.replica.throttle.ReplicationQuotas;
 import io.odradek.broker.tier.PartitionTier;
 import io.odradek.broker.tier.TierServices;
+import io.odradek.broker.validation.SchemaValidation;
 import io.odradek.common.history.HistorySink;
 import io.odradek.config.LogKeys;
 import io.odradek.config.ReplicationKeys;
@@ -287,6 +288,11 @@ public final class ReplicaManager implements MetadataListener {
             ShardReplicas shardReplicas = replicas.get(i);
             shards.shard(i).execute(() -> work.accept(shardReplicas));
         }
+    }
+
+    /** Until this is called, batches for validated topics fail with a retriable error. */
+    public void startValidation(SchemaValidation validation) {
+        onEachShard(shardReplicas -> shardReplicas.startValidation(validation));
     }
 
     /** The executor for format conversion and recompression. Thread-safe. */

@@ -44,6 +44,7 @@ import io.odradek.broker.replica.store.LogStore;
 import io.odradek.broker.replica.throttle.ReplicationQuotas;
 import io.odradek.broker.tier.PartitionTier;
 import io.odradek.broker.tier.read.RemoteWaiter;
+import io.odradek.broker.validation.SchemaValidation;
 import io.odradek.config.TopicConfigs;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.PartitionImage;
@@ -80,6 +81,7 @@ public final class ShardReplicas {
     private final ShardMaintenance maintenance;
     private final Map<String, LeadershipListener> leadershipListeners = new HashMap<>();
     private final ShardTraffic traffic = new ShardTraffic();
+    private final ProduceValidation validation;
     private final RecompressionQueue recompression;
     private final ReplicaFetcherManager fetchers;
     private final SegmentRepairer repairs;
@@ -123,6 +125,7 @@ public final class ShardReplicas {
                 new OpenLogCache(loop, settings.openLogsMax()),
                 new IdleReplicaSweeper(loop, settings.idle()),
                 new ShardCompactionCandidates(loop));
+        this.validation = new ProduceValidation(loop, traffic, this::appendValidated);
         this.recompression = new RecompressionQueue(loop, conversions);
         // Responses on a connection arrive in order, so calls that wait for replication get their own connections and
         // do not block the others.
@@ -185,6 +188,10 @@ public final class ShardReplicas {
         leadershipListeners.put(topic, listener);
     }
 
+    void startValidation(SchemaValidation shared) {
+        validation.start(shared);
+    }
+
     void addTierInitializer(BiConsumer<HostedPartition, PartitionTier> initializer) {
         tiers.addInitializer(initializer);
     }
@@ -208,18 +215,41 @@ public final class ShardReplicas {
         int consumed = 0;
         for (ShardAppendRequest.Item item : batch.items()) {
             @Nullable AssignedPartition assigned = partitions.get(item.key());
-            if (assigned != null && recompression.mustHandle(item.key(), item.records(), assigned.settings)) {
-                recompression.recompress(
-                        item.key(),
-                        item.records(),
-                        assigned.settings,
-                        outcome -> appendRecompressed(batch, item, outcome));
+            if (assigned == null || !validation.mustHandle(item.key(), assigned)) {
+                consumed += recompressAndAppend(batch, item, assigned, true) ? 1 : 0;
+            } else if (assigned.hosted != null && assigned.hosted.replica().isLeader()) {
+                validation.submit(batch, item, assigned);
             } else {
-                consumed += append(batch, item, assigned) ? 1 : 0;
+                // Fails at once. In a queue, it could wait until this broker leads, and be written unchecked.
+                consumed += appendNow(batch, item, assigned) ? 1 : 0;
             }
         }
         batch.markConsumed(consumed);
         batch.startTimer(context.loop());
+    }
+
+    private void appendValidated(ShardAppendRequest batch, ShardAppendRequest.Item item, boolean needsRepacking) {
+        if (recompressAndAppend(batch, item, partitions.get(item.key()), needsRepacking)) {
+            batch.markConsumed(1);
+        }
+        batch.startTimer(context.loop());
+    }
+
+    /** Returns whether the records' buffer can be released. */
+    private boolean recompressAndAppend(
+            ShardAppendRequest batch,
+            ShardAppendRequest.Item item,
+            @Nullable AssignedPartition assigned,
+            boolean needsRepacking) {
+        if (assigned == null
+                || !(needsRepacking
+                        ? recompression.mustHandle(item.key(), item.records(), assigned.settings)
+                        : recompression.hasWaiting(item.key()))) {
+            return append(batch, item, assigned);
+        }
+        recompression.recompress(
+                item.key(), item.records(), assigned.settings, outcome -> appendRecompressed(batch, item, outcome));
+        return false;
     }
 
     /** Returns whether the records' buffer can be released. */
@@ -259,9 +289,22 @@ public final class ShardReplicas {
 
     /**
      * Writes a transaction marker, which is completed or waits for replication like an append. It does not overtake
-     * delayed batches, which could otherwise become part of their producer's next transaction.
+     * batches that are delayed or being validated, which could otherwise become part of their producer's next
+     * transaction.
      */
     public void writeMarker(PartitionKey key, TxnMarkerRequest marker, ShardAppendRequest batch, int index) {
+        if (!validation.hasWaiting(key)) {
+            writeMarkerAfterDelayed(key, marker, batch, index);
+            return;
+        }
+        validation.runAfterWaiting(key, () -> {
+            writeMarkerAfterDelayed(key, marker, batch, index);
+            batch.startTimer(context.loop());
+        });
+    }
+
+    private void writeMarkerAfterDelayed(
+            PartitionKey key, TxnMarkerRequest marker, ShardAppendRequest batch, int index) {
         if (!delayedAppends.hasWaiting(key)) {
             writeMarkerNow(key, marker, batch, index);
             return;

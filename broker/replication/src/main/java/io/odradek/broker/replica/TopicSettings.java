@@ -2,11 +2,13 @@ package io.odradek.broker.replica;
 
 import io.odradek.broker.replica.throttle.ThrottledReplicas;
 import io.odradek.broker.tier.TopicTierSettings;
+import io.odradek.broker.validation.TopicValidation;
 import io.odradek.config.ReplicationKeys;
 import io.odradek.config.ResourceKey;
 import io.odradek.config.TopicConfigs;
 import io.odradek.config.TopicKeys;
 import io.odradek.controller.image.ClusterImage;
+import io.odradek.controller.image.ConfigResource;
 import io.odradek.log.batch.BatchRules;
 import io.odradek.log.batch.Compression;
 import io.odradek.log.batch.Packing;
@@ -24,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param compaction null if the topic is not compacted
  * @param deliveryDelayMs how long after its append a record becomes visible to consumers
+ * @param validation null if the topic has no schema validation
  */
 record TopicSettings(
         LogConfig log,
@@ -36,7 +39,8 @@ record TopicSettings(
         long deliveryDelayMs,
         long flushMessages,
         long flushMs,
-        TopicTierSettings tier) {
+        TopicTierSettings tier,
+        @Nullable TopicValidation validation) {
 
     /** Reads the effective values for one topic as of one image. */
     record Source(TopicConfigs configs) {
@@ -78,7 +82,8 @@ record TopicSettings(
                     delayMs,
                     value(image, topic, TopicKeys.FLUSH_MESSAGES),
                     value(image, topic, TopicKeys.FLUSH_MS),
-                    TopicTierSettings.of(configs, image, topic, retention, compaction));
+                    TopicTierSettings.of(configs, image, topic, retention, compaction),
+                    TopicValidation.of(image.configsOf(ConfigResource.topic(topic))));
         }
 
         private CleanRules compaction(ClusterImage image, String topic) {

@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicIntegerFieldUpdater;
 import java.util.concurrent.atomic.AtomicReferenceArray;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -144,8 +145,12 @@ final class ProduceCall implements AppendResultSink {
                 .logStartOffset(result.logStartOffset())
                 .errorMessage(result.message());
         if (!result.invalidRecords().isEmpty()) {
-            response.recordErrors(result.invalidRecords().stream()
-                    .map(at -> new BatchIndexAndErrorMessage(at, result.message()))
+            response.recordErrors(IntStream.range(0, result.invalidRecords().size())
+                    .mapToObj(i -> new BatchIndexAndErrorMessage(
+                            result.invalidRecords().get(i),
+                            result.recordMessages().isEmpty()
+                                    ? result.message()
+                                    : result.recordMessages().get(i)))
                     .toList());
         }
         if (result.error() == ErrorCode.NOT_LEADER_OR_FOLLOWER

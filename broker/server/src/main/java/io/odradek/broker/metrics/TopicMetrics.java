@@ -3,6 +3,7 @@ package io.odradek.broker.metrics;
 import io.odradek.broker.replica.ReplicaManager;
 import io.odradek.broker.replica.stats.ShardTraffic;
 import io.odradek.broker.replica.stats.TopicTraffic.Totals;
+import io.odradek.broker.replica.stats.ValidationCounts;
 import io.prometheus.metrics.model.registry.MultiCollector;
 import io.prometheus.metrics.model.snapshots.Labels;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
@@ -13,9 +14,9 @@ import java.util.function.ToLongFunction;
 
 /** Metrics for produce, fetch and replication traffic, in total and for each topic that has any. Thread-safe. */
 public final class TopicMetrics implements MultiCollector {
-    private record Traffic(Totals all, Map<String, Totals> topics) {
+    private record Traffic(Totals all, Map<String, Totals> topics, Map<String, ValidationCounts> validation) {
         static Traffic of(ShardTraffic shard) {
-            return new Traffic(shard.totals(), shard.byTopic());
+            return new Traffic(shard.totals(), shard.byTopic(), shard.validationByTopic());
         }
     }
 
@@ -31,7 +32,12 @@ public final class TopicMetrics implements MultiCollector {
     public MetricSnapshots collect() {
         List<Traffic> shards = ScrapeTimeout.await(replicas.gather(part -> Traffic.of(part.traffic())), List.of());
         Map<Labels, Totals> totals = new HashMap<>();
+        Map<Labels, ValidationCounts> validation = new HashMap<>();
         for (Traffic shard : shards) {
+            shard.validation.forEach((topic, counts) -> validation
+                    .computeIfAbsent(
+                            topic.isEmpty() ? Labels.EMPTY : Labels.of("topic", topic), _ -> new ValidationCounts())
+                    .add(counts));
             totals.merge(Labels.EMPTY, shard.all, Totals::plus);
             shard.topics.forEach(
                     (topic, topicSums) -> totals.merge(Labels.of("topic", topic), topicSums, Totals::plus));
@@ -62,6 +68,9 @@ public final class TopicMetrics implements MultiCollector {
         count(metrics, "replicationbytesin", "Bytes fetched from leaders", totals, Totals::replicationBytesIn);
         count(metrics, "replicationbytesout", "Bytes sent to followers", totals, Totals::replicationBytesOut);
 
+        if (!forJmx) {
+            ValidationMetrics.add(metrics, validation);
+        }
         return metrics.snapshots();
     }
 

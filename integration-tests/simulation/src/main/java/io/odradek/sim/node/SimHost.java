@@ -6,6 +6,7 @@ import io.odradek.broker.config.BrokerConfig;
 import io.odradek.broker.config.NodeTopology;
 import io.odradek.broker.replica.HostLimits;
 import io.odradek.broker.replica.partition.IdleSettings;
+import io.odradek.broker.validation.SchemaValidation;
 import io.odradek.common.history.HistorySink;
 import io.odradek.common.objectstore.ObjectStore;
 import io.odradek.config.TieredStorageKeys;
@@ -44,6 +45,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.UUID;
 import java.util.concurrent.Executor;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -72,6 +74,7 @@ public final class SimHost {
     private final Drives drives;
     private final Set<UUID> incarnations = new HashSet<>();
     private IdleSettings idle = IdleSettings.DEFAULT;
+    private @Nullable BiFunction<Shard, Executor, SchemaValidation> validation;
     private int maintenanceHolds;
     private long ioNanosMax;
     private long ioDelayNanos;
@@ -93,6 +96,11 @@ public final class SimHost {
     /** Sets when its replicas are deactivated, from the next start on. */
     public void setIdleSettings(IdleSettings settings) {
         idle = settings;
+    }
+
+    /** Gives its broker schema validation from the next start on. The factory gets the control event loop and two threads. */
+    public void setValidation(BiFunction<Shard, Executor, SchemaValidation> factory) {
+        validation = factory;
     }
 
     /** Chooses the {@link #setIdleSettings idle settings} by the seed of a run. */
@@ -454,6 +462,9 @@ public final class SimHost {
                             config.get(TieredStorageKeys.SYSTEM_ENABLE) ? openStore() : null));
             broker = opened;
             incarnations.add(opened.incarnationId());
+            if (validation != null) {
+                opened.replicas().startValidation(validation.apply(control, io(2)));
+            }
 
             var port = new SimKafkaPort(AccessControl.around(opened, config, control::nanoTime), shards);
             var caughtUp = MetadataCatchUp.of(opened.view(), id(), opened.incarnationId());

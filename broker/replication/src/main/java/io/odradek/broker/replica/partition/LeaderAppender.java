@@ -115,9 +115,20 @@ public final class LeaderAppender {
                             ErrorCode.POLICY_VIOLATION, message, replica.leader(), replica.leaderEpoch()));
         } else if (shared.unknownProducers().mustRetry(key, item.records(), log::lastSequence)) {
             batch.complete(item.index(), errorResult(ErrorCode.NOT_LEADER_OR_FOLLOWER));
+        } else if (item.refusal() != null && !log.isDuplicate(item.records())) {
+            refuse(batch, item, item.refusal());
         } else {
             write(batch, item);
         }
+    }
+
+    private void refuse(ShardAppendRequest batch, ShardAppendRequest.Item item, PartitionAppendResult refusal) {
+        traffic.rejected(refusal.error(), item.records().remaining());
+        if (refusal.error() == ErrorCode.NOT_ENOUGH_REPLICAS || refusal.error() == ErrorCode.CORRUPT_MESSAGE) {
+            // The producer will retry it, so its later batches must not get ahead.
+            shared.unknownProducers().onRejected(key, item.records(), log::lastSequence);
+        }
+        batch.complete(item.index(), refusal);
     }
 
     private void write(ShardAppendRequest batch, ShardAppendRequest.Item item) {

@@ -15,10 +15,21 @@ import org.jspecify.annotations.Nullable;
  * connection's thread fills it and hands it over; from then on it is confined to that event loop.
  */
 public final class ShardAppendRequest {
-    /** One partition's records. */
-    public record Item(int index, PartitionKey key, ByteBuffer records) {
+    /** Bounds the size of a response that rejects many batches. */
+    private static final int RECORD_ERRORS_MAX = 1_000;
+
+    /**
+     * One partition's records.
+     *
+     * @param refusal if not null, they must not be written, and this is their result unless the log already has them
+     */
+    public record Item(
+            int index,
+            PartitionKey key,
+            ByteBuffer records,
+            @Nullable PartitionAppendResult refusal) {
         public Item with(ByteBuffer replacement) {
-            return new Item(index, key, replacement);
+            return new Item(index, key, replacement, refusal);
         }
     }
 
@@ -55,6 +66,7 @@ public final class ShardAppendRequest {
     private final List<PendingAck> waiting = new ArrayList<>(1);
     private boolean conditional;
     private long expectedEnd;
+    private int recordErrors;
     private int unconsumed;
     private int pendingCount;
     private boolean delayed;
@@ -89,7 +101,7 @@ public final class ShardAppendRequest {
     }
 
     public void add(int index, PartitionKey key, ByteBuffer records) {
-        items.add(new Item(index, key, records));
+        items.add(new Item(index, key, records, null));
         unconsumed++;
     }
 
@@ -97,7 +109,17 @@ public final class ShardAppendRequest {
         return items;
     }
 
-    short acks() {
+    /** Returns the item with this refusal. */
+    public Item refuse(Item item, PartitionAppendResult refusal) {
+        recordErrors += refusal.invalidRecords().size();
+        return new Item(
+                item.index,
+                item.key,
+                item.records,
+                recordErrors > RECORD_ERRORS_MAX ? refusal.withoutRecordErrors() : refusal);
+    }
+
+    public short acks() {
         return acks;
     }
 
@@ -145,7 +167,7 @@ public final class ShardAppendRequest {
     }
 
     /** Notes that an item waits to be appended, which counts towards the timeout. Returns the time that is left. */
-    long startDelay(Shard shard) {
+    public long startDelay(Shard shard) {
         if (!delayed) {
             delayed = true;
             delayedSinceNanos = shard.nanoTime();

@@ -67,6 +67,10 @@ public final class TopicTraffic {
     /** The number of the topic's partitions on this event loop. */
     int partitions;
 
+    /** Null until one of the topic's batches was validated. */
+    @Nullable
+    ValidationCounts validation;
+
     /**
      * @param all the total, which is incremented too
      */
