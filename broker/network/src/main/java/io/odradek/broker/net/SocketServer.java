@@ -54,6 +54,8 @@ public final class SocketServer implements AutoCloseable {
      */
     private static final long MAX_CLOSE_DELAY_NANOS = 1_000_000_000;
 
+    private static final String IP_RATE_EXCEEDED = "the connection_creation_rate quota of its address is exceeded";
+
     /** Linux's EADDRINUSE as Netty reports it. Only the native transport provides error numbers. */
     private static final int ADDRESS_IN_USE = -98;
 
@@ -97,6 +99,24 @@ public final class SocketServer implements AutoCloseable {
     /** Sets the broker-wide and per-IP connection limits. Existing connections stay open. */
     public void limitConnections(int max, int maxPerAddress) {
         limits.update(max, maxPerAddress);
+    }
+
+    /**
+     * Applies the per-IP limits to a connection that another server of this node has accepted. If admitted, it counts
+     * until {@link #externalConnectionClosed}.
+     */
+    public boolean admitExternalConnection(InetAddress address, String listener) {
+        String exceeded = ipRateQuota.recordConnection(address, System.nanoTime()) > 0
+                ? IP_RATE_EXCEEDED
+                : limits.tryOpen(address, listener);
+        if (!exceeded.isEmpty()) {
+            context.rejected(address.getHostAddress() + " at " + listener, exceeded);
+        }
+        return exceeded.isEmpty();
+    }
+
+    public void externalConnectionClosed(InetAddress address, String listener) {
+        limits.closed(address, listener);
     }
 
     /** Limits of one listener, which apply in addition to those of the broker. */
@@ -290,7 +310,7 @@ public final class SocketServer implements AutoCloseable {
         private void serve(SocketChannel channel, InetSocketAddress remote, ClientEndpoint peer, HandlerRegistry apis) {
             long throttleNanos = ipRateQuota.recordConnection(remote.getAddress(), System.nanoTime());
             if (throttleNanos > 0) {
-                context.rejected(peer, "the connection_creation_rate quota of its address is exceeded");
+                context.rejected(peer, IP_RATE_EXCEEDED);
                 channel.config().setAutoRead(false);
                 Runnable close = () -> {
                     var _ = channel.close();

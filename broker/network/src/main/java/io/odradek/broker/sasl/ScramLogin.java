@@ -23,6 +23,7 @@ public final class ScramLogin implements SaslLogin {
     private final String user;
     private final String password;
     private final RandomGenerator random;
+    private final String extensions;
 
     /** Caches the last salted password, which takes thousands of hashes to compute. */
     private volatile @Nullable Salted salted;
@@ -30,6 +31,16 @@ public final class ScramLogin implements SaslLogin {
     private record Salted(ByteString salt, int iterations, ByteString password) {}
 
     public ScramLogin(ScramHash hash, String user, String password, RandomGenerator random) {
+        this(hash, user, password, random, "");
+    }
+
+    /** Logs in with the id and the base64 HMAC of a delegation token (KIP-48). */
+    public static ScramLogin ofToken(ScramHash hash, String tokenId, String hmac, RandomGenerator random) {
+        return new ScramLogin(hash, tokenId, hmac, random, ",tokenauth=true");
+    }
+
+    private ScramLogin(ScramHash hash, String user, String password, RandomGenerator random, String extensions) {
+        this.extensions = extensions;
         this.hash = hash;
         this.user = user;
         this.password = password;
@@ -59,7 +70,7 @@ public final class ScramLogin implements SaslLogin {
         byte[] nonce = new byte[NONCE_BYTES];
         random.nextBytes(nonce);
         String name = user.replace("=", "=3D").replace(",", "=2C");
-        return new Exchange("n=%s,r=%s".formatted(name, ScramMechanism.base64(ByteString.copyFrom(nonce))));
+        return new Exchange(name, ScramMechanism.base64(ByteString.copyFrom(nonce)));
     }
 
     private ByteString salted(ByteString salt, int iterations) {
@@ -73,10 +84,12 @@ public final class ScramLogin implements SaslLogin {
 
     private final class Exchange implements Conversation {
         private final String first;
+        private final String nonce;
         private @Nullable String expected;
 
-        Exchange(String first) {
-            this.first = first;
+        Exchange(String name, String nonce) {
+            this.first = "n=" + name + ",r=" + nonce + extensions;
+            this.nonce = nonce;
         }
 
         @Override
@@ -99,7 +112,6 @@ public final class ScramLogin implements SaslLogin {
 
         private String prove(String text) throws LoginFailedException {
             Matcher challenge = CHALLENGE.matcher(text);
-            String nonce = first.substring(first.indexOf(",r=") + 3);
             if (!challenge.matches()
                     || !challenge.group(1).startsWith(nonce)
                     || Integer.parseInt(challenge.group(3)) > ITERATIONS_MAX) {

@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
 import javax.security.auth.x500.X500Principal;
@@ -32,6 +33,8 @@ public final class KeyStoreReloader<T> {
     private final ContextFactory<T> factory;
     private final Set<String> ownPrincipals = ConcurrentHashMap.newKeySet();
     private volatile Loaded<T> loaded;
+
+    private final AtomicInteger generation = new AtomicInteger();
 
     /** Guarded by this. Differs from the loaded settings while its stores cannot be used. */
     private TlsSettings requestedSettings;
@@ -60,6 +63,20 @@ public final class KeyStoreReloader<T> {
 
     T current() {
         return loaded.context;
+    }
+
+    KeyMaterial material() {
+        return loaded.keys;
+    }
+
+    /** The number of reloads so far. */
+    public int generation() {
+        return generation.get();
+    }
+
+    /** The settings whose stores are in use. */
+    public TlsSettings settings() {
+        return loaded.settings;
     }
 
     /**
@@ -103,6 +120,7 @@ public final class KeyStoreReloader<T> {
             KeyMaterial.Files files = KeyMaterial.Files.read(requestedSettings, disk);
             if (!files.equals(loaded.keys.files()) || !requestedSettings.hasStoresOf(loaded.settings)) {
                 loaded = replacement(requestedSettings, files);
+                generation.incrementAndGet();
                 rememberOwnPrincipal();
                 LOG.info(
                         "Reloaded the TLS keystore and truststore ({}); new connections use them.",

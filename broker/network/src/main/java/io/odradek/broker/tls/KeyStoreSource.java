@@ -21,11 +21,11 @@ public record KeyStoreSource(String setting, String type, String location, Strin
     private static final int BYTES_MAX = 10 << 20;
 
     /** Whether a file or PEM text is configured. */
-    boolean isConfigured() {
+    public boolean isConfigured() {
         return !location.isEmpty() || !pem.isEmpty();
     }
 
-    boolean isPem() {
+    public boolean isPem() {
         return !pem.isEmpty() || type.equals("PEM");
     }
 

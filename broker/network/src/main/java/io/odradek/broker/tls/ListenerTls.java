@@ -84,6 +84,11 @@ public final class ListenerTls {
         return provider != SslProvider.JDK;
     }
 
+    /** Whether clients are asked for a certificate. */
+    public boolean requestsClientAuth() {
+        return settings.clientAuth() != ClientAuth.NONE;
+    }
+
     /** Whether every client must present a certificate. */
     public boolean requiresClientAuth() {
         return settings.requiresClientAuth();

@@ -81,13 +81,11 @@ public final class TlsConfigurer {
      */
     private Optional<TlsSettings> controllers() {
         String listener = plan.controllerListenerName();
-        boolean hasKeystore =
-                hasListenerValue(listener, TlsKeys.KEYSTORE) || hasListenerValue(listener, TlsKeys.KEYSTORE_KEY);
         return switch (protocol(listener)) {
             case "SSL" -> Optional.of(settings(listener, ClientAuth.REQUIRE, plan.controller()));
             case "SASL_SSL" -> Optional.of(settings(listener, clientAuth(listener), plan.controller()));
             case "PLAINTEXT" ->
-                plan.controller() && hasKeystore
+                plan.controller() && hasOwnKeystore(listener)
                         ? Optional.of(settings(listener, ClientAuth.REQUIRE, true))
                         : Optional.empty();
             default -> Optional.empty();
@@ -142,7 +140,17 @@ public final class TlsConfigurer {
 
     /** The web console's settings, which can be overridden as for a listener named CONSOLE. */
     public TlsSettings console() {
-        return settings("CONSOLE", ClientAuth.NONE, true);
+        return https("CONSOLE");
+    }
+
+    /** The settings of an HTTPS port, which can be overridden as for a listener of this name. */
+    public TlsSettings https(String name) {
+        return settings(name, ClientAuth.NONE, true);
+    }
+
+    /** Whether a keystore is set with the prefix of this listener. */
+    public boolean hasOwnKeystore(String listener) {
+        return hasListenerValue(listener, TlsKeys.KEYSTORE) || hasListenerValue(listener, TlsKeys.KEYSTORE_KEY);
     }
 
     public boolean encrypts(String listener) {

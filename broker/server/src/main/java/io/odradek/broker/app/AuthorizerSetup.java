@@ -2,6 +2,7 @@ package io.odradek.broker.app;
 
 import io.odradek.broker.authorizer.ApiGuards;
 import io.odradek.broker.authorizer.Authorizer;
+import io.odradek.broker.authorizer.HttpAuthorizer;
 import io.odradek.broker.authorizer.PluginAuthorizer;
 import io.odradek.broker.authorizer.ReplicaFetchGuard;
 import io.odradek.broker.config.BrokerConfig;
@@ -72,6 +73,14 @@ final class AuthorizerSetup {
         return ApiGuards.aroundController(
                 handlers,
                 new Authorizer(
+                        policy(config, _ -> false, ""), mode(config), metadata::current, plugin(config, plan, false)));
+    }
+
+    /** The authorizer of the HTTP listeners, whose callers are never brokers; null without one. */
+    static @Nullable HttpAuthorizer forHttp(BrokerConfig config, NodeTopology plan, MetadataView metadata) {
+        return config.get(AuthorizerKeys.CLASS_NAME).isEmpty()
+                ? null
+                : new HttpAuthorizer(new Authorizer(
                         policy(config, _ -> false, ""), mode(config), metadata::current, plugin(config, plan, false)));
     }
 

@@ -23,12 +23,15 @@ import io.odradek.broker.sasl.DelegationTokenCredentials;
 import io.odradek.broker.sasl.LoginSettings;
 import io.odradek.broker.sasl.SaslLogin;
 import io.odradek.broker.sasl.SaslMechanism;
+import io.odradek.broker.schemas.security.BrokerSecurity;
+import io.odradek.broker.schemas.security.KafkaListener;
 import io.odradek.broker.tls.ListenerTls;
 import io.odradek.common.history.HistorySink;
 import io.odradek.common.objectstore.ObjectStore;
 import io.odradek.config.AddressLimit;
 import io.odradek.config.ConfigException;
 import io.odradek.config.ConfigKey;
+import io.odradek.config.HostPort;
 import io.odradek.config.Listener;
 import io.odradek.config.NetKeys;
 import io.odradek.config.NodeKeys;
@@ -102,6 +105,7 @@ final class BrokerRole implements AutoCloseable {
     private final ClientQuotaManager quotas;
     private final IsrChangeMetrics isrChangeMetrics;
     private final MetadataCopyWriter metadataCopy;
+    private final CompletableFuture<Void> caughtUp;
 
     /**
      * Opens the log directories and the listeners, and starts registering with the controller.
@@ -178,8 +182,9 @@ final class BrokerRole implements AutoCloseable {
             core.view().addListener(new DynamicConfigUpdater(core.configs(), plan, io, port));
             core.view().addListener(new IpQuotaUpdater(port));
             KeystoreRotation rotation = nodeTls.rotation(core.view(), plan.nodeId());
-            port.holdConnectionsUntil(MetadataCatchUp.of(core.view(), plan.nodeId(), core.incarnationId())
-                    .thenCompose(_ -> rotation.applied()));
+            caughtUp = MetadataCatchUp.of(core.view(), plan.nodeId(), core.incarnationId())
+                    .thenCompose(_ -> rotation.applied());
+            port.holdConnectionsUntil(caughtUp);
             HandlerRegistry handlers = StaleMetadataHandler.around(
                     KeystoreChangeHandler.around(core.handlers(), rotation), this::hasCurrentMetadata);
             handlers = HistoryHandler.around(handlers, history.source(transport));
@@ -335,6 +340,33 @@ final class BrokerRole implements AutoCloseable {
                 listeners,
                 HostedTools.clientOverrides(config, file),
                 requiresSignIn);
+    }
+
+    /** What the listeners of the schema registry and the REST proxy are secured with. */
+    BrokerSecurity security() {
+        Map<String, String> addresses = new HashMap<>();
+        for (BrokerImage.Endpoint endpoint : endpoints()) {
+            addresses.put(endpoint.listener(), new HostPort(endpoint.host(), endpoint.port()).toString());
+        }
+        List<KafkaListener> listeners = plan.listeners().stream()
+                .map(Listener::name)
+                .map(name -> new KafkaListener(
+                        name,
+                        plan.protocols().getOrDefault(name, "PLAINTEXT"),
+                        addresses.getOrDefault(name, ""),
+                        logins(name),
+                        nodeTls.of(name)))
+                .toList();
+        return new BrokerSecurity(
+                config,
+                plan,
+                listeners,
+                AuthorizerSetup.forHttp(config, plan, core.view()),
+                quotas,
+                port,
+                this::access,
+                caughtUp::isDone,
+                disk);
     }
 
     /** The heartbeats of the event loops. */

@@ -20,9 +20,9 @@ import org.jspecify.annotations.Nullable;
  * total number. Immutable.
  */
 final class AclIndex {
-    private static final String WILDCARD = "*";
+    static final String WILDCARD = "*";
     private static final String WILDCARD_PRINCIPAL = "User:*";
-    private static final int DENY = 2;
+    static final int DENY = 2;
 
     /** The ACLs of one resource type. */
     private static final class ResourceAcls {
@@ -123,6 +123,11 @@ final class AclIndex {
                 || (name == null && allowsSome(principal, host, action.operation(), action.resource()));
     }
 
+    /** Whether any ACL that covers the resource satisfies the predicate. */
+    boolean anyMatch(AclResourceType resource, String name, Predicate<Acl> predicate) {
+        return aclsOf(resource).anyMatch(name, predicate);
+    }
+
     private ResourceAcls aclsOf(AclResourceType resource) {
         return Objects.requireNonNull(byResource.get(resource));
     }
@@ -151,7 +156,7 @@ final class AclIndex {
         return seen[0] ? AclResult.DENIED : AclResult.NO_ACLS;
     }
 
-    private boolean appliesTo(Acl acl, String principal, String host) {
+    boolean appliesTo(Acl acl, String principal, String host) {
         return (acl.principal().equals(principal) || acl.principal().equals(WILDCARD_PRINCIPAL))
                 && (acl.host().equals(WILDCARD) || acl.host().equals(host) || isInRange(host, acl));
     }

@@ -74,7 +74,11 @@ final class AuditLog {
     }
 
     void denied(RequestContext context, ApiKey key, List<AclAction> missing) {
-        String client = client(context);
+        denied(client(context), key.apiName(), missing);
+    }
+
+    /** @param request the name of a Kafka API or of an HTTP route */
+    void denied(String client, String request, List<AclAction> missing) {
         List<String> actions = missing.stream()
                 .limit(ITEMS_PER_LINE)
                 .map(AclAction::toString)
@@ -84,7 +88,7 @@ final class AuditLog {
             LOG.warn(
                     "{} {} to {}: {} {}{}.{}",
                     auditOnly ? "Would have refused" : "Refused",
-                    key.apiName(),
+                    request,
                     client,
                     reason,
                     String.join(", ", actions),
@@ -144,6 +148,10 @@ final class AuditLog {
     }
 
     private static String client(RequestContext context) {
-        return AuditText.word(context.principal()) + " at " + AuditText.word(context.clientHost());
+        return client(context.principal(), context.clientHost());
+    }
+
+    static String client(String principal, String host) {
+        return AuditText.word(principal) + " at " + AuditText.word(host);
     }
 }

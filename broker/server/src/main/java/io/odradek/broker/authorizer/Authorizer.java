@@ -67,6 +67,14 @@ public final class Authorizer {
         return plugin;
     }
 
+    Policy policy() {
+        return policy;
+    }
+
+    AclIndex acls(ClusterImage image) {
+        return indexes.of(image.access().acls());
+    }
+
     boolean isAuditOnly() {
         return mode == Mode.AUDIT_ONLY;
     }

@@ -5,26 +5,26 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** A bounded map that evicts the least recently used entry. Thread-safe: each operation holds the lock briefly. */
-final class LruMap<K, V> {
+public final class LruMap<K, V> {
     private final LinkedHashMap<K, V> entries = new LinkedHashMap<>(16, 0.75f, true);
     private final int sizeMax;
 
-    LruMap(int sizeMax) {
+    public LruMap(int sizeMax) {
         this.sizeMax = sizeMax;
     }
 
-    synchronized @Nullable V get(K key) {
+    public synchronized @Nullable V get(K key) {
         return entries.get(key);
     }
 
-    synchronized void put(K key, V value) {
+    public synchronized void put(K key, V value) {
         entries.put(key, value);
         if (entries.size() > sizeMax) {
             entries.pollFirstEntry();
         }
     }
 
-    synchronized V computeIfAbsent(K key, Supplier<V> create) {
+    public synchronized V computeIfAbsent(K key, Supplier<V> create) {
         @Nullable V value = entries.get(key);
         if (value == null) {
             value = create.get();
@@ -33,7 +33,7 @@ final class LruMap<K, V> {
         return value;
     }
 
-    synchronized void remove(K key) {
+    public synchronized void remove(K key) {
         entries.remove(key);
     }
 }

@@ -77,11 +77,16 @@ public final class PluginAuthorizer {
      */
     CompletableFuture<Map<AclAction, Boolean>> authorize(
             RequestContext context, ApiKey key, List<AclAction> required, boolean audited) {
+        return authorize(requester(context, key), required, audited);
+    }
+
+    CompletableFuture<Map<AclAction, Boolean>> authorize(
+            AuthorizerPlugin.Requester requester, List<AclAction> required, boolean audited) {
         List<AuthorizerPlugin.Action> actions = required.stream()
                 .map(action -> new AuthorizerPlugin.Action(
                         action.operation().code(), action.resource().code(), action.name(), audited))
                 .toList();
-        return plugin.authorize(requester(context, key), actions).handle((results, failure) -> {
+        return plugin.authorize(requester, actions).handle((results, failure) -> {
             boolean usable = failure == null && results.size() == required.size();
             Map<AclAction, Boolean> decided = new HashMap<>();
             for (int i = 0; i < required.size(); i++) {

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 public final class QuotaEnforcingHandler<Q extends Request> implements DelegatingHandler<Q> {
 
     /** One percent of a second, the unit of {@code request_percentage}. */
-    private static final double PERCENT_NANOS = 1e7;
+    static final double PERCENT_NANOS = 1e7;
 
     /**
      * Caps the throttle time for {@code request_percentage}, because request time is only an approximate measurement.

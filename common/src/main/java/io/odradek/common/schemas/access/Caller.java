@@ -4,4 +4,9 @@ package io.odradek.common.schemas.access;
 public interface Caller {
     /** The Kafka principal, such as {@code User:alice}. */
     String principal();
+
+    /** False once the password has changed, the user is deleted, or the token or certificate has expired. May block. */
+    default boolean isValid() {
+        return true;
+    }
 }

@@ -1,0 +1,25 @@
+package io.odradek.broker.schemas.security;
+
+import io.odradek.broker.authorizer.HttpRequester;
+import io.odradek.common.schemas.access.Caller;
+import io.odradek.common.schemas.access.Credentials;
+import java.util.function.BooleanSupplier;
+
+/**
+ * The caller of one request.
+ *
+ * @param credentials those that were checked
+ * @param recheck checks them again
+ */
+record HttpCaller(HttpRequester requester, Credentials credentials, LoginResult.Accepted login, BooleanSupplier recheck)
+        implements Caller {
+    @Override
+    public String principal() {
+        return requester.principal().toString();
+    }
+
+    @Override
+    public boolean isValid() {
+        return recheck.getAsBoolean();
+    }
+}
