@@ -2,8 +2,11 @@ package io.odradek.log.dir;
 
 import io.odradek.log.io.CaseSensitiveDisk;
 import io.odradek.log.io.Disk;
+import io.odradek.log.io.DiskFile;
+import io.odradek.log.io.WrappedDisk;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
@@ -11,23 +14,63 @@ import java.util.Locale;
 public final class LogDirCase {
     private LogDirCase() {}
 
-    /** Returns a disk on which all {@code logDirs} are case-sensitive: {@code disk} itself if they are already. */
+    /**
+     * Returns a disk on which all {@code logDirs} are case-sensitive: {@code disk} itself if they are already. A directory
+     * that cannot be probed fails on that disk, because topics whose names differ only in case might share its files.
+     */
     public static Disk caseSensitive(Disk disk, List<Path> logDirs) {
-        List<Path> folding = logDirs.stream()
-                .filter(directory -> ignoresCase(disk, directory))
-                .toList();
-        return folding.isEmpty() ? disk : new CaseSensitiveDisk(disk, folding);
+        List<Path> folding = new ArrayList<>();
+        Disk guarded = disk;
+        for (Path directory : logDirs) {
+            try {
+                if (ignoresCase(disk, directory)) {
+                    folding.add(directory);
+                }
+            } catch (IOException e) {
+                guarded = new FailedDirectoryDisk(guarded, directory, e);
+            }
+        }
+        return folding.isEmpty() ? guarded : new CaseSensitiveDisk(guarded, folding);
     }
 
-    private static boolean ignoresCase(Disk disk, Path directory) {
+    private static boolean ignoresCase(Disk disk, Path directory) throws IOException {
         Path probe = directory.resolve(MetaProperties.FILE_NAME.toUpperCase(Locale.ROOT));
-        try {
-            // A file that really has this name proves nothing. Windows compares paths without case, so compare text.
-            return disk.exists(probe)
-                    && disk.list(directory).stream().map(Path::toString).noneMatch(probe.toString()::equals);
-        } catch (IOException e) {
-            // The code that opens the directory reports the failure.
-            return false;
+        // A file that really has this name proves nothing. Windows compares paths without case, so compare text.
+        return disk.exists(probe)
+                && disk.list(directory).stream().map(Path::toString).noneMatch(probe.toString()::equals);
+    }
+
+    /** Repeats the probe's failure to the code that opens the directory, which takes it offline. */
+    private static final class FailedDirectoryDisk extends WrappedDisk {
+        private final Path failed;
+        private final IOException cause;
+
+        FailedDirectoryDisk(Disk disk, Path failed, IOException cause) {
+            super(disk);
+            this.failed = failed;
+            this.cause = cause;
+        }
+
+        private Path checked(Path path) throws IOException {
+            if (path.startsWith(failed)) {
+                throw new IOException("Failed to read the directory " + failed + ": " + cause, cause);
+            }
+            return path;
+        }
+
+        @Override
+        public DiskFile open(Path path, Mode mode) throws IOException {
+            return super.open(checked(path), mode);
+        }
+
+        @Override
+        public boolean exists(Path path) throws IOException {
+            return super.exists(checked(path));
+        }
+
+        @Override
+        public List<Path> list(Path directory) throws IOException {
+            return super.list(checked(directory));
         }
     }
 }
