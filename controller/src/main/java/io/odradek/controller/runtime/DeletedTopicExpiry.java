@@ -14,6 +14,9 @@ public final class DeletedTopicExpiry implements ControllerLoop.LeadershipListen
     private final ControllerLoop loop;
     private Shard.@Nullable Timer next;
 
+    /** Only a previous controller can have left orphans, so the search ends once it finds none. */
+    private boolean mayHaveOrphans;
+
     public DeletedTopicExpiry(Shard shard, ControllerLoop loop) {
         this.shard = shard;
         this.loop = loop;
@@ -22,6 +25,7 @@ public final class DeletedTopicExpiry implements ControllerLoop.LeadershipListen
 
     @Override
     public void onLeadershipGained(int term) {
+        mayHaveOrphans = true;
         check();
     }
 
@@ -39,7 +43,8 @@ public final class DeletedTopicExpiry implements ControllerLoop.LeadershipListen
         if (!loop.committed().deletedTopics().byId().isEmpty()) {
             purge();
         }
-        if (OrphanedUntieredStarts.existIn(loop.committed())) {
+        mayHaveOrphans = mayHaveOrphans && OrphanedUntieredStarts.existIn(loop.committed());
+        if (mayHaveOrphans) {
             loop.submit(OrphanedUntieredStarts.remove(), _ -> {});
         }
     }
