@@ -161,6 +161,12 @@ record RestoreReport(PrintWriter out, RestorePlan plan, RestoredGroups groups, b
         if (!plan.keepsAssignments()) {
             notes.add("the number of brokers differs, so replicas are assigned in turn, without regard to racks");
         }
+        if (userTopics()
+                .anyMatch(
+                        topic -> topic.name().equals("_schemas") && topic.logs().isEmpty())) {
+            notes.add("_schemas comes back empty: import the schemas with their ids before any client registers one,"
+                    + " or the ids in the restored records will name other schemas");
+        }
         if (plan.options().takeOver()) {
             notes.add("the new cluster deletes the objects and backups of %s: that cluster must never run again"
                     .formatted(BackupCatalog.name(plan.backup().index().getRoot())));

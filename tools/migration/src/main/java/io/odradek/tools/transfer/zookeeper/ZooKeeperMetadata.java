@@ -35,7 +35,7 @@ public final class ZooKeeperMetadata {
     /** Clients reject a leader whose epoch is below one they have seen, and the logs do not contain every epoch. */
     private static final int EPOCH_BUMP = 1_000_000;
 
-    private static final Set<String> INTERNAL = Set.of("__consumer_offsets", "__transaction_state");
+    private static final Set<String> ALWAYS_COMPACTED = Set.of("__consumer_offsets", "__transaction_state", "_schemas");
 
     private record HostedReplica(int node, StoredReplica log) {}
 
@@ -171,8 +171,9 @@ public final class ZooKeeperMetadata {
                             .addAllReplicas(replicas)
                             .build());
         });
-        boolean compacted = INTERNAL.contains(name) || logs.stream().anyMatch(held -> held.log.getCleanedTo() > 0);
-        if (!described.configs.topics.containsKey(name) && !INTERNAL.contains(name)) {
+        boolean compacted =
+                ALWAYS_COMPACTED.contains(name) || logs.stream().anyMatch(held -> held.log.getCleanedTo() > 0);
+        if (!described.configs.topics.containsKey(name) && !ALWAYS_COMPACTED.contains(name)) {
             findings.skipped()
                     .add("the configs of topic %s, which is not described: %s"
                             .formatted(
