@@ -26,6 +26,7 @@ import io.odradek.schemas.registry.store.SchemaStore;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -42,7 +43,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Methods block for up to {@link RegistrySettings#timeoutMs}, parse schemas on the caller's thread, and throw {@link
  * RegistryException}. Each sees every change that any node acknowledged before the call; {@link #schemaById} states the
- * one exception. Only {@link #index} and {@link #stats} never wait.
+ * one exception. Only {@link #index}, {@link #stats} and {@link #problem} never wait.
  *
  * <p>Subjects may name a context ({@link QualifiedSubject}). Versions may be {@link Versions#LATEST}. Lists are complete
  * and sorted, so that the caller can filter them by ACLs before it applies {@code offset} and {@code limit}. Only the
@@ -64,7 +65,7 @@ public final class SchemaRegistry implements AutoCloseable {
         this.rules = new RegistryRules(state, formats, settings);
         this.subjects = rules.subjects();
         this.ids = new IdQueries(state);
-        this.store = new SchemaStore(log, state, thread, settings.timeoutMs());
+        this.store = new SchemaStore(log, state, thread, settings.timeoutMs(), settings.limits().loadBytesMax());
         this.index = new SchemaIndex(state, rules, store);
     }
 
@@ -244,6 +245,11 @@ public final class SchemaRegistry implements AutoCloseable {
 
     public RegistryStats stats() {
         return state.stats();
+    }
+
+    /** Why {@code _schemas} cannot be read at present. */
+    public Optional<String> problem() {
+        return store.problem();
     }
 
     /** Fails the requests in flight, and stops the thread. */

@@ -30,7 +30,7 @@ final class SimulatedNode implements Shard {
 
     SimulatedNode(VirtualTime time, SchemaLog log) {
         this.time = time;
-        this.store = new SchemaStore(log, state, this, TIMEOUT_MS);
+        this.store = new SchemaStore(log, state, this, TIMEOUT_MS, Long.MAX_VALUE);
         store.start();
     }
 

@@ -5,6 +5,7 @@ import io.odradek.schemas.registry.model.QualifiedSubject;
 import io.odradek.schemas.registry.model.RegistryError;
 import io.odradek.schemas.registry.model.RegistryException;
 import io.odradek.schemas.registry.model.RegistryLimits;
+import io.odradek.schemas.registry.state.HeapEstimate;
 import io.odradek.schemas.registry.state.RegistryState;
 import io.odradek.schemas.registry.state.ScopeTable;
 import java.util.Set;
@@ -12,6 +13,7 @@ import java.util.regex.Pattern;
 
 /** Checks the names and the {@link RegistryLimits} of what a request would add. */
 final class Admission {
+    private static final int EXEMPT_SETTING_BYTES = 1024;
     private static final Pattern CONTEXT = Pattern.compile("\\.[A-Za-z0-9._-]{0,254}");
     private static final Set<String> RESERVED_NAMES = Set.of("__GLOBAL", "__EMPTY");
 
@@ -72,10 +74,10 @@ final class Admission {
         }
     }
 
-    /** The top-level scopes are exempt from the totals, so that a full registry can still be made read-only. */
+    /** Small settings of the top-level scopes are exempt from the totals, so that a full registry can still be made read-only. */
     void checkSetting(QualifiedSubject scope, LogRecord record, ScopeTable<?> table) {
         if (Scopes.isTopLevel(scope)) {
-            checkSize(record, record.sizeBytes());
+            checkSize(record, Math.max(table.sizeBytes(scope), EXEMPT_SETTING_BYTES));
             return;
         }
         checkSize(record, table.sizeBytes(scope));
@@ -92,10 +94,10 @@ final class Admission {
                     "The request needs a record of " + record.sizeBytes() + " bytes; the limit is "
                             + limits.recordBytesMax());
         }
-        int growth = record.sizeBytes() - replacedBytes;
-        if (growth > 0 && state.totalBytes() + growth > limits.totalBytesMax()) {
+        int growth = HeapEstimate.of(record) - replacedBytes;
+        if (growth > 0 && state.heapBytes() + growth > limits.totalBytesMax()) {
             throw full("The registry would exceed its limit of " + limits.totalBytesMax()
-                    + " bytes; delete some versions permanently");
+                    + " bytes of memory; delete some versions permanently, or raise schema.registry.state.max.bytes");
         }
     }
 

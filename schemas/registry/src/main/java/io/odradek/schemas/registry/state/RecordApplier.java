@@ -51,7 +51,7 @@ public final class RecordApplier {
             if (value == null) {
                 remove(key);
             } else if (!(key instanceof RecordKey.Ignored) && !lostRedpandaRace(keyFields, offset)) {
-                put(key, RecordReader.parse(value, "the value"), offset, record.sizeBytes());
+                put(key, RecordReader.parse(value, "the value"), offset, HeapEstimate.of(record));
             }
         } catch (RuntimeException e) {
             skip(offset, key, record, String.valueOf(e.getMessage()));
@@ -75,11 +75,11 @@ public final class RecordApplier {
             case RecordKey.DeleteSubject(QualifiedSubject subject) ->
                 softDelete(subject, RecordReader.deletedUpTo(value));
             case RecordKey.ClearSubject(QualifiedSubject scope) -> clear(scope);
-            case RecordKey.Context(String context) -> state.declaredContexts.add(context);
+            case RecordKey.Context(String context) -> added(state.declaredContexts.add(context), context);
             case RecordKey.HighestId(String context) -> {
                 int id = RecordReader.highestId(value);
                 raiseHighestId(context, id);
-                state.recordedHighestIds.put(context, id);
+                added(state.recordedHighestIds.put(context, id) == null, context);
             }
             case RecordKey.Unknown(String type) ->
                 throw new RegistryException(RegistryError.STORE_ERROR, "Unknown key type '" + type + "'");
@@ -95,8 +95,8 @@ public final class RecordApplier {
             }
             case RecordKey.Config(QualifiedSubject scope) -> state.configs().remove(scope);
             case RecordKey.ScopeMode(QualifiedSubject scope) -> state.modes().remove(scope);
-            case RecordKey.Context(String context) -> state.declaredContexts.remove(context);
-            case RecordKey.HighestId(String context) -> state.recordedHighestIds.remove(context);
+            case RecordKey.Context(String context) -> removed(state.declaredContexts.remove(context), context);
+            case RecordKey.HighestId(String context) -> forgetHighestId(context);
             case RecordKey.DeleteSubject _, RecordKey.ClearSubject _, RecordKey.Ignored _, RecordKey.Unknown _ -> {}
         }
     }
@@ -116,8 +116,24 @@ public final class RecordApplier {
     }
 
     private void onOverwritten(SubjectVersion version) {
-        state.unreadableVersions.remove(version);
-        state.clearedVersions.remove(version);
+        removed(state.unreadableVersions.remove(version), version);
+        removed(state.clearedVersions.remove(version), version);
+    }
+
+    private void forgetHighestId(String context) {
+        removed(state.recordedHighestIds.remove(context) != null, context);
+    }
+
+    private void added(boolean changed, Object name) {
+        if (changed) {
+            state.nameBytes.addAndGet(HeapEstimate.ofName(name.toString().length()));
+        }
+    }
+
+    private void removed(boolean changed, Object name) {
+        if (changed) {
+            state.nameBytes.addAndGet(-HeapEstimate.ofName(name.toString().length()));
+        }
     }
 
     private void softDelete(QualifiedSubject subject, int upToVersion) {
@@ -135,7 +151,7 @@ public final class RecordApplier {
                 .map(version -> version.schema().subjectVersion())
                 .toList();
         cleared.forEach(versions::remove);
-        state.clearedVersions.addAll(cleared);
+        cleared.forEach(version -> added(state.clearedVersions.add(version), version));
     }
 
     private void rememberSpelling(RecordKey key, LogRecord record) {
@@ -148,8 +164,12 @@ public final class RecordApplier {
             return;
         }
         List<LogRecord> spellings = new ArrayList<>(state.foreignTombstones.getOrDefault(key, List.of()));
-        spellings.remove(tombstone);
+        long bytes = HeapEstimate.ofName(record.key().length);
+        if (spellings.remove(tombstone)) {
+            state.nameBytes.addAndGet(-bytes);
+        }
         if (record.value() != null) {
+            state.nameBytes.addAndGet(bytes);
             spellings.add(tombstone);
         }
         if (spellings.isEmpty()) {
@@ -187,10 +207,10 @@ public final class RecordApplier {
             return;
         }
         if (key instanceof RecordKey.Schema(SubjectVersion version)) {
-            state.unreadableVersions.add(version);
+            added(state.unreadableVersions.add(version), version);
             reserveId(List.of(version.subject().context()), SalvagedId.from(record));
         } else if (key instanceof RecordKey.HighestId(String context)) {
-            state.recordedHighestIds.remove(context);
+            forgetHighestId(context);
         } else if (key == null || key instanceof RecordKey.Unknown) {
             SalvagedId salvaged = SalvagedId.from(record);
             if (key == null || salvaged.id() > 0) {
@@ -218,6 +238,7 @@ public final class RecordApplier {
     }
 
     private void raiseHighestId(String context, int id) {
+        added(!state.highestIds.containsKey(context), context);
         state.highestIds.merge(context, id, Math::max);
     }
 

@@ -48,6 +48,10 @@ public final class RegistryState {
     final NavigableSet<SubjectVersion> clearedVersions = new ConcurrentSkipListSet<>();
 
     final AtomicLong skippedRecords = new AtomicLong();
+
+    /** The estimated heap of the collections above, which only hold names. */
+    final AtomicLong nameBytes = new AtomicLong();
+
     volatile long nextOffset;
 
     public long nextOffset() {
@@ -120,7 +124,13 @@ public final class RegistryState {
         return tombstones;
     }
 
-    public long totalBytes() {
+    /** The estimated heap of the whole state. */
+    public long heapBytes() {
+        return totalBytes() + nameBytes.get();
+    }
+
+    /** The estimated heap of the versions, configs and modes. */
+    private long totalBytes() {
         return versions.sizeBytes() + configs.totalBytes() + modes.totalBytes();
     }
 

@@ -8,6 +8,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
@@ -29,6 +30,7 @@ final class LogFollower {
     private final RegistryState state;
     private final RecordApplier applier;
     private final LogCalls calls;
+    private final long heapBytesMax;
     private final Consumer<SchemaLog.Entry> listener;
     private final Backoff readBackoff = Backoff.exponential(10, 500);
     private final Backoff endBackoff = Backoff.exponential(10, 500);
@@ -36,14 +38,16 @@ final class LogFollower {
     private final Deque<Round> rounds = new ArrayDeque<>();
     private boolean requestingEnd;
     private long gaps;
-    private @Nullable String problem;
+    private boolean full;
+    private volatile @Nullable String problem;
     private volatile boolean loaded;
 
-    LogFollower(SchemaLog log, RegistryState state, LogCalls calls, Consumer<SchemaLog.Entry> listener) {
+    LogFollower(SchemaLog log, RegistryState state, LogCalls calls, long heapBytesMax, Consumer<SchemaLog.Entry> listener) {
         this.log = log;
         this.state = state;
         this.applier = new RecordApplier(state);
         this.calls = calls;
+        this.heapBytesMax = heapBytesMax;
         this.listener = listener;
     }
 
@@ -57,12 +61,18 @@ final class LogFollower {
         return loaded;
     }
 
+    /** Why the log cannot be read at present. Any thread may call this. */
+    Optional<String> problem() {
+        return Optional.ofNullable(problem);
+    }
+
     /** Why the log may be slow, for the message of a timeout. */
     String status() {
-        if (problem != null) {
-            return problem;
-        }
-        return loaded ? "this node has read it up to offset " + state.nextOffset() : "this node is still loading it";
+        return problem()
+                .orElse(
+                        loaded
+                                ? "this node has read it up to offset " + state.nextOffset()
+                                : "this node is still loading it");
     }
 
     /** Completes the barrier once the state has every record that is committed now. The caller may fail it earlier. */
@@ -75,6 +85,12 @@ final class LogFollower {
     void apply(List<SchemaLog.Entry> entries, long nextOffset) {
         for (SchemaLog.Entry entry : entries) {
             if (entry.offset() >= state.nextOffset()) {
+                if (state.heapBytes() > heapBytesMax && entry.record().value() != null) {
+                    stopAt(entry.offset());
+                }
+                if (full) {
+                    return;
+                }
                 skipTo(entry.offset());
                 applier.apply(entry.offset(), entry.record());
                 listener.accept(entry);
@@ -84,8 +100,18 @@ final class LogFollower {
         completeRounds();
     }
 
+    /** Skipping the record instead could give its id to another schema. */
+    private void stopAt(long offset) {
+        if (!full) {
+            problem = null;
+            report("its contents exceed schema.registry.state.max.bytes at offset " + offset
+                    + "; raise that setting or the heap, and restart the node");
+            full = true;
+        }
+    }
+
     private void skipTo(long offset) {
-        if (offset > state.nextOffset()) {
+        if (!full && offset > state.nextOffset()) {
             gaps++;
             applier.advanceTo(offset);
         }
@@ -97,8 +123,14 @@ final class LogFollower {
 
     private void onChunk(SchemaLog.Chunk chunk) {
         readBackoff.reset();
+        if (problem != null && !requestingEnd && rounds.isEmpty()) {
+            // Clears the problem without waiting for a request.
+            catchUp(new CompletableFuture<>());
+        }
         apply(chunk.entries(), chunk.nextOffset());
-        read();
+        if (!full) {
+            read();
+        }
     }
 
     private void onReadFailed(Throwable failure) {
@@ -158,7 +190,9 @@ final class LogFollower {
             Round round = rounds.remove();
             if (round.gaps() == gaps) {
                 loaded = true;
-                problem = null;
+                if (!full) {
+                    problem = null;
+                }
                 round.barriers().forEach(barrier -> barrier.complete(null));
             } else {
                 // Compaction may have dropped a record below that end in favour of one above it.
@@ -169,6 +203,9 @@ final class LogFollower {
     }
 
     private void report(String reason) {
+        if (full) {
+            return;
+        }
         if (problem == null) {
             LOG.warn("Failed to read _schemas; retrying: {}", reason);
         }

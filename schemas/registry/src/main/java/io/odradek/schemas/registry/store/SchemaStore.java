@@ -8,6 +8,7 @@ import io.odradek.schemas.registry.rules.Operation;
 import io.odradek.schemas.registry.state.RegistryState;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -43,13 +44,13 @@ public final class SchemaStore {
     private long finishedWrites;
     private volatile boolean closed;
 
-    public SchemaStore(SchemaLog log, RegistryState state, Shard loop, long timeoutMs) {
+    public SchemaStore(SchemaLog log, RegistryState state, Shard loop, long timeoutMs, long heapBytesMax) {
         this.log = log;
         this.state = state;
         this.loop = loop;
         this.timeoutMs = timeoutMs;
         this.calls = new LogCalls(loop, Math.ceilDiv(timeoutMs, CALLS_PER_TIMEOUT));
-        this.follower = new LogFollower(log, state, calls, this::onApplied);
+        this.follower = new LogFollower(log, state, calls, heapBytesMax, this::onApplied);
     }
 
     public void start() {
@@ -59,6 +60,11 @@ public final class SchemaStore {
     /** Whether the state has caught up with the log at least once. */
     public boolean isLoaded() {
         return follower.isLoaded();
+    }
+
+    /** Why the log cannot be read at present. */
+    public Optional<String> problem() {
+        return follower.problem();
     }
 
     /** Completes once the state has every record that was committed before this call. */
