@@ -10,6 +10,7 @@
         <include>docs/**</include>
         <include>*/README.md</include>
         <include>log-storage/s3/README.md</include>
+        <include>schemas/*/README.md</include>
         <include>benchmarks/results/*.md</include>
         <include>integration-tests/*/README.md</include>
       </includes>
@@ -79,6 +80,13 @@
       <directory>${project.basedir}/../log-storage/s3/target</directory>
       <outputDirectory>libs/s3</outputDirectory>
       <includes><include>sbom.json</include></includes>
+      <fileMode>0644</fileMode>
+    </fileSet>
+    <!-- Loaded by a class loader of its own, which takes kafka-clients from libs. -->
+    <fileSet>
+      <directory>${project.basedir}/../schemas/service/target/libs</directory>
+      <outputDirectory>libs/schemas</outputDirectory>
+      <excludes><exclude>kafka-clients-*.jar</exclude><exclude>libraries.txt</exclude></excludes>
       <fileMode>0644</fileMode>
     </fileSet>
     <!-- Where Kafka's quickstart looks for it. -->

@@ -62,6 +62,7 @@ public final class BrokerKeys {
         sections.put("Streams groups", StreamsKeys.ALL);
         sections.put("Transactions", TransactionKeys.ALL);
         sections.put("Console, balancer and client metrics", OperationKeys.ALL);
+        sections.put("Schema registry and REST proxy", SchemaKeys.ALL);
         sections.put("Event history", HistoryKeys.ALL);
         sections.put("Accepted for compatibility", InertKeys.ALL);
         return sections;

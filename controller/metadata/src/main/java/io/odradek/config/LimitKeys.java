@@ -24,14 +24,21 @@ public final class LimitKeys {
     public static final Limit TRANSACTIONS = bytes("transaction.coordinator.state.max.bytes", 24, "transactional ids");
     public static final Limit SHARES = bytes("share.coordinator.state.max.bytes", 32, "share partitions");
     public static final Limit PRODUCERS = bytes("producer.state.max.bytes", 12, "the producer ids of all replicas");
+    public static final Limit SCHEMAS = bytes("schema.registry.state.max.bytes", 8, "the schema registry's contents");
     public static final Limit PARTITIONS = limit(
             "max.broker.partitions",
             20 << 10,
             "The maximum number of replicas that the controller assigns to one broker. If unset, one per"
                     + " 20 KiB of the controller's heap.");
 
-    static final List<ConfigKey<?>> ALL =
-            List.of(GROUPS.key(), MEMBERS.key(), TRANSACTIONS.key(), SHARES.key(), PRODUCERS.key(), PARTITIONS.key());
+    static final List<ConfigKey<?>> ALL = List.of(
+            GROUPS.key(),
+            MEMBERS.key(),
+            TRANSACTIONS.key(),
+            SHARES.key(),
+            PRODUCERS.key(),
+            SCHEMAS.key(),
+            PARTITIONS.key());
 
     /** The static configs of a controller with that heap: {@code properties}, with the partition limit filled in. */
     public static Map<String, String> withPartitionLimit(Map<String, String> properties, long heapBytes) {

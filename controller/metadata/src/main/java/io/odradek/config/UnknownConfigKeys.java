@@ -77,6 +77,13 @@ public final class UnknownConfigKeys {
         if (name.startsWith("rsm.config.") || name.startsWith("rlmm.config.")) {
             return "tiered storage is disabled, or does not need this plug-in setting";
         }
+        if (name.equals("confluent.schema.registry.url")) {
+            return "records are validated against the built-in schema registry, which reads this cluster's _schemas;"
+                    + " no other registry is contacted";
+        }
+        if (name.startsWith("kafka.rest.") || name.equals("confluent.http.server.listeners")) {
+            return "the built-in REST proxy is enabled by rest.proxy.listener";
+        }
         if (isPrefixed(name)) {
             return "not supported yet";
         }

@@ -11,7 +11,8 @@ import java.util.TreeMap;
  * @param controllers the number of dedicated controllers, with ids from 101; 0 makes every broker a combined node
  * @param quorum how the controller quorum is bootstrapped
  * @param config additional lines for every node's server.properties; {@code {node}} stands for its id, {@code
- *     {port}} for its Kafka port, {@code {controller}} for its controller port, and {@code {dir}} for the directory
+ *     {port}} for its Kafka port, {@code {port+1}} to {@code {port+9}} for the free ports after it,
+ *     {@code {controller}} for its controller port, and {@code {dir}} for the directory
  *     of its configuration
  * @param environment additional environment variables of every node
  * @param sites where the nodes run

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import org.apache.kafka.common.Uuid;
 
 /**
@@ -19,6 +20,8 @@ import org.apache.kafka.common.Uuid;
  */
 public record NodeConfig(
         int id, Path dir, Site site, int kafkaPort, int controllerPort, Map<String, String> properties) {
+    private static final Pattern PORT = Pattern.compile("\\{port(?:\\+(\\d))?}");
+
     public NodeConfig {
         properties = Map.copyOf(properties);
     }
@@ -80,8 +83,8 @@ public record NodeConfig(
             spec.config()
                     .forEach((key, value) -> p.put(
                             key,
-                            value.replace("{node}", id)
-                                    .replace("{port}", Integer.toString(ports.kafkaPort))
+                            withPorts(value, ports.kafkaPort)
+                                    .replace("{node}", id)
                                     .replace("{controller}", Integer.toString(ports.controllerPort))
                                     .replace("{dir}", home.toString())));
             var node = new NodeConfig(ports.id, home, site, ports.kafkaPort, ports.controllerPort, p);
@@ -89,6 +92,12 @@ public record NodeConfig(
             nodes.add(node);
         }
         return nodes;
+    }
+
+    private static String withPorts(String value, int kafkaPort) {
+        return PORT.matcher(value)
+                .replaceAll(port ->
+                        Integer.toString(kafkaPort + (port.group(1) == null ? 0 : Integer.parseInt(port.group(1)))));
     }
 
     /** The host name of controller {@code id} in clusters that use host names. */

@@ -23,9 +23,13 @@ import io.odradek.broker.sasl.DelegationTokenCredentials;
 import io.odradek.broker.sasl.LoginSettings;
 import io.odradek.broker.sasl.SaslLogin;
 import io.odradek.broker.sasl.SaslMechanism;
+import io.odradek.broker.schemas.runtime.SchemaClassLoader;
+import io.odradek.broker.schemas.runtime.SchemaModules;
 import io.odradek.broker.schemas.security.BrokerSecurity;
 import io.odradek.broker.schemas.security.KafkaListener;
 import io.odradek.broker.tls.ListenerTls;
+import io.odradek.broker.validation.SchemaValidation;
+import io.odradek.broker.validation.ValidationLimits;
 import io.odradek.common.history.HistorySink;
 import io.odradek.common.objectstore.ObjectStore;
 import io.odradek.config.AddressLimit;
@@ -86,6 +90,7 @@ final class BrokerRole implements AutoCloseable {
      */
     private static final long CONTROLLED_SHUTDOWN_TIMEOUT_MS = 7_000;
 
+    private static final long CLOSE_HTTP_TIMEOUT_MS = 2_000;
     private static final long CLOSE_LOGS_TIMEOUT_MS = 14_000;
 
     private final BrokerConfig config;
@@ -99,6 +104,9 @@ final class BrokerRole implements AutoCloseable {
     private final Disk disk;
     private final ThreadPoolExecutor io;
     private final ThreadPoolExecutor probeIo = IoPool.named("odradek-disk-probe-", 1);
+    private final ValidationLimits validationLimits = ValidationLimits.of(
+            Runtime.getRuntime().availableProcessors(), Runtime.getRuntime().maxMemory());
+    private final ThreadPoolExecutor validationPool = IoPool.named("odradek-validation-", validationLimits.threads());
     private final GrpcControlTransport transport;
     private final SocketServer port;
     private final BrokerCore core;
@@ -106,6 +114,8 @@ final class BrokerRole implements AutoCloseable {
     private final IsrChangeMetrics isrChangeMetrics;
     private final MetadataCopyWriter metadataCopy;
     private final CompletableFuture<Void> caughtUp;
+    private final SchemaModules schemas;
+    private final SchemaListeners schemaListeners;
 
     /**
      * Opens the log directories and the listeners, and starts registering with the controller.
@@ -179,6 +189,13 @@ final class BrokerRole implements AutoCloseable {
                             events,
                             fatal,
                             objectStore));
+            schemas = new SchemaModules(new SchemaModules.Context(
+                    SchemaModules.settings(config, nodeDirectories.clusterId(), plan.nodeId()),
+                    embedding == null ? SchemaClassLoader::ofDistribution : embedding.schemaLibraries(),
+                    core::openSchemaLog));
+            core.replicas()
+                    .startValidation(new SchemaValidation(
+                            shards.control(), validationPool, validationLimits, System::nanoTime, schemas::validator));
             core.view().addListener(new DynamicConfigUpdater(core.configs(), plan, io, port));
             core.view().addListener(new IpQuotaUpdater(port));
             KeystoreRotation rotation = nodeTls.rotation(core.view(), plan.nodeId());
@@ -209,7 +226,18 @@ final class BrokerRole implements AutoCloseable {
         metadataCopy =
                 new MetadataCopyWriter(disk, copyDirs, plan.nodeId(), core.incarnationId(), shards.control(), io);
         core.view().addListener(metadataCopy);
+        schemaListeners = new SchemaListeners(config, this, embedding);
         core.start(endpoints());
+    }
+
+    /** Opens the HTTP listeners while the broker registers. If that fails, the broker is closed. */
+    void openSchemaListeners() throws StartupException {
+        try {
+            schemaListeners.open();
+        } catch (StartupException | RuntimeException e) {
+            close();
+            throw e;
+        }
     }
 
     /** Tests whether a user is an inter-broker principal; empty if the inter-broker listener does not authenticate. */
@@ -307,6 +335,14 @@ final class BrokerRole implements AutoCloseable {
         return core;
     }
 
+    SchemaModules schemas() {
+        return schemas;
+    }
+
+    SchemaListeners schemaListeners() {
+        return schemaListeners;
+    }
+
     ClientQuotaManager quotas() {
         return quotas;
     }
@@ -392,8 +428,10 @@ final class BrokerRole implements AutoCloseable {
         return bound;
     }
 
-    /** Moves partition leadership away, as the first step of a clean shutdown. */
+    /** Closes the HTTP listeners and moves partition leadership away, as the first steps of a clean shutdown. */
     void controlledShutdown() {
+        // The proxy's clients may need this broker to send their last records and leave their groups.
+        await(schemas.closeListeners(), CLOSE_HTTP_TIMEOUT_MS, "Closing the HTTP listeners");
         if (config.get(NodeKeys.CONTROLLED_SHUTDOWN)) {
             await(
                     core.controlledShutdown(CONTROLLED_SHUTDOWN_TIMEOUT_MS),
@@ -405,16 +443,21 @@ final class BrokerRole implements AutoCloseable {
     /** Stops accepting connections, then closes the logs. */
     @Override
     public void close() {
+        schemaListeners.stopReloadingCertificates();
         port.stopAccepting();
-        await(CompletableFuture.allOf(core.close(), metadataCopy.close()), CLOSE_LOGS_TIMEOUT_MS, "Closing the logs");
+        await(
+                CompletableFuture.allOf(schemas.close(), core.close(), metadataCopy.close()),
+                CLOSE_LOGS_TIMEOUT_MS,
+                "Closing the logs");
         stopThreads();
     }
 
     /** Closes the connections first, and then the logs without flushing them. */
     void abort() {
+        schemaListeners.stopReloadingCertificates();
         port.close();
         transport.close();
-        await(core.close(false), CLOSE_LOGS_TIMEOUT_MS, "Closing the logs");
+        await(CompletableFuture.allOf(schemas.close(), core.close(false)), CLOSE_LOGS_TIMEOUT_MS, "Closing the logs");
         stopThreads();
     }
 
@@ -425,6 +468,7 @@ final class BrokerRole implements AutoCloseable {
         shards.close();
         io.shutdown();
         probeIo.shutdown();
+        validationPool.shutdown();
     }
 
     private static void await(CompletableFuture<Void> done, long timeoutMs, String operation) {

@@ -1,6 +1,7 @@
 package io.odradek.broker.app;
 
 import io.odradek.broker.config.BrokerConfig;
+import io.odradek.broker.schemas.runtime.SchemaClassLoader;
 import io.odradek.config.ConfigKey;
 import io.odradek.log.io.Disk;
 import java.io.IOException;
@@ -16,10 +17,10 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Lazily loads the tools that run inside a node: the web console and the balancer. They are ordinary Kafka clients, and
- * a separate class loader keeps Apache's client library off the node's class path. Thread-safe.
+ * take Apache's client library and the schema libraries from {@link SchemaClassLoader}. Thread-safe.
  */
 final class HostedTools {
-    private static final List<String> JARS = List.of("odradek-tools-", "kafka-clients-", "picocli-");
+    private static final List<String> JARS = List.of("odradek-tools-", "picocli-");
 
     private final Disk disk;
     private @Nullable ClassLoader loader;
@@ -91,8 +92,8 @@ final class HostedTools {
     private static final class ToolsClassLoader extends URLClassLoader {
         static final String TOOLS = "io.odradek.tools.";
 
-        ToolsClassLoader(List<URL> jars) {
-            super("tools", jars.toArray(URL[]::new), HostedTools.class.getClassLoader());
+        ToolsClassLoader(List<URL> jars) throws IOException {
+            super("tools", jars.toArray(URL[]::new), SchemaClassLoader.ofDistribution());
         }
 
         @Override

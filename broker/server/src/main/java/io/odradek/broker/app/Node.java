@@ -127,6 +127,11 @@ public final class Node implements AutoCloseable {
                             fatal,
                             embedding)
                     : null;
+            if (broker == null) {
+                SchemaListeners.reportIgnored(config);
+            } else {
+                broker.openSchemaListeners();
+            }
             VoterStatusClient voters = new VoterStatusClient(shard -> quorum.connect(shard, config, plan, nodeTls));
             Node node = new Node(
                     plan, nodeDirectories, nodeTls, voters, stateChanges, history, controller, broker, objectStore);
@@ -233,7 +238,7 @@ public final class Node implements AutoCloseable {
     }
 
     /**
-     * Shuts down cleanly. Returns when everything is closed, within 26 s: 7.5 s for controlled shutdown, 14 s to close
+     * Shuts down cleanly. Returns when everything is closed, within 28 s: 2 s for HTTP requests, 7.5 s for controlled shutdown, 14 s to close
      * the logs (the controller stops concurrently), and the rest for listeners and threads.
      */
     @Override

@@ -65,7 +65,8 @@ public final class SchemaRegistry implements AutoCloseable {
         this.rules = new RegistryRules(state, formats, settings);
         this.subjects = rules.subjects();
         this.ids = new IdQueries(state);
-        this.store = new SchemaStore(log, state, thread, settings.timeoutMs(), settings.limits().loadBytesMax());
+        this.store = new SchemaStore(
+                log, state, thread, settings.timeoutMs(), settings.limits().loadBytesMax());
         this.index = new SchemaIndex(state, rules, store);
     }
 

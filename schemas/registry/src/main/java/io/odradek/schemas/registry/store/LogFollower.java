@@ -42,7 +42,8 @@ final class LogFollower {
     private volatile @Nullable String problem;
     private volatile boolean loaded;
 
-    LogFollower(SchemaLog log, RegistryState state, LogCalls calls, long heapBytesMax, Consumer<SchemaLog.Entry> listener) {
+    LogFollower(
+            SchemaLog log, RegistryState state, LogCalls calls, long heapBytesMax, Consumer<SchemaLog.Entry> listener) {
         this.log = log;
         this.state = state;
         this.applier = new RecordApplier(state);
