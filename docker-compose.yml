@@ -13,6 +13,10 @@
 #
 #   docker compose --profile tiered up tiered-1 tiered-2 tiered-3
 #
+# The same cluster with the schema registry on localhost:8081 and the REST proxy on :8082 (docs/schemas.md, docs/http.md):
+#
+#   docker compose --profile schemas up schemas-1 schemas-2 schemas-3
+#
 # ODRADEK_TARGET=prebuilt uses the distribution in deploy/target instead of building one in a container.
 # ODRADEK_TRAIN_AOT=true trains the AOT caches during the build: it takes 30 s longer, and halves the nodes' startup time.
 
@@ -87,6 +91,19 @@ x-tiered-environment: &tiered-environment
   KAFKA_REMOTE_LOG_STORAGE_S3_REGION: us-east-1
   KAFKA_REMOTE_LOG_STORAGE_S3_ACCESS_KEY_ID: &s3-access-key ${S3_ACCESS_KEY:-odradek}
   KAFKA_REMOTE_LOG_STORAGE_S3_SECRET_ACCESS_KEY: &s3-secret-key ${S3_SECRET_KEY:-odradek-example}
+
+x-schemas-node: &schemas-node
+  <<: *odradek
+  image: odradek:schemas
+  profiles: ["schemas"]
+
+x-schemas-environment: &schemas-environment
+  <<: *environment
+  KAFKA_CONTROLLER_QUORUM_VOTERS: 1@schemas-1:9093,2@schemas-2:9093,3@schemas-3:9093
+  KAFKA_SCHEMA_REGISTRY_LISTENER: 0.0.0.0:8081
+  KAFKA_REST_PROXY_LISTENER: 0.0.0.0:8082
+  # The proxy's clients connect to this listener, whose addresses work inside the containers.
+  KAFKA_REST_PROXY_AUTHENTICATION_LISTENER: INTERNAL
 
 services:
   broker-1:
@@ -202,6 +219,35 @@ services:
       KAFKA_NODE_ID: "3"
       KAFKA_ADVERTISED_LISTENERS: EXTERNAL://localhost:9096,INTERNAL://tiered-3:19092
 
+  schemas-1:
+    <<: *schemas-node
+    build: *build
+    hostname: schemas-1
+    ports: ["9092:9092", "8081:8081", "8082:8082"]
+    volumes: ["schemas-1:/var/lib/kafka/data"]
+    environment:
+      <<: *schemas-environment
+      KAFKA_NODE_ID: "1"
+      KAFKA_ADVERTISED_LISTENERS: EXTERNAL://localhost:9092,INTERNAL://schemas-1:19092
+  schemas-2:
+    <<: *schemas-node
+    hostname: schemas-2
+    ports: ["9094:9092", "8085:8081", "8086:8082"]
+    volumes: ["schemas-2:/var/lib/kafka/data"]
+    environment:
+      <<: *schemas-environment
+      KAFKA_NODE_ID: "2"
+      KAFKA_ADVERTISED_LISTENERS: EXTERNAL://localhost:9094,INTERNAL://schemas-2:19092
+  schemas-3:
+    <<: *schemas-node
+    hostname: schemas-3
+    ports: ["9096:9092", "8089:8081", "8090:8082"]
+    volumes: ["schemas-3:/var/lib/kafka/data"]
+    environment:
+      <<: *schemas-environment
+      KAFKA_NODE_ID: "3"
+      KAFKA_ADVERTISED_LISTENERS: EXTERNAL://localhost:9096,INTERNAL://schemas-3:19092
+
 volumes:
   broker-1:
   broker-2:
@@ -214,3 +260,6 @@ volumes:
   tiered-1:
   tiered-2:
   tiered-3:
+  schemas-1:
+  schemas-2:
+  schemas-3:

@@ -43,10 +43,14 @@ listeners:
     annotations: {}
     sourceRanges: []
 
+# The schema registry on port 8081 and the REST proxy on port 8082, with the users and TLS of the client listener.
+schemaRegistry:
+  enabled: false
+
 # Only the cluster's own pods may reach CONTROLLER and INTERNAL.
 networkPolicy:
   enabled: true
-  # Ports to open to all sources besides CLIENT, EXTERNAL and the metrics port, such as the web console's.
+  # Ports to open to all sources besides CLIENT, EXTERNAL, the metrics port and those of schemaRegistry, such as the web console's.
   extraPorts: []
 
 # Fixed at installation; see the manual for how to expand volumes.

@@ -14,6 +14,14 @@ if [ -n "${EXTERNAL_HOST:-}" ]; then
   KAFKA_LISTENERS+=,EXTERNAL://$bind:9095
   KAFKA_ADVERTISED_LISTENERS+=,EXTERNAL://${EXTERNAL_HOST//'{id}'/$KAFKA_NODE_ID}:9095
 fi
+if [ -n "${SCHEMAS_SCHEME:-}" ]; then
+  export KAFKA_SCHEMA_REGISTRY_LISTENER=$SCHEMAS_SCHEME://$bind:8081
+  export KAFKA_REST_PROXY_LISTENER=$SCHEMAS_SCHEME://$bind:8082
+  # A consumer instance lives in one pod, so its base_uri must bypass the Service.
+  if ! grep -q '^rest\.proxy\.advertised\.url=' /mnt/shared/config/server.properties; then
+    export KAFKA_REST_PROXY_ADVERTISED_URL=$SCHEMAS_SCHEME://$POD_NAME.$PODS_DOMAIN:8082
+  fi
+fi
 
 if [ -n "${NODE_FILE:-}" ]; then
   ZONE=''

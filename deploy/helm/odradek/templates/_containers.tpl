@@ -20,6 +20,9 @@ env:
   {{- with .Values.listeners.external.host }}
   - {name: EXTERNAL_HOST, value: {{ quote . }}}
   {{- end }}
+  {{- if (.Values.schemaRegistry).enabled }}
+  - {name: SCHEMAS_SCHEME, value: {{ include "odradek.httpScheme" . }}}
+  {{- end }}
   {{- if eq (include "odradek.rackFrom" .) "pod" }}
   - {name: ZONE, valueFrom: {fieldRef: {fieldPath: "metadata.labels['topology.kubernetes.io/zone']"}}}
   {{- else if eq (include "odradek.rackFrom" .) "node" }}
@@ -46,6 +49,10 @@ ports:
   - {name: external, containerPort: 9095}
   {{- end }}
   - {name: metrics, containerPort: 9404}
+  {{- if (.Values.schemaRegistry).enabled }}
+  - {name: schema-registry, containerPort: 8081}
+  - {name: rest-proxy, containerPort: 8082}
+  {{- end }}
 startupProbe:
   httpGet: {path: /health/live, port: metrics}
   periodSeconds: 2

@@ -27,6 +27,8 @@
 {{- range keys (.Values.config | default dict) (.Values.secretConfig | default dict) }}
   {{- if has . $owned }}
     {{- fail (printf "The chart sets %s itself: remove it, and see controllers, listeners and storage in values.yaml." .) }}
+  {{- else if has . (list "schema.registry.listener" "rest.proxy.listener") }}
+    {{- fail (printf "The chart sets %s itself: remove it, and set schemaRegistry.enabled." .) }}
   {{- else if and (eq . "broker.rack") (ne $.Values.rack.from "none") }}
     {{- fail "broker.rack comes from the node's zone: remove it, or set rack.from to none." }}
   {{- end }}

@@ -28,12 +28,21 @@
     {{- if $value }}{{ $_ := set $settings (print "remote.log.storage." $key) $value }}{{ end }}
   {{- end }}
 {{- end }}
+{{- if (.Values.schemaRegistry).enabled }}
+  {{- $_ := set $settings "schema.registry.authentication.listener" "CLIENT" }}
+  {{- $_ := set $settings "rest.proxy.authentication.listener" "CLIENT" }}
+{{- end }}
 {{- range $key, $value := .Values.config }}
   {{- if not (kindIs "invalid" $value) }}{{ $_ := set $settings $key $value }}{{ end }}
 {{- end }}
 {{- range $key, $value := $settings -}}
 {{ $key }}={{ include "odradek.text" $value | trim | replace "\\" "\\\\" | replace "\n" "\\n" | replace "\r" "\\r" }}
 {{ end }}
+{{- end }}
+
+{{/* The HTTP listeners use TLS if the client listener does. */}}
+{{- define "odradek.httpScheme" -}}
+{{ hasSuffix "SSL" .Values.listeners.client.protocol | ternary "https" "http" }}
 {{- end }}
 
 {{- define "odradek.files" -}}

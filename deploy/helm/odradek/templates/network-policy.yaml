@@ -13,7 +13,7 @@ spec:
         - podSelector:
             matchLabels: {{- include "odradek.selector" . | nindent 14 }}
     - ports:
-        {{- range concat (list 9092 9095 9404) .Values.networkPolicy.extraPorts }}
+        {{- range concat (list 9092 9095 9404) ((.Values.schemaRegistry).enabled | default false | ternary (list 8081 8082) (list)) .Values.networkPolicy.extraPorts }}
         - port: {{ . }}
         {{- end }}
 {{- end }}

@@ -9,6 +9,10 @@ spec:
   selector: {{- include "odradek.selector" . | nindent 4 }}
   ports:
     - {name: client, port: 9092, targetPort: client}
+    {{- if (.Values.schemaRegistry).enabled }}
+    - {name: schema-registry, port: 8081, targetPort: schema-registry}
+    - {name: rest-proxy, port: 8082, targetPort: rest-proxy}
+    {{- end }}
 ---
 # A DNS name for each pod, ready or not: nodes must find each other to become ready, and keep leading while they wait to stop.
 apiVersion: v1
@@ -25,6 +29,10 @@ spec:
     - {name: controller, port: 9093, targetPort: controller}
     - {name: internal, port: 9094, targetPort: internal}
     - {name: metrics, port: 9404, targetPort: metrics}
+    {{- if (.Values.schemaRegistry).enabled }}
+    - {name: schema-registry, port: 8081, targetPort: schema-registry}
+    - {name: rest-proxy, port: 8082, targetPort: rest-proxy}
+    {{- end }}
 {{- $external := .Values.listeners.external }}
 {{- if $external.host }}
 {{- range $id := until (int .Values.brokers) }}
