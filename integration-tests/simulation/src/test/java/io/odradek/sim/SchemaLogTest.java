@@ -258,6 +258,28 @@ final class SchemaLogTest {
         assertTrue(log.replaced().isDone());
     }
 
+    @Test
+    void tieredTopicIsLoadedFromTheBucket() {
+        TieredScript tiered = new TieredScript();
+        Script script = new Script(tiered.cluster);
+        TopicSchemaLog log = script.open(1);
+        script.append(log, 0, "a");
+        script.readAll(log);
+        script.alter("remote.storage.enable", "true");
+        script.alter("min.cleanable.dirty.ratio", "0.01");
+        for (int offset = 1; offset < 6; offset++) {
+            script.append(log, offset, offset % 2 == 0 ? "b" : "c");
+            script.cluster.run(1_000);
+        }
+        Map<Long, LogRecord> compacted = Map.of(0L, record("a"), 4L, record("b"), 5L, record("c"));
+        tiered.partition(TOPIC, 0).awaitLocalStart(6);
+        script.cluster.run(5_000);
+        assertEquals(compacted, script.readAll(script.open(2)));
+        assertEquals(6, script.get(log.committedEnd()));
+        assertTrue(script.get(log.read(1)).nextOffset() > 1);
+        assertFalse(log.replaced().isDone());
+    }
+
     /** Every node appends at the committed end, while the leader is killed, paused or stopped. */
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
@@ -364,7 +386,11 @@ final class SchemaLogTest {
         }
 
         Script(long seed, Map<String, String> settings, int brokers) {
-            cluster = new ScriptedCluster(seed, settings, BugHooks.NONE, brokers, 1);
+            this(new ScriptedCluster(seed, settings, BugHooks.NONE, brokers, 1));
+        }
+
+        Script(ScriptedCluster cluster) {
+            this.cluster = cluster;
         }
 
         TopicSchemaLog open(int node) {
