@@ -23,6 +23,13 @@ final class BodyText {
         return decode(body, 0, declaredCharset(contentType == null ? "" : contentType));
     }
 
+    /** Whether a body with this first byte, which may be -1, needs neither decoding nor the removal of a mark. */
+    static boolean isPlainUtf8(int firstByte, @Nullable String contentType) {
+        return firstByte < 0x80
+                && firstByte != 0x1F
+                && declaredCharset(contentType == null ? "" : contentType).equals(StandardCharsets.UTF_8);
+    }
+
     private static String decode(byte[] body, int start, Charset charset) {
         ByteBuffer in = ByteBuffer.wrap(body, start, body.length - start);
         try {

@@ -4,11 +4,14 @@ import io.odradek.common.schemas.access.AccessControl;
 import io.odradek.common.schemas.access.Caller;
 import io.odradek.common.schemas.access.Permission;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.eclipse.jetty.server.Request;
+import org.eclipse.jetty.util.BufferUtil;
 
 /** An authenticated request, as its route's handler sees it. Confined to the request's thread. */
 public final class Exchange {
@@ -19,7 +22,9 @@ public final class Exchange {
     private final RequestBody body;
     private final Caller caller;
     private final AccessControl accessControl;
+    private final List<Runnable> cleanups = new ArrayList<>();
     private boolean filtered;
+    private boolean pipelinedByteLost;
 
     Exchange(Request request, Router.Match match, RequestBody body, Caller caller, AccessControl accessControl) {
         this.request = request;
@@ -68,6 +73,44 @@ public final class Exchange {
         return body;
     }
 
+    /** The scheme, host and port that the client used, such as {@code http://localhost:8082}. */
+    public String origin() {
+        return (request.isSecure() ? "https://" : "http://")
+                + header("Host").orElseGet(() -> Request.getServerName(request) + ":" + Request.getServerPort(request));
+    }
+
+    /**
+     * Whether the client has closed the connection. It does not block or write, and is false while a body is unread.
+     * If the client has pipelined another request, the connection ends after this response.
+     */
+    public boolean isClientGone() {
+        if (body.hasUnreadBytes()) {
+            return false;
+        }
+        try {
+            int n = request.getConnectionMetaData()
+                    .getConnection()
+                    .getEndPoint()
+                    .fill(BufferUtil.allocate(1));
+            pipelinedByteLost |= n > 0;
+            return n < 0;
+        } catch (IOException e) {
+            return true;
+        }
+    }
+
+    /** Runs the action once the response has been written or has failed. */
+    public void onCompletion(Runnable cleanup) {
+        cleanups.add(cleanup);
+    }
+
+    /** {@link #isVisible} for this caller. It is thread-safe, and may be used after the request has ended. */
+    public Predicate<Permission> visibility() {
+        AccessControl control = accessControl;
+        Caller owner = caller;
+        return permission -> control.isVisible(owner, permission);
+    }
+
     /** Checks and audits a permission beyond the route's, such as one for a resource that the body names. */
     public void require(Permission permission) {
         if (!authorize(permission)) {
@@ -99,6 +142,15 @@ public final class Exchange {
         }
         filtered = true;
         return name -> isVisible(new Permission(filter.operation(), filter.type(), name));
+    }
+
+    /** Whether {@link #isClientGone} has consumed a part of the next request. */
+    boolean mustCloseConnection() {
+        return pipelinedByteLost;
+    }
+
+    void cleanUp() {
+        cleanups.reversed().forEach(Runnable::run);
     }
 
     /** Runs the handler, and refuses a reply that should have been filtered and was not. */

@@ -44,7 +44,7 @@ public final class HttpError extends RuntimeException {
         return this;
     }
 
-    HttpError withRetryAfter(Duration delay) {
+    public HttpError withRetryAfter(Duration delay) {
         return withHeader("Retry-After", Long.toString(Math.max(1, Math.ceilDiv(delay.toMillis(), 1000))));
     }
 

@@ -1,15 +1,20 @@
 package io.odradek.schemas.http.server;
 
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
+import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.PushbackInputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.concurrent.TimeoutException;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipException;
 import org.eclipse.jetty.io.Content;
 import org.eclipse.jetty.server.Request;
+import org.eclipse.jetty.util.Blocker;
 import org.jspecify.annotations.Nullable;
 
 /** The body of a request, which can be read once. Failures are thrown as {@link HttpError}. Confined to its request. */
@@ -38,20 +43,7 @@ public final class RequestBody {
 
     /** The whole body, decompressed. It is charged to the server's body memory as it arrives. */
     public byte[] bytes() throws IOException {
-        if (request.getLength() > limits.maxBodyBytes()) {
-            throw tooLarge("");
-        }
-        ByteArrayOutputStream body = new ByteArrayOutputStream();
-        byte[] chunk = new byte[CHUNK_BYTES];
-        InputStream in = open(true);
-        for (int n = in.read(chunk); n >= 0; n = in.read(chunk)) {
-            if (n > limits.maxBodyBytes() - body.size()) {
-                throw tooLarge(" after decompression");
-            }
-            ticket.reserve(Math.clamp((long) body.size() + n - UNCHARGED_BYTES, 0, n));
-            body.write(chunk, 0, n);
-        }
-        return body.toByteArray();
+        return readAll(open(true));
     }
 
     /** The whole body, decoded by its byte order mark, else by its declared charset, else as UTF-8. */
@@ -64,6 +56,24 @@ public final class RequestBody {
         return open(false);
     }
 
+    /**
+     * The body in UTF-8, for a streaming parser, within the limits of a whole body. The reader must check that it is
+     * UTF-8, and account for what it keeps. A body in another charset is read as a whole first.
+     */
+    public InputStream utf8Stream() throws IOException {
+        return asUtf8(new SizeLimited(open(true)));
+    }
+
+    /** Like {@link #utf8Stream}, but with the limits of {@link #stream}. */
+    public InputStream endlessUtf8Stream() throws IOException {
+        return asUtf8(open(false));
+    }
+
+    /** Whether the next read of the body is known not to wait for the client. */
+    public boolean isReady() {
+        return ended || (decoded instanceof Received received && received.poll() != null);
+    }
+
     long receivedBytes() {
         return receivedBytes;
     }
@@ -72,14 +82,43 @@ public final class RequestBody {
         return isPresent(request) && !ended;
     }
 
-    /** Frees the decompressor's native memory. */
+    /** Frees the decompressor's native memory, and the connection's buffer. */
     void release() throws IOException {
         if (decoded != null) {
             decoded.close();
         }
     }
 
+    private byte[] readAll(InputStream in) throws IOException {
+        ByteArrayOutputStream body = new ByteArrayOutputStream();
+        byte[] chunk = new byte[CHUNK_BYTES];
+        for (int n = in.read(chunk); n >= 0; n = in.read(chunk)) {
+            if (n > limits.maxBodyBytes() - body.size()) {
+                throw tooLarge(" after decompression");
+            }
+            ticket.reserve(Math.clamp((long) body.size() + n - UNCHARGED_BYTES, 0, n));
+            body.write(chunk, 0, n);
+        }
+        return body.toByteArray();
+    }
+
+    private InputStream asUtf8(InputStream body) throws IOException {
+        String contentType = request.getHeaders().get("Content-Type");
+        PushbackInputStream in = new PushbackInputStream(body);
+        int first = in.read();
+        if (first >= 0) {
+            in.unread(first);
+        }
+        return BodyText.isPlainUtf8(first, contentType)
+                ? in
+                : new ByteArrayInputStream(
+                        BodyText.decode(readAll(in), contentType).getBytes(StandardCharsets.UTF_8));
+    }
+
     private InputStream open(boolean bounded) throws IOException {
+        if (bounded && request.getLength() > limits.maxBodyBytes()) {
+            throw tooLarge("");
+        }
         if (decoded != null) {
             throw new IllegalStateException("The request body has been read already");
         }
@@ -101,9 +140,9 @@ public final class RequestBody {
 
     /** The bytes from the connection. Closing it leaves the connection alone. */
     private final class Received extends InputStream {
-        private final InputStream in = Content.Source.asInputStream(request);
         private final long startNanos = System.nanoTime();
         private final boolean bounded;
+        private Content.@Nullable Chunk chunk;
 
         Received(boolean bounded) {
             this.bounded = bounded;
@@ -133,12 +172,42 @@ public final class RequestBody {
             return n;
         }
 
+        @Override
+        public void close() {
+            if (chunk != null) {
+                chunk.release();
+                chunk = Content.Chunk.next(chunk);
+            }
+        }
+
+        /** The chunk with the next bytes, the end or a failure; null if none has arrived. */
+        Content.@Nullable Chunk poll() {
+            while (chunk == null || !(chunk.hasRemaining() || chunk.isLast() || Content.Chunk.isFailure(chunk))) {
+                close();
+                chunk = request.read();
+                if (chunk == null) {
+                    break;
+                }
+            }
+            return chunk;
+        }
+
         private int receive(byte[] buffer, int offset, int length) {
             try {
-                int n;
-                do {
-                    n = in.read(buffer, offset, length);
-                } while (n == 0 && length > 0);
+                Content.Chunk next = poll();
+                for (; next == null; next = poll()) {
+                    try (Blocker.Runnable arrived = Blocker.runnable()) {
+                        request.demand(arrived);
+                        arrived.block();
+                    }
+                }
+                if (Content.Chunk.isFailure(next)) {
+                    throw new IOException(next.getFailure());
+                }
+                int n = next.hasRemaining() ? next.get(buffer, offset, length) : -1;
+                if (!next.hasRemaining()) {
+                    close();
+                }
                 return n;
             } catch (IOException | RuntimeException e) {
                 if (e.getCause() instanceof TimeoutException) {
@@ -149,6 +218,25 @@ public final class RequestBody {
                 }
                 throw new HttpError(400, "The request body is incomplete, or its chunked encoding is invalid.");
             }
+        }
+    }
+
+    /** Applies the limit of a whole body after decompression. */
+    private final class SizeLimited extends FilterInputStream {
+        private long total;
+
+        SizeLimited(InputStream in) {
+            super(in);
+        }
+
+        @Override
+        public int read(byte[] buffer, int offset, int length) throws IOException {
+            int n = super.read(buffer, offset, length);
+            total += Math.max(n, 0);
+            if (total > limits.maxBodyBytes()) {
+                throw tooLarge(" after decompression");
+            }
+            return n;
         }
     }
 

@@ -35,6 +35,7 @@ final class RequestCall implements Runnable {
     private String errorMediaType;
     private @Nullable Caller caller;
     private @Nullable ResponseStream out;
+    private boolean closeAfterResponse;
 
     RequestCall(ServerContext server, Request request, Response response, Callback callback, Admission.Ticket ticket) {
         this.server = server;
@@ -97,7 +98,12 @@ final class RequestCall implements Runnable {
         if (route.streaming()) {
             ticket.becomeStream();
         }
-        send(exchange.invoke(), route, mediaType);
+        try {
+            send(exchange.invoke(), route, mediaType);
+        } finally {
+            exchange.cleanUp();
+            closeAfterResponse = exchange.mustCloseConnection();
+        }
     }
 
     private Caller authenticate() {
@@ -167,6 +173,11 @@ final class RequestCall implements Runnable {
         } finally {
             ticket.release();
             server.reaper().setBusy(connection, false);
+            if (closeAfterResponse && !started) {
+                response.getHeaders().put("Connection", "close");
+            } else if (closeAfterResponse) {
+                connection.getEndPoint().close();
+            }
             if (failure == null) {
                 callback.succeeded();
             } else if (started) {
