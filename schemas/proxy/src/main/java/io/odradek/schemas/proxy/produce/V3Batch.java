@@ -1,0 +1,84 @@
+package io.odradek.schemas.proxy.produce;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import io.odradek.schemas.http.server.HttpError;
+import io.odradek.schemas.http.server.Reply;
+import io.odradek.schemas.proxy.codec.JsonCompactor;
+import io.odradek.schemas.proxy.codec.SchemaResolver;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/** A request to {@code records:batch}. Each entry succeeds or fails by itself. Confined to its request. */
+final class V3Batch {
+    private static final Pattern ID = Pattern.compile("[\\w-]{1,80}");
+    private static final int MULTI_STATUS = 207;
+
+    private final List<V3Record> entries = new ArrayList<>();
+    private final RequestMemory memory;
+
+    V3Batch(RequestMemory memory) {
+        this.memory = memory;
+    }
+
+    void read(BodyReader in) throws IOException {
+        in.begin("The request body");
+        for (String field = in.nextField(); field != null; field = in.nextField()) {
+            if (!field.equals("entries")) {
+                throw in.unknownField(field, "the request", "entries");
+            }
+            in.requireFirst(field, entries.isEmpty() ? null : entries);
+            readEntries(in);
+        }
+        in.end();
+        if (entries.isEmpty()) {
+            throw in.invalid("The field entries must have at least one entry.");
+        }
+    }
+
+    Reply send(SchemaResolver resolver, TopicWriter writer, String clusterId) throws InterruptedException {
+        List<V3Report> reports = new ArrayList<>();
+        for (V3Record entry : entries) {
+            V3Report report = entry.encode(resolver, memory);
+            memory.keep(report.errorBytes());
+            reports.add(report);
+        }
+        V3Report.deliver(reports, writer);
+        return new Reply(MULTI_STATUS, out -> {
+            try (JsonGenerator json = JsonCompactor.generator(out)) {
+                json.writeStartObject();
+                for (boolean failed : new boolean[] {false, true}) {
+                    json.writeArrayFieldStart(failed ? "failures" : "successes");
+                    for (V3Report report : reports) {
+                        if (report.hasFailed() == failed) {
+                            report.writeTo(json, clusterId);
+                        }
+                    }
+                    json.writeEndArray();
+                }
+                json.writeEndObject();
+            }
+        });
+    }
+
+    private void readEntries(BodyReader in) throws IOException {
+        in.requireArray("entries");
+        Set<String> ids = new HashSet<>();
+        while (in.nextElement()) {
+            in.requireObject("Each entry");
+            V3Record entry = V3Record.read(in, true);
+            String id = entry.id();
+            if (id == null || !ID.matcher(id).matches()) {
+                throw in.invalid("Each entry needs an id of 1 to 80 letters, digits, hyphens and underscores.");
+            }
+            if (!ids.add(id)) {
+                throw in.invalid("Two entries have the id " + HttpError.quote(id) + ".");
+            }
+            memory.keep(entry.retainedBytes());
+            entries.add(entry);
+        }
+    }
+}
