@@ -17,6 +17,8 @@ import io.odradek.schemas.http.server.JettyServer;
 import io.odradek.schemas.http.server.ListenerConfig;
 import io.odradek.schemas.http.server.Router;
 import io.odradek.schemas.http.server.TlsSettings;
+import io.odradek.schemas.proxy.RestProxy;
+import io.odradek.schemas.proxy.shared.ProxySettings;
 import io.odradek.schemas.registry.SchemaRegistry;
 import io.odradek.schemas.registry.model.CompatibilityLevel;
 import io.odradek.schemas.registry.model.RegistrySettings;
@@ -24,7 +26,6 @@ import io.odradek.schemas.registry.model.RegistryStats;
 import io.odradek.schemas.service.validation.RegistryValidator;
 import java.io.IOException;
 import java.util.Deque;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
@@ -61,7 +62,19 @@ public final class DefaultSchemaService implements SchemaService {
 
     @Override
     public int serveRecords(HttpListenerSettings listener, ClientIdentities identities) throws IOException {
-        return serve("rest-proxy", listener, limits.proxyRequests(), new Router(List.of(), "application/json"));
+        HttpLimits requests = limits.proxyRequests();
+        var proxy = new RestProxy(
+                this::registry,
+                identities,
+                new ProxySettings(
+                        settings.clusterId(),
+                        settings.nodeId(),
+                        settings.heapBytes(),
+                        requests.maxRequests(),
+                        settings.autoCreateTopics(),
+                        settings.proxyUrl()));
+        listenerClosers.push(proxy::close);
+        return serve("rest-proxy", listener, requests, proxy.router());
     }
 
     private int serve(String name, HttpListenerSettings listener, HttpLimits requests, Router router)

@@ -24,9 +24,6 @@ import java.util.stream.Stream;
 public final class ProduceApi implements AutoCloseable {
     private static final int HEAP_DIVISOR = 12;
 
-    /** The server's default. One topic may have half, so that a stalled one leaves request slots for the others. */
-    private static final int MAX_REQUESTS = 512;
-
     private static final String V3_RECORDS = "POST /v3/clusters/{cluster}/topics/{topic}/records";
     private static final Access WRITE = ProxyRoute.onTopic(Operation.WRITE);
     private static final List<String> V2_FORMATS = Stream.of(EmbeddedFormat.values())
@@ -39,13 +36,16 @@ public final class ProduceApi implements AutoCloseable {
         void read(BodyReader in) throws IOException;
     }
 
-    private final FairBudget requests = new FairBudget(MAX_REQUESTS);
+    /** One topic may have half of the server's requests, so that a stalled one leaves some for the others. */
+    private final FairBudget requests;
+
     private final ProxyContext context;
     private final ProducerPool producers;
     private final FairBudget memoryBudget;
 
     public ProduceApi(ProxyContext context) {
         this.context = context;
+        this.requests = new FairBudget(context.settings().maxRequests());
         this.producers = new ProducerPool(context.settings().heapBytes());
         this.memoryBudget = new FairBudget(context.settings().heapBytes() / HEAP_DIVISOR);
     }

@@ -4,11 +4,12 @@ package io.odradek.schemas.proxy.shared;
  * What the proxy needs to know of its node.
  *
  * @param heapBytes the node's maximum heap, from which all memory limits are derived
+ * @param maxRequests the HTTP server's limit on requests in progress
  * @param autoCreateTopics the node's {@code auto.create.topics.enable}
  * @param advertisedUrl the base of the URLs in responses; empty to use each request's {@code Host} header
  */
 public record ProxySettings(
-        String clusterId, int nodeId, long heapBytes, boolean autoCreateTopics, String advertisedUrl) {
+        String clusterId, int nodeId, long heapBytes, int maxRequests, boolean autoCreateTopics, String advertisedUrl) {
     public ProxySettings {
         advertisedUrl = advertisedUrl.strip().replaceAll("/+$", "");
     }
