@@ -124,7 +124,8 @@ public final class FlinkClient {
             while (remaining > 0) {
                 for (var record : consumer.poll(Duration.ofSeconds(1))) {
                     remaining--;
-                    Schema latest = registry.getById(registry.getLatestSchemaMetadata(record.topic() + "-value").getId());
+                    String subject = record.topic() + (record.topic().endsWith(".named") ? "-shop.Order" : "-value");
+                    Schema latest = registry.getById(registry.getLatestSchemaMetadata(subject).getId());
                     String name = record.topic() + "\t" + record.key();
                     try {
                         GenericRecord value = ConfluentRegistryAvroDeserializationSchema.forGeneric(latest, url).deserialize(record.value());
@@ -180,7 +181,7 @@ public final class FlinkClient {
             api().deleteConfig(subject);
         }
         refused(40408, () -> api().getCompatibility("s"));
-        equal(api().getCompatibility(null), "BACKWARD");
+        equal(client("").getCompatibility(null), "BACKWARD");
         equal(api().setMode("IMPORT", "imported"), "IMPORT");
         equal(api().getMode("imported"), "IMPORT");
         equal(api().register("imported", new AvroSchema("\"string\""), 5, 77), 77);

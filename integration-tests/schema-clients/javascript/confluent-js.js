@@ -16,6 +16,7 @@ const HEADER = { schemaIdSerializer: confluent.HeaderSchemaIdSerializer }
 // A client with empty caches.
 const client = (prefix = '') => new confluent.SchemaRegistryClient({ baseURLs: [url + prefix] })
 const kindOf = topic => topic.split('.')[0]
+const descriptorSet = file => createFileRegistry(fromBinary(FileDescriptorSetSchema, fs.readFileSync(path.join(descriptors, `${file}.pb`))))
 const refused = (errorCode, request) => assert.rejects(request, { errorCode })
 
 // A Protobuf value has the type `name` in the descriptor set `file`.
@@ -23,7 +24,7 @@ async function serialize (topic, value, conf, file, name) {
   const kind = kindOf(topic)
   const headers = {}
   if (kind === 'protobuf') {
-    const registry = createFileRegistry(fromBinary(FileDescriptorSetSchema, fs.readFileSync(path.join(descriptors, `${file}.pb`))))
+    const registry = descriptorSet(file)
     value = fromJson(registry.getMessage(name), value)
     conf = { ...conf, registry }
   }
@@ -114,12 +115,12 @@ async function apiSettings () {
   assert.deepEqual(await api().getDefaultConfig(), { compatibilityLevel: 'NONE', compatibilityGroup: 'major' })
 }
 
-const reader = client()
+const deserializers = {}
 
 async function decode (topic, message) {
-  const deserializer = new DESERIALIZERS[kindOf(topic)](reader, VALUE, { validate: true })
+  const deserializer = deserializers[kindOf(topic)] ??= new DESERIALIZERS[kindOf(topic)](client(), VALUE, { validate: true })
   const value = await deserializer.deserialize(topic, message.value, message.headers)
-  if (value?.$typeName) return toJson(deserializer.fileRegistry.getMessage(value.$typeName), value)
+  if (value?.$typeName) return toJson(descriptorSet(value.$typeName === 'shop.Order' ? 'order-2' : 'event').getMessage(value.$typeName), value)
   return Buffer.isBuffer(value) ? value.toString() : value
 }
 

@@ -1,4 +1,5 @@
 """Confluent's Python client. The arguments and the output are described in ../README.md."""
+import functools
 import json
 import sys
 import traceback
@@ -6,7 +7,7 @@ from pathlib import Path
 
 from confluent_kafka import OFFSET_BEGINNING, Consumer, KafkaError, Producer, TopicPartition
 from confluent_kafka.schema_registry import (
-    ConfigCompatibilityLevel, Metadata, MetadataProperties, MetadataTags, Rule, RuleKind, RuleMode, RuleParams, RuleSet, Schema,
+    ConfigCompatibilityLevel, Metadata, MetadataProperties, Rule, RuleKind, RuleMode, RuleParams, RuleSet, Schema,
     SchemaReference, SchemaRegistryClient, SchemaRegistryError, ServerConfig, header_schema_id_serializer)
 from confluent_kafka.schema_registry.avro import AvroDeserializer, AvroSerializer
 from confluent_kafka.schema_registry.confluent import meta_pb2
@@ -48,6 +49,7 @@ def client(path=''):
     return SchemaRegistryClient({'url': URL + path})
 
 
+@functools.cache
 def message_class(file, name):
     """Like a generated class, whose descriptor has no JSON names."""
     files = descriptor_pb2.FileDescriptorSet.FromString(Path(DESCRIPTORS, file + '.pb').read_bytes()).file
@@ -135,6 +137,10 @@ def write_orders(kind):
     equal(shared.get_version(f'{topic}-value', 2).schema_id, schema_id)
 
 
+def write_under_record_name(kind):
+    send(f'{kind}.python.named', 'v1', order_serializer(kind, 1, {'subject.name.strategy.type': 'TOPIC_RECORD'}))
+
+
 def write_events(topic, conf):
     for name in 'Heartbeat', 'Event', 'Event.Opened', 'Event.Closed':
         message = message_class('event', name)
@@ -205,7 +211,7 @@ def api_schemas():
 
 
 def api_contracts():
-    metadata = Metadata(MetadataTags({'**.name': ['PII']}), MetadataProperties({'release': '7'}), ['secret'])
+    metadata = Metadata(None, MetadataProperties({'release': '7'}), ['secret'])
     rule = Rule('positive', 'A comment.', RuleKind.CONDITION, RuleMode.WRITE, 'CEL', ['PII'], RuleParams({'a': 'b'}), 'message > 0', None, 'ERROR', False)
     schema_id = api().register_schema('contract', Schema('"int"', 'AVRO', [], metadata, RuleSet([], [rule])))
     api().register_schema('contract', Schema('"long"', 'AVRO', [], Metadata(None, MetadataProperties({'release': '8'}), None)))
@@ -259,6 +265,7 @@ if STEP == 'write':
     producer = Producer({'bootstrap.servers': BOOTSTRAP, 'linger.ms': 0})
     for schema_type in 'avro', 'protobuf', 'json':
         check(write_orders, schema_type)
+        check(write_under_record_name, schema_type)
     check(write_events, 'protobuf.python.events', {})
     check(write_events, 'protobuf.python.normalized', {'normalize.schemas': True})
     for other in write_bytes, confluent_imports, api_schemas, api_contracts, api_settings:
