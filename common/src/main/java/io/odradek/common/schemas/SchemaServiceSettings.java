@@ -8,6 +8,7 @@ package io.odradek.common.schemas;
  * @param defaultCompatibility the name of the level that applies where no config sets one
  * @param modeMutable whether clients may change the registry's modes
  * @param proxyUrl the base of the URLs in the REST proxy's responses; empty to use each request's {@code Host}
+ * @param consumerIdleMs how long a consumer instance of the REST proxy lives without a request
  */
 public record SchemaServiceSettings(
         String clusterId,
@@ -17,4 +18,5 @@ public record SchemaServiceSettings(
         String defaultCompatibility,
         boolean modeMutable,
         boolean autoCreateTopics,
-        String proxyUrl) {}
+        String proxyUrl,
+        int consumerIdleMs) {}

@@ -64,13 +64,20 @@ public final class SchemaKeys {
             "",
             ValueRule.text(),
             "the URL under which clients reach this broker's REST proxy, for the base_uri of consumer instances; empty"
-                    + " to use the Host header of each request.");
+                    + " to derive it from the broker's address.");
+
+    public static final ConfigKey<Integer> PROXY_CONSUMER_TIMEOUT = key(
+            "rest.proxy.consumer.instance.timeout.ms",
+            ConfigType.INT,
+            "300000",
+            ValueRule.integer(1000, Integer.MAX_VALUE),
+            "how long a consumer instance of the REST proxy lives without a request.");
 
     static final List<ConfigKey<?>> ALL = Stream.<List<? extends ConfigKey<?>>>of(
                     REGISTRY.all(),
                     List.of(COMPATIBILITY, MODE_MUTABILITY),
                     PROXY.all(),
-                    List.of(PROXY_CLIENT, PROXY_URL),
+                    List.of(PROXY_CLIENT, PROXY_URL, PROXY_CONSUMER_TIMEOUT),
                     HttpSecurityKeys.ALL)
             .<ConfigKey<?>>flatMap(List::stream)
             .toList();

@@ -12,7 +12,7 @@ import java.util.Objects;
 
 /** Joins the parts of the proxy's OpenAPI description, which are resources next to this class. */
 final class OpenApiDocument {
-    private static final List<String> PARTS = List.of("openapi.json");
+    private static final List<String> PARTS = List.of("openapi.json", "openapi-consume.json");
 
     private OpenApiDocument() {}
 

@@ -8,6 +8,7 @@ import io.odradek.schemas.http.server.Router;
 import io.odradek.schemas.proxy.client.KafkaClients;
 import io.odradek.schemas.proxy.client.TopicDirectory;
 import io.odradek.schemas.proxy.codec.Codecs;
+import io.odradek.schemas.proxy.consume.ConsumeApi;
 import io.odradek.schemas.proxy.metadata.ClusterRoutes;
 import io.odradek.schemas.proxy.metadata.TopicRoutes;
 import io.odradek.schemas.proxy.produce.ProduceApi;
@@ -28,6 +29,7 @@ public final class RestProxy implements AutoCloseable {
 
     private final ProxyContext context;
     private final ProduceApi produce;
+    private final ConsumeApi consume;
 
     /** {@code registry} is called only for a request whose format has a schema. */
     public RestProxy(Supplier<SchemaRegistry> registry, ClientIdentities identities, ProxySettings settings) {
@@ -35,6 +37,7 @@ public final class RestProxy implements AutoCloseable {
         context = new ProxyContext(
                 settings, clients, new TopicDirectory(clients), new Codecs(registry), new MaintenanceThread());
         produce = new ProduceApi(context);
+        consume = new ConsumeApi(context);
         context.maintenance().every(EXPIRY_INTERVAL, this::closeIdleClients);
     }
 
@@ -46,6 +49,7 @@ public final class RestProxy implements AutoCloseable {
     @Override
     public void close() {
         context.maintenance().close();
+        consume.close();
         produce.close();
         context.topics().close();
     }
@@ -55,6 +59,7 @@ public final class RestProxy implements AutoCloseable {
                 .to(_ -> Reply.json(OpenApiDocument.read()));
         return Stream.of(
                         produce.routes(),
+                        consume.routes(),
                         new TopicRoutes(context.topics()).routes(),
                         new ClusterRoutes(context).routes(),
                         List.of(openApi))

@@ -25,6 +25,7 @@ import io.odradek.schemas.registry.model.RegistrySettings;
 import io.odradek.schemas.registry.model.RegistryStats;
 import io.odradek.schemas.service.validation.RegistryValidator;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Deque;
 import java.util.Map;
 import java.util.Objects;
@@ -72,7 +73,8 @@ public final class DefaultSchemaService implements SchemaService {
                         settings.heapBytes(),
                         requests.maxRequests(),
                         settings.autoCreateTopics(),
-                        settings.proxyUrl()));
+                        settings.proxyUrl(),
+                        Duration.ofMillis(settings.consumerIdleMs())));
         listenerClosers.push(proxy::close);
         return serve("rest-proxy", listener, requests, proxy.router());
     }

@@ -62,7 +62,8 @@ public final class SchemaModules {
                 config.get(SchemaKeys.COMPATIBILITY),
                 config.get(SchemaKeys.MODE_MUTABILITY),
                 config.get(ReplicationKeys.AUTO_CREATE_TOPICS),
-                config.get(SchemaKeys.PROXY_URL));
+                config.get(SchemaKeys.PROXY_URL),
+                config.get(SchemaKeys.PROXY_CONSUMER_TIMEOUT));
     }
 
     private SchemaInstance newInstance() {

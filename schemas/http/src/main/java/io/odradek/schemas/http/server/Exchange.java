@@ -4,6 +4,7 @@ import io.odradek.common.schemas.access.AccessControl;
 import io.odradek.common.schemas.access.Caller;
 import io.odradek.common.schemas.access.Permission;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -77,6 +78,11 @@ public final class Exchange {
     public String origin() {
         return (request.isSecure() ? "https://" : "http://")
                 + header("Host").orElseGet(() -> Request.getServerName(request) + ":" + Request.getServerPort(request));
+    }
+
+    /** The server's end of the connection. */
+    public InetSocketAddress localAddress() {
+        return (InetSocketAddress) request.getConnectionMetaData().getLocalSocketAddress();
     }
 
     /**

@@ -1,5 +1,7 @@
 package io.odradek.schemas.proxy.shared;
 
+import java.time.Duration;
+
 /**
  * What the proxy needs to know of its node.
  *
@@ -7,9 +9,16 @@ package io.odradek.schemas.proxy.shared;
  * @param maxRequests the HTTP server's limit on requests in progress
  * @param autoCreateTopics the node's {@code auto.create.topics.enable}
  * @param advertisedUrl the base of the URLs in responses; empty to use each request's {@code Host} header
+ * @param consumerIdleTimeout how long a consumer instance lives without a request
  */
 public record ProxySettings(
-        String clusterId, int nodeId, long heapBytes, int maxRequests, boolean autoCreateTopics, String advertisedUrl) {
+        String clusterId,
+        int nodeId,
+        long heapBytes,
+        int maxRequests,
+        boolean autoCreateTopics,
+        String advertisedUrl,
+        Duration consumerIdleTimeout) {
     public ProxySettings {
         advertisedUrl = advertisedUrl.strip().replaceAll("/+$", "");
     }
