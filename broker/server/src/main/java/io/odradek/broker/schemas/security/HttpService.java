@@ -1,5 +1,6 @@
 package io.odradek.broker.schemas.security;
 
+import io.odradek.common.schemas.access.ProxyClientId;
 import io.odradek.config.ConfigKey;
 import io.odradek.config.HttpSecurityKeys;
 import java.util.Locale;
@@ -21,7 +22,7 @@ public enum HttpService {
 
     /** Its name in the audit log, and the client id by which quotas apply. */
     String clientId() {
-        return prefix.replace('.', '-');
+        return this == PROXY ? ProxyClientId.DEFAULT : "odradek-schema-registry";
     }
 
     /** The name under which {@code listener.name.NAME.ssl.*} gives it a keystore of its own. */

@@ -32,7 +32,6 @@ record ProxyClientSettings(Map<String, String> overrides) {
         Map<String, String> settings = new HashMap<>();
         settings.put("bootstrap.servers", listener.address());
         settings.put(PROTOCOL, listener.protocol());
-        settings.put("client.id", HttpService.PROXY.clientId());
         @Nullable ListenerTls tls = listener.tls();
         if (tls != null) {
             TlsSettings stores = tls.keys().settings();
@@ -45,6 +44,8 @@ record ProxyClientSettings(Map<String, String> overrides) {
             }
         }
         settings.putAll(overrides);
+        // Brokers create no topics for this id, so it cannot be overridden.
+        settings.put("client.id", HttpService.PROXY.clientId());
         return settings;
     }
 

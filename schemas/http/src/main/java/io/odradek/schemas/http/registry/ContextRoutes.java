@@ -36,8 +36,7 @@ record ContextRoutes(SchemaRegistry registry) {
                 .forEach(shown::add);
         if (!shown.containsAll(contexts)) {
             // A context is also visible through any of its subjects.
-            registry.subjects(null, DeletedFilter.ALL).stream()
-                    .filter(visible)
+            exchange.visible(registry.subjects(null, DeletedFilter.ALL), name -> name)
                     .forEach(
                             subject -> shown.add(QualifiedSubject.parse(subject).context()));
         }
@@ -45,7 +44,9 @@ record ContextRoutes(SchemaRegistry registry) {
     }
 
     private Reply delete(Exchange exchange) {
-        registry.deleteContext(RequestScope.context(exchange).context());
+        QualifiedSubject context = RequestScope.context(exchange);
+        registry.deleteContext(context.context());
+        RegistryAccess.audit(exchange, context, "deleted the context");
         return Reply.noContent();
     }
 }

@@ -48,11 +48,15 @@ record ModeRoutes(SchemaRegistry registry) {
             exchange.require(RegistryAccess.permission(ALTER_CONFIGS, scope.contextScope()));
         }
         registry.setMode(scope.toString(), mode, exchange.query().flag("force"));
+        RegistryAccess.audit(exchange, scope, "set the mode to " + mode);
         return reply(mode);
     }
 
     private Reply delete(Exchange exchange) {
-        return reply(registry.deleteMode(RequestScope.subject(exchange).toString()));
+        QualifiedSubject scope = RequestScope.subject(exchange);
+        Mode deleted = registry.deleteMode(scope.toString());
+        RegistryAccess.audit(exchange, scope, "deleted the mode " + deleted);
+        return reply(deleted);
     }
 
     private static Reply reply(Mode mode) {

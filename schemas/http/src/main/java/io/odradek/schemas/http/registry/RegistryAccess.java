@@ -4,6 +4,7 @@ import io.odradek.common.schemas.access.Operation;
 import io.odradek.common.schemas.access.Permission;
 import io.odradek.common.schemas.access.ResourceType;
 import io.odradek.schemas.http.server.Access;
+import io.odradek.schemas.http.server.Exchange;
 import io.odradek.schemas.registry.model.QualifiedSubject;
 
 /** The access rules of the registry's routes, and the ACL resource that a subject or a context stands for. Pure. */
@@ -13,7 +14,7 @@ final class RegistryAccess {
     private RegistryAccess() {}
 
     /** The operation on the path's subject; without one, on its context. */
-    static Access requires(Operation operation) {
+    static Access.Required requires(Operation operation) {
         return new Access.Required(operation, exchange -> resource(RequestScope.subject(exchange)));
     }
 
@@ -23,6 +24,10 @@ final class RegistryAccess {
 
     static Permission permission(Operation operation, QualifiedSubject subject) {
         return resource(subject).permission(operation);
+    }
+
+    static void audit(Exchange exchange, QualifiedSubject subject, String change) {
+        exchange.audit(subject.toString(), change);
     }
 
     /** The default and the global context are the registry, however a request spells them. */

@@ -1,6 +1,7 @@
 package io.odradek.schemas.http.registry;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.odradek.common.schemas.access.Operation;
 import io.odradek.schemas.http.server.Access;
 import io.odradek.schemas.http.server.Exchange;
 import io.odradek.schemas.http.server.HttpError;
@@ -9,6 +10,7 @@ import io.odradek.schemas.http.server.Route;
 import io.odradek.schemas.registry.model.RegistryException;
 import java.io.IOException;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Creates routes with the registry's media types and error codes. */
@@ -17,6 +19,8 @@ final class RegistryRoute {
             "application/vnd.schemaregistry.v1+json", "application/vnd.schemaregistry+json", "application/json");
     static final List<String> CONSUMED = Stream.concat(PRODUCED.stream(), Stream.of("application/octet-stream"))
             .toList();
+
+    private static final Set<Operation> CHANGES = Set.of(Operation.WRITE, Operation.DELETE, Operation.ALTER_CONFIGS);
 
     private RegistryRoute() {}
 
@@ -32,9 +36,20 @@ final class RegistryRoute {
                     try {
                         return handler.handle(exchange);
                     } catch (RegistryException e) {
+                        if (isOutage(e)
+                                && access instanceof Access.Required required
+                                && CHANGES.contains(required.operation())) {
+                            RegistryAccess.audit(
+                                    exchange, RequestScope.subject(exchange), "failed, but may have been applied");
+                        }
                         throw new HttpError(e.error().code(), String.valueOf(e.getMessage()));
                     }
                 });
+    }
+
+    /** Whether the store failed or timed out, rather than the request being wrong. */
+    static boolean isOutage(RegistryException e) {
+        return e.error().code() >= 50000;
     }
 
     static ObjectNode jsonBody(Exchange exchange) throws IOException {

@@ -176,8 +176,7 @@ record SchemaRoutes(SchemaRegistry registry, SchemaRenderer renderer) {
     }
 
     private static Stream<RegisteredSchema> visible(Exchange exchange, List<RegisteredSchema> schemas) {
-        Predicate<String> visible = exchange.visible();
-        return schemas.stream().filter(schema -> visible.test(schema.subject().toString()));
+        return exchange.visible(schemas, schema -> schema.subject().toString());
     }
 
     private static int id(Exchange exchange) {

@@ -1,6 +1,7 @@
 package io.odradek.schemas.http.registry;
 
 import io.odradek.common.schemas.access.Operation;
+import io.odradek.schemas.http.server.Access;
 import io.odradek.schemas.http.server.Exchange;
 import io.odradek.schemas.http.server.Reply;
 import io.odradek.schemas.http.server.Route;
@@ -34,15 +35,19 @@ final class SubjectAuthorizer {
 
     /** A route that needs the operation on the path's subject, and also on the target of its alias. */
     Route route(String name, String endpoint, Operation operation, SubjectHandler handler, String... query) {
+        return route(name, endpoint, RegistryAccess.requires(operation), handler, query);
+    }
+
+    Route route(String name, String endpoint, Access.Required access, SubjectHandler handler, String... query) {
         Route.Handler followingAlias = exchange -> {
             QualifiedSubject named = RequestScope.subject(exchange);
             QualifiedSubject target = QualifiedSubject.parse(registry.resolveAlias(named.toString()));
             if (!target.equals(named)) {
-                exchange.require(RegistryAccess.permission(operation, target));
+                exchange.require(RegistryAccess.permission(access.operation(), target));
             }
             return handler.handle(exchange, target);
         };
-        return RegistryRoute.route(name, endpoint, RegistryAccess.requires(operation), followingAlias, query);
+        return RegistryRoute.route(name, endpoint, access, followingAlias, query);
     }
 
     /** Reads the body's schema. The caller must be able to read what it refers to. */

@@ -64,7 +64,7 @@ record SubjectRoutes(SchemaRegistry registry, SubjectAuthorizer authorizer, Sche
         // Confluent's Python client sends the prefix as "subject".
         Optional<String> prefix = query.possiblyEmpty("subjectPrefix").or(() -> query.text("subject"));
         List<String> subjects = registry.subjects(RequestScope.subjectPrefix(exchange, prefix), deletedFilter(query));
-        return Paging.page(exchange, subjects.stream().filter(exchange.visible()), TextNode::valueOf);
+        return Paging.page(exchange, exchange.visible(subjects, name -> name), TextNode::valueOf);
     }
 
     /** Confluent's Python client spells the second parameter with an underscore. */
@@ -83,8 +83,11 @@ record SubjectRoutes(SchemaRegistry registry, SubjectAuthorizer authorizer, Sche
     }
 
     private Reply delete(Exchange exchange, QualifiedSubject subject) {
-        return Reply.jsonArray(
-                registry.deleteSubject(subject.toString(), exchange.query().flag("permanent")), IntNode::valueOf);
+        boolean permanent = exchange.query().flag("permanent");
+        List<Integer> deleted = registry.deleteSubject(subject.toString(), permanent);
+        RegistryAccess.audit(
+                exchange, subject, (permanent ? "permanently deleted" : "deleted") + " versions " + deleted);
+        return Reply.jsonArray(deleted, IntNode::valueOf);
     }
 
     private Reply withMetadata(Exchange exchange, QualifiedSubject subject) {

@@ -6,6 +6,7 @@ import static io.odradek.common.schemas.access.Operation.READ;
 import static io.odradek.common.schemas.access.Operation.WRITE;
 
 import com.fasterxml.jackson.databind.node.IntNode;
+import io.odradek.schemas.http.server.Access;
 import io.odradek.schemas.http.server.Exchange;
 import io.odradek.schemas.http.server.HttpError;
 import io.odradek.schemas.http.server.Reply;
@@ -27,6 +28,7 @@ record VersionRoutes(SchemaRegistry registry, SubjectAuthorizer authorizer, Sche
     private static final String VERSION = VERSIONS + "/{version}";
 
     List<Route> routes() {
+        Access.Required read = new ReferenceAccess(registry).readVersion();
         return List.of(
                 authorizer.route(
                         "listVersions",
@@ -39,9 +41,9 @@ record VersionRoutes(SchemaRegistry registry, SubjectAuthorizer authorizer, Sche
                         "offset",
                         "limit"),
                 authorizer.route("registerSchema", "POST " + VERSIONS, WRITE, this::register, "normalize", "format"),
-                authorizer.route("getVersion", "GET " + VERSION, READ, this::get, "deleted", "format"),
+                authorizer.route("getVersion", "GET " + VERSION, read, this::get, "deleted", "format"),
                 authorizer.route("deleteVersion", "DELETE " + VERSION, DELETE, this::delete, "permanent"),
-                authorizer.route("getVersionText", "GET " + VERSION + "/schema", READ, this::text, "deleted", "format"),
+                authorizer.route("getVersionText", "GET " + VERSION + "/schema", read, this::text, "deleted", "format"),
                 authorizer.route(
                         "listReferrers", "GET " + VERSION + "/referencedby", READ, this::referrers, "offset", "limit"));
     }
@@ -59,6 +61,8 @@ record VersionRoutes(SchemaRegistry registry, SubjectAuthorizer authorizer, Sche
         }
         RegisteredSchema registered =
                 registry.register(subject.toString(), request, exchange.query().flag("normalize"));
+        RegistryAccess.audit(
+                exchange, subject, "registered version " + registered.version() + " with id " + registered.id());
         // Confluent's Python client caches the response for its deserializer, which can only read a descriptor.
         String format = request.content().isDescriptor() ? "serialized" : "";
         return Reply.json(SchemaRenderer.registration(exchange, formattedIfPossible(exchange, registered, format)));
@@ -83,7 +87,10 @@ record VersionRoutes(SchemaRegistry registry, SubjectAuthorizer authorizer, Sche
 
     private Reply delete(Exchange exchange, QualifiedSubject subject) {
         boolean permanent = exchange.query().flag("permanent");
-        return Reply.json(IntNode.valueOf(registry.deleteVersion(subject.toString(), version(exchange), permanent)));
+        int deleted = registry.deleteVersion(subject.toString(), version(exchange), permanent);
+        RegistryAccess.audit(
+                exchange, subject, (permanent ? "permanently deleted" : "deleted") + " version " + deleted);
+        return Reply.json(IntNode.valueOf(deleted));
     }
 
     private Reply referrers(Exchange exchange, QualifiedSubject subject) {

@@ -3,14 +3,35 @@ package io.odradek.schemas.http.server;
 import io.odradek.common.schemas.access.Operation;
 import io.odradek.common.schemas.access.Permission;
 import io.odradek.common.schemas.access.ResourceType;
+import java.util.Optional;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** What a route demands of an authenticated caller. */
 public sealed interface Access {
-    /** The server checks the permission before the handler runs, and before the body is read. */
-    record Required(Operation operation, Function<Exchange, Resource> resource) implements Access {
+    /**
+     * The server checks the permission before the handler runs, and before the body is read.
+     *
+     * @param alternative finds another permission that admits a caller without the first; null if there is none
+     */
+    record Required(
+            Operation operation,
+            Function<Exchange, Resource> resource,
+            @Nullable Function<Exchange, Optional<Permission>> alternative)
+            implements Access {
+        public Required(Operation operation, Function<Exchange, Resource> resource) {
+            this(operation, resource, null);
+        }
+
+        public Required or(Function<Exchange, Optional<Permission>> other) {
+            return new Required(operation, resource, other);
+        }
+
         Permission permission(Exchange exchange) {
-            return resource.apply(exchange).permission(operation);
+            Permission first = resource.apply(exchange).permission(operation);
+            return alternative == null || exchange.isVisible(first)
+                    ? first
+                    : alternative.apply(exchange).filter(exchange::isVisible).orElse(first);
         }
     }
 

@@ -10,12 +10,18 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Gatherers;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.util.BufferUtil;
 
 /** An authenticated request, as its route's handler sees it. Confined to the request's thread. */
 public final class Exchange {
+    private static final int VISIBILITY_BATCH = 500;
+
     private final Request request;
     private final Route route;
     private final Map<String, String> pathParameters;
@@ -23,6 +29,7 @@ public final class Exchange {
     private final RequestBody body;
     private final Caller caller;
     private final AccessControl accessControl;
+    private final RequestGuard guard;
     private final List<Runnable> cleanups = new ArrayList<>();
     private boolean filtered;
     private boolean pipelinedByteLost;
@@ -36,6 +43,11 @@ public final class Exchange {
         this.body = body;
         this.caller = caller;
         this.accessControl = accessControl;
+        this.guard = new RequestGuard(accessControl, caller, route);
+    }
+
+    RequestGuard guard() {
+        return guard;
     }
 
     public Caller caller() {
@@ -133,7 +145,7 @@ public final class Exchange {
 
     /** Like {@link #require}, for a handler whose error must not name the resource. */
     public boolean authorize(Permission permission) {
-        return accessControl.authorize(caller, permission, route.name());
+        return guard.authorize(permission);
     }
 
     /** Whether an entry of a list may be shown. This is not audited. */
@@ -141,13 +153,39 @@ public final class Exchange {
         return accessControl.isVisible(caller, permission);
     }
 
+    /** {@link #isVisible} for many permissions at once, in order. */
+    public List<Boolean> areVisible(List<Permission> permissions) {
+        return accessControl.areVisible(caller, permissions);
+    }
+
+    /** Writes a change of the registry to the audit log. The subject is empty for the registry as a whole. */
+    public void audit(String subject, String change) {
+        accessControl.changed(caller, route.name(), subject, change);
+    }
+
+    /** The entries whose names pass {@link #visible()}. They are decided in batches, as the stream is read. */
+    public <T> Stream<T> visible(List<T> entries, Function<T, String> name) {
+        Access.Filtered filter = useFilter();
+        return entries.stream().gather(Gatherers.windowFixed(VISIBILITY_BATCH)).flatMap(batch -> {
+            List<Boolean> shown = areVisible(batch.stream()
+                    .map(entry -> new Permission(filter.operation(), filter.type(), name.apply(entry)))
+                    .toList());
+            return IntStream.range(0, batch.size()).filter(shown::get).mapToObj(batch::get);
+        });
+    }
+
     /** Tests the names of resources for the permission of a {@linkplain Access.Filtered filtered} route. */
     public Predicate<String> visible() {
+        Access.Filtered filter = useFilter();
+        return name -> isVisible(new Permission(filter.operation(), filter.type(), name));
+    }
+
+    private Access.Filtered useFilter() {
         if (!(route.access() instanceof Access.Filtered filter)) {
             throw new IllegalStateException("Route " + route.name() + " is not filtered");
         }
         filtered = true;
-        return name -> isVisible(new Permission(filter.operation(), filter.type(), name));
+        return filter;
     }
 
     /** Whether {@link #isClientGone} has consumed a part of the next request. */

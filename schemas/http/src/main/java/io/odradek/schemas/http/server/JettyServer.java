@@ -142,6 +142,7 @@ public final class JettyServer implements AutoCloseable {
         settings.setUriCompliance(UriCompliance.UNSAFE);
         HttpConnectionFactory http = new HttpConnectionFactory(settings);
         http.addEventListener(context.reaper());
+        http.addEventListener(new ConnectionGate(context.accessControl()));
         TlsSettings tls = context.config().tls();
         if (tls == null) {
             return new ConnectionFactory[] {http};

@@ -10,6 +10,7 @@ import java.io.PushbackInputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.concurrent.TimeoutException;
+import java.util.function.IntConsumer;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipException;
 import org.eclipse.jetty.io.Content;
@@ -28,6 +29,7 @@ public final class RequestBody {
     private final HttpLimits limits;
     private final Admission.Ticket ticket;
     private @Nullable InputStream decoded;
+    private IntConsumer onReceived = _ -> {};
     private long receivedBytes;
     private boolean ended;
 
@@ -72,6 +74,11 @@ public final class RequestBody {
     /** Whether the next read of the body is known not to wait for the client. */
     public boolean isReady() {
         return ended || (decoded instanceof Received received && received.poll() != null);
+    }
+
+    /** The listener is told of bytes before they are used. It may block, or throw {@link HttpError}. */
+    void onReceived(IntConsumer listener) {
+        onReceived = listener;
     }
 
     long receivedBytes() {
@@ -159,6 +166,7 @@ public final class RequestBody {
             int n = receive(buffer, offset, length);
             ended = n < 0;
             receivedBytes += Math.max(n, 0);
+            onReceived.accept(n);
             if (bounded && receivedBytes > limits.maxBodyBytes()) {
                 throw tooLarge("");
             }

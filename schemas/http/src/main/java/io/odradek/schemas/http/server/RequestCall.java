@@ -84,6 +84,7 @@ final class RequestCall implements Runnable {
         throttle(authenticated);
 
         Exchange exchange = new Exchange(request, match, body, authenticated, server.accessControl());
+        body.onReceived(exchange.guard()::received);
         String mediaType = exchange.responseType();
         if (mediaType.endsWith("json")) {
             errorMediaType = mediaType;
@@ -99,7 +100,7 @@ final class RequestCall implements Runnable {
             ticket.becomeStream();
         }
         try {
-            send(exchange.invoke(), route, mediaType);
+            send(exchange.invoke(), route, mediaType, exchange.guard());
         } finally {
             exchange.cleanUp();
             closeAfterResponse = exchange.mustCloseConnection();
@@ -146,13 +147,16 @@ final class RequestCall implements Runnable {
         }
     }
 
-    private void send(Reply reply, Route route, String mediaType) throws IOException, InterruptedException {
+    private void send(Reply reply, Route route, String mediaType, RequestGuard guard)
+            throws IOException, InterruptedException {
         Responses.begin(response, reply.status(), mediaType);
         if (!route.streaming() && body.hasUnreadBytes() && !request.consumeAvailable()) {
             response.getHeaders().put("Connection", "close");
         }
         ResponseStream stream = new ResponseStream(
-                response, route.streaming() ? null : server.config().limits().transferTimeout());
+                response,
+                guard,
+                route.streaming() ? null : server.config().limits().transferTimeout());
         out = stream;
         reply.body().writeTo(stream);
         stream.finish();

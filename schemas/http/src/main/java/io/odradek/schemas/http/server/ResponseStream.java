@@ -17,6 +17,7 @@ final class ResponseStream extends OutputStream {
     private static final int MAX_BUFFER_BYTES = 64 << 10;
 
     private final Response response;
+    private final RequestGuard guard;
     private final @Nullable Duration timeout;
     private final long startNanos = System.nanoTime();
     private byte[] buffer = new byte[512];
@@ -25,7 +26,8 @@ final class ResponseStream extends OutputStream {
     private boolean disconnected;
 
     /** Without a timeout for the whole body, only the idle timeout applies. */
-    ResponseStream(Response response, @Nullable Duration timeout) {
+    ResponseStream(Response response, RequestGuard guard, @Nullable Duration timeout) {
+        this.guard = guard;
         this.response = response;
         this.timeout = timeout;
     }
@@ -76,6 +78,7 @@ final class ResponseStream extends OutputStream {
             disconnected = true;
             throw new IOException("The client did not read the response in time");
         }
+        guard.sending(buffered, last);
         try {
             Content.Sink.write(response, last, ByteBuffer.wrap(buffer, 0, buffered));
         } catch (IOException | RuntimeException e) {

@@ -1,5 +1,7 @@
 package io.odradek.schemas.http.registry;
 
+import static io.odradek.common.schemas.access.Operation.ALTER_CONFIGS;
+import static io.odradek.common.schemas.access.Operation.DELETE;
 import static io.odradek.common.schemas.access.Operation.DESCRIBE;
 import static io.odradek.common.schemas.access.Operation.READ;
 import static io.odradek.common.schemas.access.Operation.WRITE;
@@ -20,6 +22,7 @@ import io.odradek.schemas.registry.model.RegistryStats;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
@@ -165,6 +168,70 @@ class PermissionsTest {
                 body(avroRecord("M", "w:W"), "'references':[{'name':'W','subject':'whole','version':1}]"));
         assertFalse(indirect.text().contains("secret"));
         api.get("/subjects/mine/versions/1/schema?format=RESOLVED").assertError(40301, "'part'");
+    }
+
+    @Test
+    void aDeserializerCanReadExactlyTheVersionsThatItsSchemaRefersTo() {
+        api.register("part", avroRecord("P"));
+        api.register("middle", avroRecord("M", "p:P"), TO_PART);
+        api.register("whole", avroRecord("W", "m:M"), "'references':[{'name':'M','subject':'middle','version':1}]");
+        api.put("/config/part", "{'compatibility':'NONE'}").assertOk();
+        api.register("part", avroRecord("P", "secret:int"));
+        api.security.acls = permission -> permission.type() == ResourceType.REFERENCED_SUBJECT;
+        api.get("/subjects/part/versions/1").assertError(40301);
+        api.security.acls = api.security.acls.or(Permission.onSubject(READ, "whole")::equals);
+        api.get("/subjects/middle/versions/1").assertOk();
+        api.get("/subjects/part/versions/1/schema").assertOk();
+        for (String version : List.of("2", "3", "latest", "-1")) {
+            api.get("/subjects/part/versions/" + version).assertError(40301);
+        }
+        api.post("/subjects/whole", body(avroRecord("W", "p:P"), TO_PART)).assertError(40301);
+        api.security.allowOnly(Permission.onSubject(READ, "whole"));
+        api.get("/subjects/middle/versions/1").assertError(40301);
+    }
+
+    @Test
+    void aWriterMayConfirmTheLevelInEffectButChangesNothing() {
+        api.register("s", INT);
+        RegistryStats before = api.registry.stats();
+        api.security.allowOnly(Permission.onSubject(WRITE, "s"), Permission.onRegistry(WRITE));
+        api.put("/config/s", "{'compatibility':'BACKWARD'}").assertJson("{'compatibility':'BACKWARD'}");
+        for (String change : List.of(
+                "{'compatibility':'NONE'}", "{'compatibility':'BACKWARD','alias':'t'}", "{'compatibility':null}")) {
+            api.put("/config/s", change).assertError(40301, "ALTER_CONFIGS");
+        }
+        api.put("/config/:.:", "{'compatibility':'BACKWARD'}").assertError(40301);
+        assertEquals(before, api.registry.stats());
+    }
+
+    @Test
+    void everyChangeIsAudited() {
+        api.register(":.x:s", INT);
+        api.put("/config", "{'compatibility':'FULL','defaultMetadata':{'properties':{'k':'secret'}}}");
+        api.delete("/config");
+        api.put("/config/t", "{'alias':'u'}");
+        api.delete("/config/t");
+        api.put("/mode", "{'mode':'READWRITE'}");
+        api.delete("/mode");
+        api.put("/mode/t", "{'mode':'READONLY'}");
+        api.delete("/mode/t");
+        api.delete("/subjects/:.x:s/versions/1");
+        api.delete("/subjects/:.x:s?permanent=true");
+        api.delete("/contexts/.x");
+        assertEquals(
+                RegistryApi.routes(api.registry, TestRegistry.IDENTITY).stream()
+                        .filter(route -> route.access() instanceof Access.Required required
+                                && Set.of(WRITE, DELETE, ALTER_CONFIGS).contains(required.operation()))
+                        .map(Route::name)
+                        .collect(Collectors.toSet()),
+                api.security.changes.stream()
+                        .map(change -> change.substring(0, change.indexOf(' ')))
+                        .collect(Collectors.toSet()));
+        assertEquals(
+                List.of(
+                        "registerSchema [:.x:s] registered version 1 with id 1",
+                        "updateConfig [] set compatibility=FULL, defaultMetadata"),
+                api.security.changes.subList(0, 2));
     }
 
     @Test

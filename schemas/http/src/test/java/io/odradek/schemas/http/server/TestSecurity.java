@@ -10,11 +10,13 @@ import io.odradek.common.schemas.access.Credentials;
 import io.odradek.common.schemas.access.Peer;
 import io.odradek.common.schemas.access.Permission;
 import io.odradek.common.schemas.access.RequestSummary;
+import java.net.InetAddress;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
@@ -22,12 +24,34 @@ import org.jspecify.annotations.Nullable;
 
 /** Users whose password is their name plus "-secret", or whose token is their name plus "-token", and their ACLs. */
 public final class TestSecurity implements Authenticator, AccessControl {
-    public record User(String principal) implements Caller {}
+    private final class User implements Caller {
+        private final String principal;
+
+        User(String principal) {
+            this.principal = principal;
+        }
+
+        @Override
+        public String principal() {
+            return principal;
+        }
+
+        @Override
+        public boolean isValid() {
+            return valid;
+        }
+    }
 
     public record Decision(String principal, Permission permission, String route, boolean allowed) {}
 
     public final List<Decision> audit = new CopyOnWriteArrayList<>();
     public final List<RequestSummary> completed = new CopyOnWriteArrayList<>();
+    public final List<String> changes = new CopyOnWriteArrayList<>();
+    final AtomicLong requestBytes = new AtomicLong();
+    final AtomicLong responseBytes = new AtomicLong();
+    final AtomicLong connections = new AtomicLong();
+    volatile long maxConnections = Long.MAX_VALUE;
+    volatile boolean valid = true;
     public volatile Duration throttle = Duration.ZERO;
     public volatile Predicate<Permission> acls = _ -> true;
     private final boolean anonymous;
@@ -107,6 +131,27 @@ public final class TestSecurity implements Authenticator, AccessControl {
     @Override
     public Duration throttleTime(Caller caller) {
         return throttle;
+    }
+
+    @Override
+    public void changed(Caller caller, String route, String subject, String change) {
+        changes.add(route + " [" + subject + "] " + change);
+    }
+
+    @Override
+    public void transferred(Caller caller, long received, long sent) {
+        requestBytes.addAndGet(received);
+        responseBytes.addAndGet(sent);
+    }
+
+    @Override
+    public boolean admitConnection(InetAddress address) {
+        return connections.getAndUpdate(open -> open < maxConnections ? open + 1 : open) < maxConnections;
+    }
+
+    @Override
+    public void connectionClosed(InetAddress address) {
+        connections.decrementAndGet();
     }
 
     @Override
