@@ -1,0 +1,8 @@
+/**
+ * The interfaces between the tools and the schema registry's client, which a separate class loader loads from
+ * {@code libs/schemas}. They use only the JDK.
+ */
+@NullMarked
+package io.odradek.common.schemas.client;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,69 @@
+package io.odradek.schemas.client;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import io.odradek.common.schemas.client.SchemaClientException;
+import io.odradek.common.schemas.client.SchemaClientException.Kind;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+final class SchemaCacheTest {
+    private long nowMs;
+    private final SchemaCache<Integer, String> cache = new SchemaCache<>(10, String::length, () -> nowMs);
+
+    private static Supplier<String> failing(Kind kind) {
+        return () -> {
+            throw new SchemaClientException(kind, "failed");
+        };
+    }
+
+    private Kind failure(int key, @Nullable Supplier<String> loader) {
+        return assertThrows(SchemaClientException.class, () -> cache.get(key, loader))
+                .kind();
+    }
+
+    @Test
+    void aValueOutlastsAnOutageButNotARevokedPermission() {
+        assertEquals("a", cache.get(1, () -> "a"));
+        assertEquals("a", cache.get(1, failing(Kind.DENIED)));
+        nowMs += SchemaCache.VALUE_TTL_MS;
+        assertEquals("a", cache.get(1, failing(Kind.UNAVAILABLE)));
+        nowMs += SchemaCache.VALUE_TTL_MS;
+        assertEquals(Kind.DENIED, failure(1, failing(Kind.DENIED)));
+        assertEquals(Kind.DENIED, failure(1, null));
+    }
+
+    @Test
+    void aMissExpires() {
+        assertEquals(Kind.NOT_FOUND, failure(1, failing(Kind.NOT_FOUND)));
+        assertEquals(Kind.NOT_FOUND, failure(1, () -> "a"));
+        nowMs += SchemaCache.FAILURE_TTL_MS;
+        assertEquals("a", cache.get(1, () -> "a"));
+    }
+
+    @Test
+    void missesAreBoundedAndEvictNoValue() {
+        assertEquals("a", cache.get(-1, () -> "a"));
+        for (int key = 0; key <= SchemaCache.ENTRIES_MAX; key++) {
+            assertEquals(Kind.NOT_FOUND, failure(key, failing(Kind.NOT_FOUND)));
+        }
+        assertEquals("a", cache.get(-1, null));
+        assertEquals(Kind.NOT_FOUND, failure(1, null));
+        assertEquals(Kind.UNAVAILABLE, failure(0, null));
+    }
+
+    @Test
+    void theLeastRecentlyUsedValueIsEvictedByWeight() {
+        cache.get(1, () -> "1111");
+        cache.get(2, () -> "2222");
+        cache.get(1, null);
+        cache.get(3, () -> "3333");
+        assertEquals(Kind.UNAVAILABLE, failure(2, null));
+        assertEquals("1111", cache.get(1, null));
+        cache.get(4, () -> "4".repeat(20));
+        assertEquals("4".repeat(20), cache.get(4, null));
+        assertEquals(Kind.UNAVAILABLE, failure(3, null));
+    }
+}
