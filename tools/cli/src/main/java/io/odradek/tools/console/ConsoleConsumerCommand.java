@@ -31,7 +31,7 @@ import picocli.CommandLine.Option;
  * <p>Without {@code --group} it joins a group with a random name and commits no offsets.
  */
 @Command(name = "kafka-console-consumer.sh", description = "Read topics and print their records to standard output.")
-public final class ConsoleConsumerCommand extends Tool {
+public class ConsoleConsumerCommand extends Tool {
     private static final int SHUTDOWN_TIMEOUT_SECONDS = 10;
 
     private static final int OUTPUT_BUFFER_BYTES = 64 << 10;
@@ -83,7 +83,7 @@ public final class ConsoleConsumerCommand extends Tool {
     private String isolationLevel = "read_uncommitted";
 
     @Mixin
-    private final ConsoleOptions console = new ConsoleOptions();
+    private final ConsoleOptions console;
 
     @Option(names = "--consumer.config", hidden = true)
     private @Nullable Path consumerConfig;
@@ -97,6 +97,14 @@ public final class ConsoleConsumerCommand extends Tool {
     private boolean systestEvents;
 
     private long processed;
+
+    public ConsoleConsumerCommand() {
+        this.console = new ConsoleOptions();
+    }
+
+    ConsoleConsumerCommand(SchemaFormatName format) {
+        this.console = new ConsoleOptions(format);
+    }
 
     public static void main(String[] args) {
         Launcher.runAndExit(new ConsoleConsumerCommand(), args);

@@ -4,10 +4,13 @@ import io.odradek.tools.cli.Launcher;
 import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.common.MessageFormatter;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.WakeupException;
 
 /**
@@ -38,7 +41,7 @@ record ConsoleConsumerLoop(
                 for (ConsumerRecord<byte[], byte[]> record : records) {
                     processed++;
                     onProcessed.run();
-                    print(record);
+                    print(record, records);
                     if (processed == recordsMax) {
                         break;
                     }
@@ -69,10 +72,14 @@ record ConsoleConsumerLoop(
         return consumer.poll(wait);
     }
 
-    private void print(ConsumerRecord<byte[], byte[]> record) {
+    private void print(ConsumerRecord<byte[], byte[]> record, ConsumerRecords<byte[], byte[]> polled) {
         try {
             formatter.writeTo(record, output);
         } catch (RuntimeException e) {
+            if (SchemaFormatter.isRegistryFailure(e)) {
+                rewindTo(record, polled);
+                throw e;
+            }
             if (!skipOnError) {
                 throw e;
             }
@@ -80,6 +87,17 @@ record ConsoleConsumerLoop(
                     "Skipping the record at %s-%d offset %d, which cannot be formatted: %s%n",
                     record.topic(), record.partition(), record.offset(), Launcher.errorMessage(e));
         }
+    }
+
+    /** Closing the consumer commits its positions, which must not be past records that were not printed. */
+    private void rewindTo(ConsumerRecord<byte[], byte[]> failed, ConsumerRecords<byte[], byte[]> polled) {
+        Map<TopicPartition, Long> unprinted = new HashMap<>();
+        for (ConsumerRecord<byte[], byte[]> record : polled) {
+            if (record.equals(failed) || !unprinted.isEmpty()) {
+                unprinted.putIfAbsent(new TopicPartition(record.topic(), record.partition()), record.offset());
+            }
+        }
+        unprinted.forEach(consumer::seek);
     }
 
     private static long millisSince(long nanos) {

@@ -51,8 +51,19 @@ final class ConsoleOptions {
     @Option(names = "--consumer-property", hidden = true)
     private final List<String> consumerProperties = new ArrayList<>();
 
+    /** Confluent's commands are documented with {@code --property}, and their output is piped to JSON parsers. */
+    private boolean warnsOfProperty = true;
+
+    ConsoleOptions() {}
+
+    /** The options of the command for one schema format. */
+    ConsoleOptions(SchemaFormatName format) {
+        this.formatter = format.formatter();
+        this.warnsOfProperty = false;
+    }
+
     MessageFormatter formatter(PrintWriter out) {
-        warnRenamed(out, !oldFormatterProperties.isEmpty(), "property", "formatter-property");
+        warnRenamed(out, warnsOfProperty && !oldFormatterProperties.isEmpty(), "property", "formatter-property");
         Properties properties = PropertyArguments.load(formatterConfig);
         properties.putAll(PropertyArguments.parse(oldFormatterProperties));
         properties.putAll(PropertyArguments.parse(formatterProperties));

@@ -1,9 +1,12 @@
 package io.odradek.tools.console;
 
+import io.odradek.common.schemas.client.SchemaClient;
 import io.odradek.tools.cli.CommandException;
 import io.odradek.tools.cli.Launcher;
 import io.odradek.tools.cli.PropertyArguments;
 import io.odradek.tools.cli.Tool;
+import io.odradek.tools.schemas.RegistryProperties;
+import io.odradek.tools.schemas.SchemaClientLoader;
 import java.io.BufferedReader;
 import java.io.Console;
 import java.io.IOException;
@@ -13,6 +16,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
@@ -21,6 +26,7 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
+import org.apache.kafka.common.utils.Utils;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -29,9 +35,9 @@ import picocli.CommandLine.Option;
 @Command(
         name = "kafka-console-producer.sh",
         description = "Read lines from standard input and publish them to a topic.")
-public final class ConsoleProducerCommand extends Tool {
+public class ConsoleProducerCommand extends Tool {
 
-    /** The current and former class names of the only supported line reader. */
+    /** The current and former class names of Kafka's line reader. */
     private static final Set<String> LINE_READERS = Set.of(
             "org.apache.kafka.tools.LineMessageReader",
             "kafka.tools.ConsoleProducer$LineMessageReader",
@@ -128,6 +134,16 @@ public final class ConsoleProducerCommand extends Tool {
 
     private final AtomicLong failed = new AtomicLong();
 
+    /** Confluent's commands are documented with {@code --property}. */
+    private boolean warnsOfProperty = true;
+
+    public ConsoleProducerCommand() {}
+
+    ConsoleProducerCommand(SchemaFormatName format) {
+        this.lineReader = format.reader();
+        this.warnsOfProperty = false;
+    }
+
     public static void main(String[] args) {
         Launcher.runAndExit(new ConsoleProducerCommand(), args);
     }
@@ -135,14 +151,16 @@ public final class ConsoleProducerCommand extends Tool {
     @Override
     public Integer call() throws Exception {
         String to = requireOption("topic", topic);
-        LineParser parser = new LineParser(to, readerSettings());
+        Properties reader = readerSettings();
+        LineParser parser = new LineParser(to, reader);
         Properties settings = producerSettings(requireOption("bootstrap-server", bootstrapServer));
+        SchemaLineEncoder encoder = schemaEncoder(to, reader);
         try (KafkaProducer<byte[], byte[]> producer =
                 new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer())) {
             // Ctrl-C must not lose what was typed before it.
             Thread flush = Thread.ofPlatform().unstarted(() -> producer.close(CLOSE_TIMEOUT));
             Runtime.getRuntime().addShutdownHook(flush);
-            pump(parser, producer);
+            pump(parser, encoder, producer);
             producer.flush();
         }
         if (failed.get() > 0) {
@@ -160,15 +178,28 @@ public final class ConsoleProducerCommand extends Tool {
     }
 
     private Properties readerSettings() {
-        if (!LINE_READERS.contains(lineReader)) {
+        if (!LINE_READERS.contains(lineReader)
+                && SchemaFormatName.ofReader(lineReader).isEmpty()) {
             throw new CommandException(
                     "--line-reader %s: custom line readers are not supported; omit the option".formatted(lineReader));
         }
-        warnRenamed(oldReaderProperties, "property", "reader-property");
+        warnRenamed(warnsOfProperty ? oldReaderProperties : List.of(), "property", "reader-property");
         Properties settings = PropertyArguments.load(readerConfig);
         settings.putAll(PropertyArguments.parse(oldReaderProperties));
         settings.putAll(PropertyArguments.parse(readerProperties));
         return settings;
+    }
+
+    /** Null unless the line reader is one of Confluent's. */
+    private @Nullable SchemaLineEncoder schemaEncoder(String to, Properties reader) {
+        Optional<SchemaFormatName> format = SchemaFormatName.ofReader(lineReader);
+        if (format.isEmpty()) {
+            return null;
+        }
+        Map<String, String> properties = Utils.propsToStringMap(reader);
+        try (SchemaClient client = SchemaClientLoader.open(RegistryProperties.settings(properties))) {
+            return new SchemaLineEncoder(client, format.get(), to, properties);
+        }
     }
 
     private Properties producerSettings(String bootstrap) {
@@ -215,10 +246,11 @@ public final class ConsoleProducerCommand extends Tool {
         }
     }
 
-    private void pump(LineParser parser, KafkaProducer<byte[], byte[]> producer) throws IOException {
+    private void pump(LineParser parser, @Nullable SchemaLineEncoder encoder, KafkaProducer<byte[], byte[]> producer)
+            throws IOException {
         boolean prompt = isInteractive();
         BufferedReader lines = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
-        while (true) {
+        for (long number = 1; ; number++) {
             if (prompt) {
                 out().print('>');
                 out().flush();
@@ -227,7 +259,13 @@ public final class ConsoleProducerCommand extends Tool {
             if (line == null) {
                 return;
             }
-            send(producer, parser.parse(line));
+            if (encoder == null) {
+                send(producer, parser.parse(line));
+            } else if (line.isBlank()) {
+                parser.skip();
+            } else {
+                send(producer, encoder.encode(parser.parse(line.replaceFirst("^\uFEFF", "")), number));
+            }
         }
     }
 

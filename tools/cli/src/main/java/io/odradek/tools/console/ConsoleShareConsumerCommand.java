@@ -137,7 +137,7 @@ public final class ConsoleShareConsumerCommand extends Tool {
         try {
             lines.writeTo(record, System.out);
         } catch (RuntimeException e) {
-            if (!rejectOnError) {
+            if (!rejectOnError || SchemaFormatter.isRegistryFailure(e)) {
                 throw e;
             }
             err().printf(

@@ -81,6 +81,11 @@ final class LineParser {
         return new ProducerRecord<>(topic, null, null, key, bytes(rest), headers);
     }
 
+    /** Counts a line that is not parsed. */
+    void skip() {
+        lineNumber++;
+    }
+
     private int find(String text, String separator, String what, String line) {
         int at = text.indexOf(separator);
         if (at < 0 && !ignoreError) {

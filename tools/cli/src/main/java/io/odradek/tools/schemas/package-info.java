@@ -1,0 +1,8 @@
+/**
+ * Connects the console commands and the web console to a schema registry: Confluent's client properties, and the class
+ * loader of the client in {@code libs/schemas}.
+ */
+@NullMarked
+package io.odradek.tools.schemas;
+
+import org.jspecify.annotations.NullMarked;
