@@ -63,6 +63,7 @@ public final class OperationKeys {
     static final List<ConfigKey<?>> ALL = Stream.<List<? extends ConfigKey<?>>>of(
                     List.of(CONSOLE_LISTENER, CONSOLE_CLIENT),
                     ConsoleOidcKeys.ALL,
+                    ConsoleRegistryKeys.ALL,
                     List.of(
                             BALANCE,
                             BALANCE_INTERVAL_MS,

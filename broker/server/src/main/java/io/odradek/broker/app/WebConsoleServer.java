@@ -4,10 +4,12 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import io.odradek.broker.config.BrokerConfig;
 import io.odradek.broker.config.ConsoleOidcConfigurer;
+import io.odradek.broker.config.ConsoleRegistryConfigurer;
 import io.odradek.broker.config.InternalClientConfig;
 import io.odradek.broker.config.NodeTopology;
 import io.odradek.broker.config.TlsConfigurer;
 import io.odradek.broker.http.HttpListener;
+import io.odradek.broker.tls.HttpsContext;
 import io.odradek.broker.tls.HttpsServerTls;
 import io.odradek.config.ConfigException;
 import io.odradek.config.HostPort;
@@ -16,11 +18,11 @@ import io.odradek.controller.ControllerNode;
 import io.odradek.log.io.Disk;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -36,12 +38,15 @@ final class WebConsoleServer implements AutoCloseable {
     private static final Pattern ADDRESS = Pattern.compile("(?i)(?:http(s)?://)?(.*?)/?", Pattern.DOTALL);
 
     private final LazyWebConsole lazyConsole;
+    private final Runnable optionsRefresher;
     private final HttpListener port;
     private final Thread certificateReloader;
 
-    private WebConsoleServer(LazyWebConsole lazyConsole, HostPort address, @Nullable HttpsServerTls tls)
+    private WebConsoleServer(
+            LazyWebConsole lazyConsole, Runnable optionsRefresher, HostPort address, @Nullable HttpsServerTls tls)
             throws IOException {
         this.lazyConsole = lazyConsole;
+        this.optionsRefresher = optionsRefresher;
         this.port = HttpListener.open(
                 address, tls, Thread.ofVirtual().name("odradek-console-", 0).factory(), this::serve);
         this.certificateReloader = NodeTls.startReloader(tls == null ? List.of() : List.of(tls.keys()));
@@ -88,8 +93,13 @@ final class WebConsoleServer implements AutoCloseable {
                                 + " unless a proxy in front of it terminates TLS.",
                         configured);
             }
+            var registry = new ConsoleRegistryConfigurer(config, broker == null ? null : ownRegistry(broker));
+            // The console reads the registry's certificate from this map at every handshake.
+            Map<String, String> options = new ConcurrentHashMap<>(oidc);
+            options.put("node.id", String.valueOf(plan.nodeId()));
             var opened = new WebConsoleServer(
-                    new LazyWebConsole(clientSource, host.isLoopbackAddress(), loader(tools, plan.nodeId(), oidc)),
+                    new LazyWebConsole(clientSource, host.isLoopbackAddress(), loader(tools, options, !oidc.isEmpty())),
+                    () -> options.putAll(registry.options()),
                     new HostPort(host.getHostAddress(), configured.port()),
                     tls);
             LOG.info(
@@ -103,6 +113,17 @@ final class WebConsoleServer implements AutoCloseable {
         }
     }
 
+    private static ConsoleRegistryConfigurer.@Nullable OwnListener ownRegistry(BrokerRole broker) {
+        return broker.schemaListeners()
+                .registry()
+                .map(listener -> {
+                    HttpsContext tls = listener.security().tls();
+                    return new ConsoleRegistryConfigurer.OwnListener(
+                            listener.address(), tls == null ? null : tls::certificate);
+                })
+                .orElse(null);
+    }
+
     private static void requireTokenListener(BrokerRole broker) {
         try {
             ConsoleOidcConfigurer.requireTokenListener(broker.internalClient(OperationKeys.CONSOLE_CLIENT, true));
@@ -112,6 +133,7 @@ final class WebConsoleServer implements AutoCloseable {
     }
 
     private void serve(HttpExchange exchange) throws IOException {
+        optionsRefresher.run();
         HttpHandler console;
         try {
             console = lazyConsole.console();
@@ -122,14 +144,12 @@ final class WebConsoleServer implements AutoCloseable {
         console.handle(exchange);
     }
 
-    private static LazyWebConsole.Loader loader(HostedTools tools, int nodeId, Map<String, String> oidc) {
+    private static LazyWebConsole.Loader loader(HostedTools tools, Map<String, String> options, boolean usesOidc) {
         return (client, settings) -> {
-            if (!oidc.isEmpty()) {
+            if (usesOidc) {
                 // A controller learns the brokers' listeners only after it has started.
                 ConsoleOidcConfigurer.requireTokenListener(client);
             }
-            Map<String, String> options = new HashMap<>(oidc);
-            options.put("node.id", String.valueOf(nodeId));
             options.put("sign.in", String.valueOf(client.requiresSignIn()));
             options.put("sasl.mechanisms", String.join(",", client.mechanisms()));
             return tools.create("web.WebConsole", HttpHandler.class, settings, options);

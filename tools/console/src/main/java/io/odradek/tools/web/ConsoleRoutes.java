@@ -1,5 +1,6 @@
 package io.odradek.tools.web;
 
+import io.odradek.tools.web.client.RegistryConnector;
 import io.odradek.tools.web.client.UserContext;
 import io.odradek.tools.web.download.RecordDownload;
 import io.odradek.tools.web.http.ConsoleException;
@@ -17,6 +18,7 @@ import io.odradek.tools.web.pages.PartitionActionPages;
 import io.odradek.tools.web.pages.QuotaPages;
 import io.odradek.tools.web.pages.ReassignmentPages;
 import io.odradek.tools.web.pages.ReassignmentPlanPages;
+import io.odradek.tools.web.pages.SchemaPages;
 import io.odradek.tools.web.pages.TopicConsumersPage;
 import io.odradek.tools.web.pages.TopicPages;
 import io.odradek.tools.web.pages.TransactionPages;
@@ -24,6 +26,7 @@ import io.odradek.tools.web.pages.UserPages;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
+import org.jspecify.annotations.Nullable;
 
 /** The routing table of the web console's JSON API. No GET request changes anything. */
 final class ConsoleRoutes {
@@ -33,8 +36,9 @@ final class ConsoleRoutes {
 
     private final Map<String, Route> routes = new HashMap<>();
 
-    ConsoleRoutes() {
-        var messageBrowser = new MessageBrowser();
+    /** @param registry null if the console has no schema registry */
+    ConsoleRoutes(@Nullable RegistryConnector registry) {
+        var messageBrowser = new MessageBrowser(registry);
         routes.put("GET /api/cluster", (context, _) -> ClusterPages.overview(context));
         routes.put("GET /api/health", (context, _) -> ClusterPages.health(context));
         routes.put("GET /api/broker", ClusterPages::broker);
@@ -59,7 +63,7 @@ final class ConsoleRoutes {
         routes.put("POST /api/messages", messageBrowser::search);
         routes.put("GET /api/message", messageBrowser::open);
         routes.put("GET /api/message/download", new RecordDownload()::handle);
-        routes.put("POST /api/produce", MessageBrowser::produce);
+        routes.put("POST /api/produce", messageBrowser::produce);
         routes.put("GET /api/groups", GroupPages::list);
         routes.put("GET /api/group", GroupPages::describe);
         routes.put("GET /api/group/members", GroupPages::members);
@@ -78,6 +82,12 @@ final class ConsoleRoutes {
         routes.put("POST /api/quotas", QuotaPages::alter);
         routes.put("GET /api/history", new HistoryPage()::handle);
         routes.put("POST /api/explain", new ExplainPage()::handle);
+        if (registry != null) {
+            var schemas = new SchemaPages(registry);
+            routes.put("GET /api/schemas", schemas::list);
+            routes.put("GET /api/subject", schemas::subject);
+            routes.put("GET /api/subject/version", schemas::version);
+        }
     }
 
     Route find(String methodAndPath) {

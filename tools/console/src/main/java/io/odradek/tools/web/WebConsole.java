@@ -8,6 +8,7 @@ import io.odradek.tools.web.access.ConsoleAuthenticator;
 import io.odradek.tools.web.access.OidcAuthenticator;
 import io.odradek.tools.web.access.OidcSettings;
 import io.odradek.tools.web.access.SessionAuthenticator;
+import io.odradek.tools.web.client.RegistryConnector;
 import io.odradek.tools.web.client.UserContext;
 import io.odradek.tools.web.client.UserContextCache;
 import io.odradek.tools.web.http.ConsoleException;
@@ -36,7 +37,8 @@ public final class WebConsole implements HttpHandler, AutoCloseable {
     private final String node;
     private final @Nullable SessionAuthenticator authenticator;
     private final StaticAssets assets = new StaticAssets();
-    private final ConsoleRoutes routes = new ConsoleRoutes();
+    private final @Nullable RegistryConnector registry;
+    private final ConsoleRoutes routes;
     private final UserContextCache contexts = new UserContextCache(Duration.ofMinutes(1));
     private final Semaphore requestPermits = new Semaphore(UserContextCache.MAX_OPEN, true);
 
@@ -44,7 +46,8 @@ public final class WebConsole implements HttpHandler, AutoCloseable {
      * @param client the Kafka client configuration for this cluster; read for each request, because a controller
      *     keeps {@code bootstrap.servers} up to date in it
      * @param options {@code node.id}; {@code sign.in}, which only {@code false} disables;
-     *     {@code sasl.mechanisms}, comma-separated; {@code oidc.*}, which replace both of these
+     *     {@code sasl.mechanisms}, comma-separated; {@code oidc.*}, which replace both of these;
+     *     {@code schema.registry.*}, which {@link RegistryConnector} describes
      */
     public WebConsole(Map<String, String> client, Map<String, String> options) {
         this(client, options, () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
@@ -65,6 +68,10 @@ public final class WebConsole implements HttpHandler, AutoCloseable {
             this.authenticator =
                     new ConsoleAuthenticator(client, options.getOrDefault("sasl.mechanisms", ""), node, clockMs);
         }
+        this.registry = options.containsKey(RegistryConnector.URL)
+                ? new RegistryConnector(options, authenticator != null)
+                : null;
+        this.routes = new ConsoleRoutes(registry);
     }
 
     @Override
@@ -133,6 +140,9 @@ public final class WebConsole implements HttpHandler, AutoCloseable {
                 authenticator == null ? null : authenticator.user(exchange).orElse(null));
         if (authenticator instanceof OidcAuthenticator oidc) {
             session.put("oidc", oidc.consoleUrl());
+        }
+        if (registry != null) {
+            session.put("schemas", true);
         }
         return session;
     }

@@ -11,6 +11,7 @@ const MENU = [
   { page: 'brokers', title: 'Brokers', key: 'b', icon: 'M3 3h14v5H3zM3 12h14v5H3zM6 5.5h.1M6 14.5h.1', below: ['broker'] },
   { page: 'quorum', title: 'Quorum', key: 'r', icon: 'M8 3h4v4H8zM2 13h4v4H2zM14 13h4v4h-4zM8 7l-4 6M12 7l4 6M6 15h8' },
   { page: 'topics', title: 'Topics', key: 't', icon: 'M2 6l8-4 8 4-8 4zM2 10l8 4 8-4M2 14l8 4 8-4', below: ['topic', 'reassignments', 'deleted'] },
+  { page: 'schemas', title: 'Schemas', key: 's', icon: 'M8 3H7a2 2 0 00-2 2v3l-2 2 2 2v3a2 2 0 002 2h1M12 3h1a2 2 0 012 2v3l2 2-2 2v3a2 2 0 01-2 2h-1', below: ['subject'], needs: 'schemas' },
   { page: 'groups', title: 'Groups', key: 'g', icon: 'M2 10h15M7 10V4h10M7 10v6h10M15 2l2 2-2 2M15 8l2 2-2 2M15 14l2 2-2 2', below: ['group'] },
   { page: 'transactions', title: 'Transactions', key: 'x', icon: 'M3 7h13M13 4l3 3-3 3M17 13H4M7 10l-3 3 3 3' },
   { page: 'configs', title: 'Configs', key: 'o', icon: 'M3 5h14M3 10h14M3 15h14M7 3v4M13 8v4M8 13v4' },
@@ -24,14 +25,14 @@ const KEYS = [['/', 'Filter or search'], ['j k', 'Next and previous row'], ['Ent
 
 let afterG = false;
 
-function onKey(event, help) {
+function onKey(event, menu, help) {
   if (event.ctrlKey || event.metaKey || event.altKey || document.querySelector('dialog[open]')) return;
   if (event.target.matches('input:not([type=checkbox]), select, textarea')) {
     if (event.key !== 'Escape') return;
     event.preventDefault();
     return event.target.blur();
   }
-  const target = afterG && MENU.find((entry) => entry.key === event.key);
+  const target = afterG && menu.find((entry) => entry.key === event.key);
   afterG = !afterG && event.key === 'g';
   if (target) go(target.page);
   else if (event.key === '/') document.querySelector('main [type=search]')?.focus();
@@ -68,10 +69,11 @@ const Brand = () => html`<a class="brand" href="#/"><img src=${import.meta.resol
 function Console({ session }) {
   const [{ page, at }, setRoute] = useState(route);
   const [help, setHelp] = useState(false);
-  const current = MENU.find((entry) => entry.page === page || entry.below?.includes(page));
+  const menu = MENU.filter((entry) => !entry.needs || session[entry.needs]);
+  const current = menu.find((entry) => entry.page === page || entry.below?.includes(page));
   const place = JSON.stringify([page, at[page]]);
   useEvent('hashchange', () => setRoute(route()));
-  useEvent('keydown', (event) => onKey(event, () => setHelp(true)));
+  useEvent('keydown', (event) => onKey(event, menu, () => setHelp(true)));
   useLayoutEffect(() => {
     document.title = `${(page === 'broker' ? `Broker ${at.broker}` : at[page]) ?? current?.title ?? 'No such page'} · Odradek`;
     document.querySelector('main').focus({ preventScroll: true });
@@ -81,7 +83,7 @@ function Console({ session }) {
     <aside>
       <${Brand} />
       <${ClusterHealth} />
-      <nav aria-label="Pages">${MENU.map((entry) => html`
+      <nav aria-label="Pages">${menu.map((entry) => html`
         <a href=${href(entry.page)} aria-current=${entry === current ? 'page' : null}>
           <svg viewBox="0 0 20 20" aria-hidden="true"><path d=${entry.icon} /></svg>${entry.title}
         </a>`)}
@@ -99,7 +101,7 @@ function Console({ session }) {
     <${Toast} />
     ${help && html`
       <${Dialog} title="Keys" close=${() => setHelp(false)}>
-        <dl class="facts">${[...KEYS, ...MENU.map((entry) => [`g ${entry.key}`, entry.title])].map(([keys, what]) => html`
+        <dl class="facts">${[...KEYS, ...menu.map((entry) => [`g ${entry.key}`, entry.title])].map(([keys, what]) => html`
           <dt>${keys.split(' ').map((key) => html`<kbd class="me-1">${key}</kbd>`)}</dt><dd>${what}</dd>`)}
         </dl>
       <//>`}`;

@@ -1,5 +1,7 @@
 package io.odradek.tools.web.client;
 
+import io.odradek.common.schemas.client.SchemaClient;
+import io.odradek.tools.schemas.SchemaClientLoader;
 import io.odradek.tools.web.http.ConsoleException;
 import java.time.Duration;
 import java.util.HashMap;
@@ -21,6 +23,7 @@ public final class UserContext {
     private final ClusterViewCache clusterView;
     private final IntegrityCache integrity = new IntegrityCache(this::admin);
     private @Nullable Admin admin;
+    private @Nullable SchemaClient schemas;
     private boolean closed;
 
     UserContext(Map<String, String> client, Semaphore sampling) {
@@ -68,8 +71,22 @@ public final class UserContext {
         return admin;
     }
 
+    /** This user's client of the schema registry, whose cache therefore serves no other user. */
+    public synchronized SchemaClient schemas(RegistryConnector registry) {
+        if (closed) {
+            throw ConsoleException.busy();
+        }
+        if (schemas == null) {
+            schemas = SchemaClientLoader.open(registry.settings(client));
+        }
+        return schemas;
+    }
+
     synchronized void close() {
         closed = true;
+        if (schemas != null) {
+            schemas.close();
+        }
         clientPool.close();
         if (admin != null) {
             admin.close(Duration.ofMillis(1));

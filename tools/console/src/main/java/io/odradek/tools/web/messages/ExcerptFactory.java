@@ -74,6 +74,14 @@ record ExcerptFactory(RecordDecoder decoder, boolean detailed, long nowMs) {
         if (decoded.problem() != null) {
             part.put("malformed", decoded.problem());
         }
+        Decoded.Schema schema = decoded.schema();
+        if (schema != null) {
+            var json = object("id", schema.id(), "type", schema.type());
+            if (schema.version() > 0) {
+                json.putAll(object("subject", schema.subject(), "version", schema.version()));
+            }
+            part.put("schema", json);
+        }
         return part;
     }
 }

@@ -2,10 +2,12 @@ package io.odradek.tools.web.messages;
 
 import static io.odradek.tools.cli.Json.object;
 
+import io.odradek.common.schemas.client.SchemaPart;
 import io.odradek.log.batch.BatchBuilder;
 import io.odradek.log.batch.LogRecord;
 import io.odradek.tools.web.client.ClusterLayout;
 import io.odradek.tools.web.client.OffsetLookup;
+import io.odradek.tools.web.client.RegistryConnector;
 import io.odradek.tools.web.client.UserContext;
 import io.odradek.tools.web.http.ConsoleException;
 import io.odradek.tools.web.http.RequestParams;
@@ -35,13 +37,19 @@ public final class MessageBrowser {
     }
 
     private final Semaphore readPermit = new Semaphore(1, true);
+    private final @Nullable RegistryConnector registry;
+
+    /** @param registry null if the console has no schema registry */
+    public MessageBrowser(@Nullable RegistryConnector registry) {
+        this.registry = registry;
+    }
 
     /**
      * Returns one page of records. Sending its {@code rest} as {@code spans} yields the next page; sending its
      * {@code tail} yields the records written since.
      */
     public Object search(UserContext context, RequestParams params) throws InterruptedException {
-        return withReadPermit(context, params, log -> page(log, params));
+        return withReadPermit(context, params, log -> page(log, params, decoder(context, log, params)));
     }
 
     /** Returns one record, with its headers. */
@@ -49,8 +57,7 @@ public final class MessageBrowser {
         long offset = params.number("offset", 0, Long.MAX_VALUE);
         var span = new SearchRange(params.index("partition"), offset, offset + 1);
         return withReadPermit(context, params, log -> {
-            var excerpts =
-                    new ExcerptFactory(RecordDecoder.of(log.topic().name(), params), true, System.currentTimeMillis());
+            var excerpts = new ExcerptFactory(decoder(context, log, params), true, System.currentTimeMillis());
             var reader = new SearchRangeReader(log, _ -> true, excerpts, () -> false);
             return RecordSearch.run(reader, List.of(span), false).found().stream()
                     .findFirst()
@@ -59,9 +66,13 @@ public final class MessageBrowser {
         });
     }
 
-    public static Object produce(UserContext context, RequestParams params) {
-        byte[] key = RecordSearchFilter.key(params);
-        byte[] value = PayloadFormat.of(params, "valueAs").encode("value", params.exact("value"));
+    public Object produce(UserContext context, RequestParams params) {
+        byte[] key = registry != null && SchemaInput.isChosen(SchemaPart.KEY, params)
+                ? SchemaInput.encode(registry, context, SchemaPart.KEY, params)
+                : RecordSearchFilter.key(params);
+        byte[] value = registry != null && SchemaInput.isChosen(SchemaPart.VALUE, params)
+                ? SchemaInput.encode(registry, context, SchemaPart.VALUE, params)
+                : PayloadFormat.of(params, "valueAs").encode("value", params.exact("value"));
         PayloadFormat headerFormat = PayloadFormat.of(params, "headerAs");
         var headers = params.pairs("headers").stream()
                 .map(h -> new LogRecord.Header(
@@ -81,7 +92,18 @@ public final class MessageBrowser {
         });
     }
 
-    private static Object page(ConsoleTopicClient log, RequestParams params) {
+    private RecordDecoder decoder(UserContext context, ConsoleTopicClient log, RequestParams params) {
+        String topic = log.topic().name();
+        RegistryConnector connector = registry;
+        return RecordDecoder.of(
+                topic,
+                params,
+                connector == null
+                        ? null
+                        : new SchemaDecoder(topic, () -> context.schemas(connector), System::nanoTime));
+    }
+
+    private static Object page(ConsoleTopicClient log, RequestParams params, RecordDecoder decoder) {
         From from = params.has("from") ? params.choice("from", From.class) : From.NEWEST;
         List<SearchRange> requested =
                 params.has("spans") ? SearchRange.parse(params.text("spans")) : firstSpans(log, params, from);
@@ -108,7 +130,6 @@ public final class MessageBrowser {
             }
         }
         long startNanos = System.nanoTime();
-        var decoder = RecordDecoder.of(log.topic().name(), params);
         var reader = new SearchRangeReader(
                 log,
                 RecordSearchFilter.of(params, decoder),
@@ -117,7 +138,7 @@ public final class MessageBrowser {
         var result = RecordSearch.run(reader, spans, from == From.NEWEST);
         // A live tail resumes at the records that are not due yet.
         tail.replaceAll(span -> span.union(reader.notReturned().getOrDefault(span.partition(), span)));
-        return object(
+        var page = object(
                 "rows",
                 result.found().stream().map(RecordExcerpt::json).toList(),
                 "rest",
@@ -130,6 +151,10 @@ public final class MessageBrowser {
                 unreachable,
                 "withheld",
                 WithheldRecords.describe(log, reader.notReturned().values(), System.currentTimeMillis()));
+        if (decoder.schemas() != null) {
+            decoder.schemas().registryFailure().ifPresent(reason -> page.put("undecoded", reason));
+        }
+        return page;
     }
 
     /** The key's likely partition is searched first; the others follow, because clients use different partitioners. */

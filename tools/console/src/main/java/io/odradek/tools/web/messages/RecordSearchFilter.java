@@ -3,6 +3,7 @@ package io.odradek.tools.web.messages;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.odradek.log.batch.LogRecord;
+import io.odradek.tools.cli.Json;
 import io.odradek.tools.web.http.RequestParams;
 import java.nio.ByteBuffer;
 import java.util.function.Predicate;
@@ -13,7 +14,7 @@ final class RecordSearchFilter {
     private RecordSearchFilter() {}
 
     /**
-     * Reads {@code key} (the whole key), {@code header} (a header's whole name), {@code headerValue} (in the value of
+     * Reads {@code key} (the whole key, or its decoded form), {@code header} (a header's whole name), {@code headerValue} (in the value of
      * that header, or of any) and {@code contains} (text in the key or value, as they are displayed).
      */
     static Predicate<LogRecord> of(RequestParams params, RecordDecoder decoder) {
@@ -22,6 +23,9 @@ final class RecordSearchFilter {
         if (key != null) {
             ByteBuffer wanted = ByteBuffer.wrap(key);
             filter = record -> wanted.equals(record.key());
+            if (decoder.decodesSchemaKeys()) {
+                filter = filter.or(hasDecodedKey(params.exact("key"), decoder));
+            }
         }
         if (params.has("header") || !params.exact("headerValue").isEmpty()) {
             filter = filter.and(hasHeader(params.text("header"), headerValue(params, decoder.headers())));
@@ -34,6 +38,32 @@ final class RecordSearchFilter {
     static byte @Nullable [] key(RequestParams params) {
         String key = params.exact("key");
         return key.isEmpty() ? null : PayloadFormat.of(params, "keyAs").encode("key", key);
+    }
+
+    /** The key's JSON, with any spacing; a string also matches without its quotes. */
+    private static Predicate<LogRecord> hasDecodedKey(String key, RecordDecoder decoder) {
+        String json = compact(key);
+        String quoted = Json.write(key);
+        return record -> {
+            String text = decoder.key(record).text();
+            return text != null && (text.equals(quoted) || compact(text).equals(json));
+        };
+    }
+
+    /** Removes the white space outside of strings. */
+    private static String compact(String json) {
+        var result = new StringBuilder(json.length());
+        boolean inString = false;
+        boolean escaped = false;
+        for (int i = 0; i < json.length(); i++) {
+            char c = json.charAt(i);
+            if (inString || !Character.isWhitespace(c)) {
+                result.append(c);
+            }
+            inString ^= c == '"' && !escaped;
+            escaped = c == '\\' && !escaped;
+        }
+        return result.toString();
     }
 
     private static Predicate<LogRecord> hasHeader(String name, Predicate<LogRecord.Header> value) {

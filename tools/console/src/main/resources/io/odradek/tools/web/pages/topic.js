@@ -8,6 +8,7 @@ import { Messages } from '../parts/messages.js';
 import { Plot } from '../parts/plot.js';
 import { Produce } from '../parts/produce.js';
 import { Reassignments } from '../parts/reassignments.js';
+import { Subjects } from '../parts/schemas.js';
 import { Settings } from '../parts/settings.js';
 import { TIER_COLUMNS, TopicTiers } from '../parts/tiering.js';
 import { Timeline } from '../parts/timeline.js';
@@ -15,7 +16,7 @@ import { AddPartitions, DeleteRecords, DeleteTopic } from '../parts/topic-action
 import { Head, LOAD, List, Loaded, Tabs, Tiles, badge, figure } from '../parts/widgets.js';
 
 const TABS = {
-  partitions: 'Partitions', messages: 'Messages', consumers: 'Consumers', reassignment: 'Reassignment', configs: 'Configs', history: 'History', explain: 'Explain',
+  partitions: 'Partitions', messages: 'Messages', schemas: 'Schemas', consumers: 'Consumers', reassignment: 'Reassignment', configs: 'Configs', history: 'History', explain: 'Explain',
 };
 
 const replicaStates = ({ replicas, isr, damaged }) => replicas.map((id) =>
@@ -46,18 +47,20 @@ function Partitions({ at }) {
     <//>`;
 }
 
-export default function Topic({ at }) {
+export default function Topic({ at, session }) {
   const { topic, tab = 'partitions' } = at;
+  const tabs = Object.fromEntries(Object.entries(TABS).filter(([name]) => name !== 'schemas' || session.schemas));
   return html`
     <${Head} title=${topic} note="Topic">
       <${Opens} label="Delete" title="Delete ${topic}" look="btn quiet">${() => html`<${DeleteTopic} topic=${topic} />`}<//>
       <${Opens} label="Delete records" title="Delete records of ${topic}" look="btn quiet">${(close) => html`<${DeleteRecords} topic=${topic} close=${close} />`}<//>
       <${Opens} label="Add partitions" title="Add partitions to ${topic}" look="btn quiet">${(close) => html`<${AddPartitions} topic=${topic} close=${close} />`}<//>
-      <${Opens} label="Produce" title="Produce to ${topic}">${(close) => html`<${Produce} topic=${topic} close=${close} />`}<//>
+      <${Opens} label="Produce" title="Produce to ${topic}">${(close) => html`<${Produce} topic=${topic} schemas=${session.schemas} close=${close} />`}<//>
     <//>
-    <${Tabs} of=${TABS} current=${tab} link=${(other) => href('topic', { topic, tab: other })} />
+    <${Tabs} of=${tabs} current=${tab} link=${(other) => href('topic', { topic, tab: other })} />
     ${tab === 'partitions' && html`<${Partitions} at=${at} />`}
     ${tab === 'messages' && html`<${Messages} at=${at} />`}
+    ${tab === 'schemas' && session.schemas && html`<${Subjects} at=${at} empty="No subject is named after this topic." />`}
     ${tab === 'consumers' && html`<${Consumers} at=${at} />`}
     ${tab === 'reassignment' && html`<${Reassignments} at=${at} />`}
     ${tab === 'configs' && html`<${Settings} type="topic" name=${topic} at=${at} />`}

@@ -46,7 +46,7 @@ async function search(query, spans, show) {
     const rows = [...found.rows, ...page.rows];
     const unreachable = [...found.unreachable, ...page.unreachable];
     const withheld = joined([...found.withheld, ...page.withheld]);
-    found = { rows, unreachable, withheld, scanned: found.scanned + page.scanned, rest: page.rest, busy: page.rest !== '' && rows.length < PAGE };
+    found = { rows, unreachable, withheld, undecoded: page.undecoded ?? found.undecoded, scanned: found.scanned + page.scanned, rest: page.rest, busy: page.rest !== '' && rows.length < PAGE };
   } while (show(found) && found.busy);
 }
 
@@ -56,7 +56,7 @@ async function tail(query, _, show) {
     try {
       const page = await post('messages', { ...query, from: 'newest', spans: found.tail });
       const skipped = found.skipped || Boolean(found.tail && page.rest);
-      found = { ...page, rows: [...page.rows, ...found.rows].slice(0, TAIL_ROWS), scanned: found.scanned + page.scanned, skipped, rest: '', error: null };
+      found = { ...page, rows: [...page.rows, ...found.rows].slice(0, TAIL_ROWS), scanned: found.scanned + page.scanned, skipped, undecoded: page.undecoded ?? found.undecoded, rest: '', error: null };
       show(found);
     } catch (error) {
       if (error.status < 429) throw error;
@@ -111,6 +111,7 @@ export function Messages({ at }) {
     <section class="card p-3"><${Query} at=${at} submit=${amend} /></section>
     <${Problem} error=${found.error} />
     ${found.unreachable?.length > 0 && html`<div class="alert alert-warning">Not searched, because no leader responds: partition ${found.unreachable.join(', ')}. See Explain.</div>`}
+    ${found.undecoded && (at.key || at.contains) && html`<div class="alert alert-warning">Some records were searched as bytes, because they could not be decoded: ${found.undecoded}.</div>`}
     <section class="card" aria-busy=${busy}>
       <div class="bar">
         <${Switch} label="Live tail" on=${live} set=${(on) => setWish({ pages: [], live: on, stopped: !on })} />

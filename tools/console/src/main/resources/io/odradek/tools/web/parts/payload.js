@@ -1,7 +1,8 @@
 // Keys and values as text, JSON or hex. A part is `{ size, base64 }`, and may hold only its first bytes. The node adds `decoded` text
-// for numbers, UUIDs and internal topics, or in `malformed` the reason why it could not.
+// for numbers, UUIDs, internal topics and records with a `schema`, or in `malformed` the reason why it could not.
 import { html, useState } from '../core.js';
 import { bytes } from './format.js';
+import { schemaBadge, schemaOrigin } from './schemas.js';
 
 export const FORMATS = {
   text: 'Text', hex: 'Hex', short: 'Short', integer: 'Integer', long: 'Long', float: 'Float', double: 'Double', uuid: 'UUID', 'uuid-bytes': 'UUID, 16 bytes',
@@ -48,7 +49,7 @@ const failure = (part) => `Not decoded: ${part.malformed}`;
 /** For one line. */
 export function glimpse(part, format) {
   if (!part) return html`<i class="soft">null</i>`;
-  if (part.decoded) return part.decoded;
+  if (part.decoded) return html`${part.schema && schemaBadge(part.schema)}${part.decoded}`;
   const reason = part.malformed && html`<i class="text-warning-emphasis">${failure(part)}. </i>`;
   if (!part.size) return html`${reason}<i class="soft">empty</i>`;
   const data = octets(part);
@@ -80,6 +81,7 @@ export function Payload({ title, part, format, action }) {
         </div>
         ${action}
       </div>
+      ${part.schema && html`<p class="soft mt-2">${schemaOrigin(part.schema)}</p>`}
       ${part.malformed && html`<p class="text-warning-emphasis mt-2">${failure(part)}.</p>`}
       <pre class=${view === 'Hex' ? 'dump' : ''} tabindex="0">${views[view]()}</pre>
     </section>`;
