@@ -38,7 +38,6 @@ final class BrokerConnections implements AutoCloseable {
 
     private final List<Node> bootstrap = new ArrayList<>();
     private final Map<String, Node> connected = new HashMap<>();
-    private final List<NetworkReceive> received = new ArrayList<>();
     private final Metrics metrics = new Metrics();
     private final ResponsePool pool;
     private final Selector selector;
@@ -124,7 +123,6 @@ final class BrokerConnections implements AutoCloseable {
             throw new InterruptedException();
         }
         List<ClientResponse> responses = client.poll(timeoutMs, Time.SYSTEM.milliseconds());
-        received.addAll(selector.completedReceives());
         refusal = pool.takeRefusal();
         if (refusal != ResponsePool.Refusal.NONE && responses.isEmpty()) {
             // The socket stays readable, so the next poll would return at once.
@@ -134,8 +132,7 @@ final class BrokerConnections implements AutoCloseable {
     }
 
     void releaseResponses() {
-        received.forEach(receive -> Utils.closeQuietly(receive, "response"));
-        received.clear();
+        selector.completedReceives().forEach(receive -> Utils.closeQuietly(receive, "response"));
         selector.clearCompletedReceives();
     }
 
@@ -210,6 +207,7 @@ final class BrokerConnections implements AutoCloseable {
     public void close() {
         releaseResponses();
         client.close();
+        pool.releaseAll();
         metrics.close();
     }
 

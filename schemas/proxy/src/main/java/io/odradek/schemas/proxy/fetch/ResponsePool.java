@@ -1,6 +1,8 @@
 package io.odradek.schemas.proxy.fetch;
 
 import java.nio.ByteBuffer;
+import java.util.IdentityHashMap;
+import java.util.List;
 import org.apache.kafka.common.memory.MemoryPool;
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +18,7 @@ final class ResponsePool implements MemoryPool {
         EXHAUSTED
     }
 
+    private final IdentityHashMap<ByteBuffer, FetchMemory.Account> charged = new IdentityHashMap<>();
     private FetchMemory.Account account;
     private Refusal refusal = Refusal.NONE;
 
@@ -23,7 +26,6 @@ final class ResponsePool implements MemoryPool {
         this.account = account;
     }
 
-    /** All buffers must have been released. */
     void chargeTo(FetchMemory.Account next) {
         account = next;
     }
@@ -44,14 +46,23 @@ final class ResponsePool implements MemoryPool {
             refusal = Refusal.EXHAUSTED;
             return null;
         }
-        return ByteBuffer.allocate(bytes);
+        ByteBuffer buffer = ByteBuffer.allocate(bytes);
+        if (bytes > UNCHARGED_BYTES) {
+            charged.put(buffer, account);
+        }
+        return buffer;
     }
 
     @Override
     public void release(ByteBuffer buffer) {
-        if (buffer.capacity() > UNCHARGED_BYTES) {
-            account.releaseResponse(buffer.capacity());
+        FetchMemory.Account payer = charged.remove(buffer);
+        if (payer != null) {
+            payer.releaseResponse(buffer.capacity());
         }
+    }
+
+    void releaseAll() {
+        List.copyOf(charged.keySet()).forEach(this::release);
     }
 
     @Override

@@ -116,12 +116,16 @@ public final class ConsumerRoutes {
 
     private Reply create(Exchange exchange) throws IOException {
         String group = exchange.path("group");
-        if (group.isBlank() || !group.equals(group.trim()) || group.length() > InstanceOptions.MAX_NAME_CHARS) {
-            // Kafka's client would trim the id, and so join a group for which the caller was not authorized.
+        if (group.contains("${")
+                || group.isBlank()
+                || !group.equals(group.trim())
+                || group.length() > InstanceOptions.MAX_NAME_CHARS) {
+            // Kafka's client would trim the id or expand a config provider's variable, and so join a group for which
+            // the caller was not authorized.
             throw new HttpError(
                     ConsumerErrors.INVALID_CONFIG,
                     "A group id has at most " + InstanceOptions.MAX_NAME_CHARS
-                            + " characters, and no white space at its ends.");
+                            + " characters, no white space at its ends, and no '${'.");
         }
         InstanceOptions options = InstanceOptions.parse(RequestBodies.read(exchange));
         String nodeUrl = nodeUrl(exchange);

@@ -27,7 +27,7 @@ final class Tail implements RecordSink {
     /** Until then, or until the first fetches succeed, a bad offset can still be an HTTP error. */
     private static final Duration START_DELAY = Duration.ofSeconds(1);
 
-    private static final int FETCH_BYTES = 256 << 10;
+    private static final int FETCH_BYTES = 128 << 10;
 
     private final Exchange exchange;
     private final Fetcher fetcher;
