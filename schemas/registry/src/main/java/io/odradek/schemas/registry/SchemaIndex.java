@@ -54,9 +54,8 @@ public final class SchemaIndex {
 
     /** The subject's version with this id, or null. It is a soft-deleted one only if no live one has the id. */
     public @Nullable RegisteredSchema find(QualifiedSubject subject, int id) {
-        ContextId key = new ContextId(subject.context(), id);
-        RegisteredSchema live = first(versions.liveById().get(key, subject));
-        return live != null ? live : first(versions.byId().get(key, subject));
+        StoredVersion live = versions.findLive(subject, id);
+        return live != null ? live.schema() : first(versions.byId().get(new ContextId(subject.context(), id), subject));
     }
 
     /** The subject's version with this GUID, or null. It is a soft-deleted one only if no live one has the GUID. */

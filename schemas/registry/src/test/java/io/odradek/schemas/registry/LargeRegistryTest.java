@@ -5,16 +5,19 @@ import static io.odradek.schemas.registry.RegistryFixture.assertRefused;
 import static io.odradek.schemas.registry.RegistryFixture.schema;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.schemas.registry.model.ContextId;
 import io.odradek.schemas.registry.model.Mode;
 import io.odradek.schemas.registry.model.QualifiedSubject;
 import io.odradek.schemas.registry.model.RegistrySettings;
+import io.odradek.schemas.registry.model.SubjectVersion;
 import io.odradek.schemas.registry.rules.RegistryRules;
 import io.odradek.schemas.registry.state.RecordApplier;
 import io.odradek.schemas.registry.state.RegistryState;
 import java.lang.management.ManagementFactory;
+import java.util.List;
 import java.util.function.IntConsumer;
 import org.junit.jupiter.api.Test;
 
@@ -44,6 +47,29 @@ class LargeRegistryTest {
                 assertNotNull(registry.index().findInAnySubject(new ContextId(".", id)));
             };
             assertSimilarCost(_ -> lookUp.accept(1), _ -> lookUp.accept(2));
+        }
+    }
+
+    @Test
+    void aPopularIdIsFoundInExactlyTheSubjectsThatHaveIt() {
+        try (RegistryFixture fixture = new RegistryFixture()) {
+            for (int i = 0; i < 40; i++) {
+                append(fixture, "user-" + i, 1, 1, "a", false);
+                append(fixture, "large", i + 1, i + 1, i == 0 ? "a" : "f" + i, false);
+            }
+            append(fixture, "user-7", 2, 2, "f1", false);
+            append(fixture, "other", 1, 2, "f1", false);
+            SchemaRegistry registry = fixture.registry;
+            registry.index().catchUp().join();
+            for (String subject : List.of("user-7", "large")) {
+                assertEquals(
+                        new SubjectVersion(QualifiedSubject.parse(subject), 1),
+                        registry.schemaById(1, subject, ANY).subjectVersion());
+            }
+            assertNull(registry.index().find(QualifiedSubject.parse("other"), 1));
+            assertEquals(
+                    "large",
+                    registry.schemaById(1, "user-7", "large"::equals).subject().name());
         }
     }
 

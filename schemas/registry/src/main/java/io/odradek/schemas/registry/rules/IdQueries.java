@@ -40,9 +40,7 @@ public final class IdQueries {
     /** Whether a live version has the id, in the hint's context and, if the hint names one, in its subject. */
     public boolean isLive(int id, QualifiedSubject hint) {
         ContextId key = new ContextId(hint.context(), id);
-        return hint.isContext()
-                ? versions.liveById().contains(key)
-                : !versions.liveById().get(key, hint).isEmpty();
+        return hint.isContext() ? versions.liveById().contains(key) : versions.findLive(hint, id) != null;
     }
 
     public boolean isLive(UUID guid) {
@@ -50,6 +48,10 @@ public final class IdQueries {
     }
 
     public RegisteredSchema byId(int id, QualifiedSubject hint, Predicate<String> readable) {
+        StoredVersion usual = hint.isContext() ? null : versions.findLive(hint, id);
+        if (usual != null && !versions.isAmbiguous(usual.schema().contextId()) && readable.test(hint.toString())) {
+            return usual.schema();
+        }
         QualifiedSubject located = locate(id, hint);
         ContextId key = new ContextId(located.context(), id);
         Collection<StoredVersion> inSubject =

@@ -21,6 +21,8 @@ import org.jspecify.annotations.Nullable;
 
 /** All versions, with their indexes. One thread writes, and reads take no lock. */
 public final class VersionTable {
+    private static final int SCANNED_VERSIONS_MAX = 16;
+
     private final VersionIndex<QualifiedSubject> bySubject = new VersionIndex<>();
     private final VersionIndex<ContextId> byId = new VersionIndex<>();
     private final VersionIndex<UUID> byGuid = new VersionIndex<>();
@@ -49,6 +51,20 @@ public final class VersionTable {
 
     public Optional<StoredVersion> latest(QualifiedSubject subject, DeletedFilter filter) {
         return newestFirst(subject, filter).findFirst();
+    }
+
+    /** The subject's highest live version with this id, or null. */
+    public @Nullable StoredVersion findLive(QualifiedSubject subject, int id) {
+        ContextId key = new ContextId(subject.context(), id);
+        // Searching the sorted subjects of a popular id costs a cache miss in each step.
+        boolean scanSubject = liveById.get(key).size() > SCANNED_VERSIONS_MAX
+                && liveBySubject.get(subject).size() <= SCANNED_VERSIONS_MAX;
+        for (StoredVersion version : scanSubject ? liveBySubject.get(subject, subject) : liveById.get(key, subject)) {
+            if (version.schema().id() == id) {
+                return version;
+            }
+        }
+        return null;
     }
 
     /** The subjects whose names start with the prefix's name, in the prefix's context. */
