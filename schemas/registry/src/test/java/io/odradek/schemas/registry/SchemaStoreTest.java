@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.common.schemas.LogRecord;
 import io.odradek.common.schemas.SchemaLog;
+import io.odradek.common.schemas.SchemaLogException;
 import io.odradek.schemas.registry.log.InMemorySchemaLog;
 import io.odradek.schemas.registry.model.DeletedFilter;
 import io.odradek.schemas.registry.model.QualifiedSubject;
@@ -139,6 +140,17 @@ class SchemaStoreTest {
         time.runFor(1);
         readsAllowed.complete(true);
         assertEquals("a", await(read));
+    }
+
+    @Test
+    void anUnusableTopicFailsRequestsAtOnceAndTheNodeLoadsItWhenItIsFixed() {
+        connection.end = () -> CompletableFuture.failedFuture(SchemaLogException.lasting("not compacted"));
+        assertFails(50001, "not compacted", node.store.catchUp());
+        assertFails(50001, "not compacted. Nothing was changed", node.register("s", "a"));
+        assertFalse(node.store.isLoaded());
+        connection.end = log::committedEnd;
+        time.runFor(1000);
+        assertTrue(node.store.isLoaded());
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.odradek.broker.schemas.store;
 
+import io.odradek.common.schemas.SchemaLogException;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;

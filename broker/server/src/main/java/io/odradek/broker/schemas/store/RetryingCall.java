@@ -1,6 +1,7 @@
 package io.odradek.broker.schemas.store;
 
 import io.odradek.common.retry.Backoff;
+import io.odradek.common.schemas.SchemaLogException;
 import io.odradek.log.shard.Shard;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;

@@ -2,6 +2,7 @@ package io.odradek.broker.schemas.store;
 
 import io.odradek.common.schemas.LogRecord;
 import io.odradek.common.schemas.SchemaLog;
+import io.odradek.common.schemas.SchemaLogException;
 import io.odradek.log.batch.BatchBuilder;
 import io.odradek.log.batch.BatchCursor;
 import io.odradek.log.batch.MalformedRecordException;

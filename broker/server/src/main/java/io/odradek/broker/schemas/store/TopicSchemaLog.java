@@ -9,6 +9,7 @@ import io.odradek.broker.net.PeerTransport;
 import io.odradek.broker.schemas.store.LeaderClient.Leader;
 import io.odradek.common.schemas.LogRecord;
 import io.odradek.common.schemas.SchemaLog;
+import io.odradek.common.schemas.SchemaLogException;
 import io.odradek.config.TopicConfigs;
 import io.odradek.config.TopicKeys;
 import io.odradek.controller.image.ClusterImage;

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.odradek.common.schemas.SchemaLogException;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.common.schemas.LogRecord;
 import io.odradek.common.schemas.SchemaLog.Entry;
+import io.odradek.common.schemas.SchemaLogException;
 import io.odradek.log.batch.BatchBuilder;
 import io.odradek.log.batch.Compression;
 import io.odradek.log.batch.RecordBatchView;

@@ -2,6 +2,9 @@ package io.odradek.schemas.registry.store;
 
 import io.odradek.common.retry.Backoff;
 import io.odradek.common.schemas.SchemaLog;
+import io.odradek.common.schemas.SchemaLogException;
+import io.odradek.schemas.registry.model.RegistryError;
+import io.odradek.schemas.registry.model.RegistryException;
 import io.odradek.schemas.registry.state.RecordApplier;
 import io.odradek.schemas.registry.state.RegistryState;
 import java.util.ArrayDeque;
@@ -165,7 +168,7 @@ final class LogFollower {
                         onEnd(new Round(barriers, end, knownGaps));
                     }
                 },
-                failure -> retryEnd(barriers, LogCalls.describe(failure)));
+                failure -> onEndFailed(barriers, failure));
     }
 
     private void onEnd(Round round) {
@@ -174,6 +177,18 @@ final class LogFollower {
         rounds.removeIf(waiting -> waiting.barriers().stream().allMatch(CompletableFuture::isDone));
         rounds.add(round);
         completeRounds();
+    }
+
+    private void onEndFailed(List<CompletableFuture<Void>> barriers, Throwable failure) {
+        String reason = LogCalls.describe(failure);
+        if (failure instanceof SchemaLogException known && !known.isRetriable()) {
+            var refusal = new RegistryException(RegistryError.STORE_ERROR, "Cannot use _schemas: " + reason);
+            barriers.forEach(barrier -> barrier.completeExceptionally(refusal));
+            // This barrier finishes the load, and clears the problem, once it has been fixed.
+            retryEnd(List.of(new CompletableFuture<>()), reason);
+        } else {
+            retryEnd(barriers, reason);
+        }
     }
 
     private void retryEnd(List<CompletableFuture<Void>> barriers, String reason) {

@@ -63,8 +63,11 @@ final class PendingWrite<T> {
 
     /** The end of a timeout's message. */
     String status() {
-        String cause = requireNonNullElse(appendFailure, follower.status());
-        return cause + (attempt != null || partlyStored ? ". The change may still be stored" : ". Nothing was changed");
+        return requireNonNullElse(appendFailure, follower.status()) + outcome();
+    }
+
+    private String outcome() {
+        return attempt != null || partlyStored ? ". The change may still be stored" : ". Nothing was changed";
     }
 
     private void catchUpThen(Runnable next) {
@@ -77,6 +80,11 @@ final class PendingWrite<T> {
                 next.run();
             } catch (RuntimeException | StackOverflowError e) {
                 result.completeExceptionally(e);
+            }
+        });
+        var _ = barrier.whenComplete((_, failure) -> {
+            if (failure instanceof RegistryException refusal) {
+                result.completeExceptionally(new RegistryException(refusal.error(), refusal.getMessage() + outcome()));
             }
         });
         follower.catchUp(barrier);

@@ -1,7 +1,7 @@
-package io.odradek.broker.schemas.store;
+package io.odradek.common.schemas;
 
-/** A failed access to {@code _schemas}. The message reaches the registry's clients, after the topic's name. */
-final class SchemaLogException extends RuntimeException {
+/** A failed call of a {@link SchemaLog}. The message reaches the registry's clients, after the topic's name. */
+public final class SchemaLogException extends RuntimeException {
     private static final long serialVersionUID = 1;
 
     private final boolean retriable;
@@ -12,16 +12,16 @@ final class SchemaLogException extends RuntimeException {
     }
 
     /** A failure that usually ends by itself, such as during a failover. */
-    static SchemaLogException retriable(String message) {
+    public static SchemaLogException retriable(String message) {
         return new SchemaLogException(message, true);
     }
 
-    /** A failure that needs an operator. */
-    static SchemaLogException lasting(String message) {
+    /** A failure that requests should not wait out, such as a misconfigured topic. */
+    public static SchemaLogException lasting(String message) {
         return new SchemaLogException(message, false);
     }
 
-    boolean isRetriable() {
+    public boolean isRetriable() {
         return retriable;
     }
 }
