@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.broker.net.TopicPermissions;
 import io.odradek.broker.quota.BrokerClientIds;
+import io.odradek.controller.image.SchemasTopic;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.codec.Request;
 import io.odradek.wire.control.metadata.Endpoint;
@@ -164,6 +165,29 @@ final class PluginAuthorizerTest {
                 broker,
                 FetchRequest.builder().replicaId(2).build()));
         assertEquals(0, plugin.calls.size());
+    }
+
+    @Test
+    void brokersReadAndConditionallyAppendSchemasWithoutThePlugin() {
+        plugin.allows = _ -> false;
+        String broker = node.register(2, BrokerClientIds.incarnation(new UUID(7, 7)));
+        for (String topic : List.of(SchemasTopic.NAME, "orders")) {
+            Request append = produce(topic).toBuilder()
+                    .acks(SchemasTopic.CONDITIONAL_ACKS)
+                    .build();
+            Request fetch = FetchRequest.builder()
+                    .topics(List.of(
+                            FetchRequest.FetchTopic.builder().topic(topic).build()))
+                    .build();
+            for (Request request : List.of(append, fetch)) {
+                assertEquals(
+                        topic.equals(SchemasTopic.NAME),
+                        node.send("User:ANONYMOUS", AuthorizingTestNode.INTERNAL, broker, request));
+                assertEquals(0, plugin.calls.size());
+                assertFalse(isHandled(ANNA, request));
+            }
+        }
+        assertFalse(node.send("User:ANONYMOUS", AuthorizingTestNode.INTERNAL, broker, produce(SchemasTopic.NAME)));
     }
 
     @Test
