@@ -102,8 +102,6 @@ x-schemas-environment: &schemas-environment
   KAFKA_CONTROLLER_QUORUM_VOTERS: 1@schemas-1:9093,2@schemas-2:9093,3@schemas-3:9093
   KAFKA_SCHEMA_REGISTRY_LISTENER: 0.0.0.0:8081
   KAFKA_REST_PROXY_LISTENER: 0.0.0.0:8082
-  # The proxy's clients connect to this listener, whose addresses work inside the containers.
-  KAFKA_REST_PROXY_AUTHENTICATION_LISTENER: INTERNAL
 
 services:
   broker-1:

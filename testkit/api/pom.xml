@@ -16,9 +16,13 @@
   </properties>
   <!-- None of these may reach the kit's users: each is provided or test. -->
   <dependencies>
-    <!-- Only orders the build: its jars are used as files. -->
+    <!-- These two only order the build: their jars are used as files. -->
     <dependency>
       <groupId>io.odradek</groupId><artifactId>odradek-testkit-node</artifactId><version>${project.version}</version><type>pom</type><scope>provided</scope><optional>true</optional>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
+    <dependency>
+      <groupId>io.odradek</groupId><artifactId>odradek-schemas-service</artifactId><version>${project.version}</version><type>pom</type><scope>provided</scope><optional>true</optional>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><scope>provided</scope><optional>true</optional></dependency>
@@ -48,6 +52,10 @@
               <overwrite>true</overwrite>
               <resources>
                 <resource><directory>${project.basedir}/../node/target/libs</directory></resource>
+                <resource>
+                  <directory>${project.basedir}/../../schemas/service/target/libs</directory>
+                  <targetPath>${nested.jars}/schemas</targetPath>
+                </resource>
                 <resource>
                   <directory>${project.basedir}/../..</directory>
                   <includes><include>LICENSE</include></includes>

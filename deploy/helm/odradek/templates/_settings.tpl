@@ -28,7 +28,7 @@
     {{- if $value }}{{ $_ := set $settings (print "remote.log.storage." $key) $value }}{{ end }}
   {{- end }}
 {{- end }}
-{{- if (.Values.schemaRegistry).enabled }}
+{{- if and (.Values.schemaRegistry).enabled (hasPrefix "SASL" .Values.listeners.client.protocol) }}
   {{- $_ := set $settings "schema.registry.authentication.listener" "CLIENT" }}
   {{- $_ := set $settings "rest.proxy.authentication.listener" "CLIENT" }}
 {{- end }}

@@ -2,6 +2,7 @@ package io.odradek.testkit;
 
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One broker of an {@link OdradekCluster}. It keeps its id, port and data when it is stopped or killed. A cluster has
@@ -20,8 +21,17 @@ public final class Broker {
     private final OdradekCluster cluster;
     private final int id;
     private final int port;
+    private final @Nullable String schemaRegistryUrl;
+    private final @Nullable String restProxyUrl;
 
-    Broker(OdradekCluster cluster, int id, int port) {
+    Broker(
+            OdradekCluster cluster,
+            int id,
+            int port,
+            @Nullable String schemaRegistryUrl,
+            @Nullable String restProxyUrl) {
+        this.schemaRegistryUrl = schemaRegistryUrl;
+        this.restProxyUrl = restProxyUrl;
         this.cluster = cluster;
         this.id = id;
         this.port = port;
@@ -38,6 +48,24 @@ public final class Broker {
     /** Returns {@code 127.0.0.1:PORT}. */
     public String address() {
         return "127.0.0.1:" + port;
+    }
+
+    /** Returns the URL of this broker's {@linkplain OdradekCluster.Builder#schemaRegistry schema registry}. */
+    public String schemaRegistryUrl() {
+        return enabled(schemaRegistryUrl);
+    }
+
+    /** Returns the URL at which this broker serves records over HTTP. */
+    public String restProxyUrl() {
+        return enabled(restProxyUrl);
+    }
+
+    private static String enabled(@Nullable String url) {
+        if (url == null) {
+            throw new IllegalStateException("The cluster has no schema registry or REST proxy: call schemaRegistry() on"
+                    + " its builder, or set schemaRegistry = true in its annotation");
+        }
+        return url;
     }
 
     public State state() {

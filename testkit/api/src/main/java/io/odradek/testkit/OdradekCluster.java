@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,7 +54,13 @@ public final class OdradekCluster implements AutoCloseable {
         clusterId = value(started, "cluster.id");
         var all = new ArrayList<Broker>();
         for (int id = 1; id <= brokerCount; id++) {
-            all.add(new Broker(this, id, Integer.parseInt(value(started, "broker." + id + ".port"))));
+            String prefix = "broker." + id + ".";
+            all.add(new Broker(
+                    this,
+                    id,
+                    Integer.parseInt(value(started, prefix + "port")),
+                    started.get(prefix + "registry"),
+                    started.get(prefix + "proxy")));
         }
         brokers = List.copyOf(all);
     }
@@ -73,8 +80,21 @@ public final class OdradekCluster implements AutoCloseable {
     }
 
     /**
-     * Returns what a Java client needs to connect: {@code bootstrap.servers}, and the SASL and TLS settings if any. The
-     * map is a new, mutable one.
+     * Returns the URLs of the {@linkplain Builder#schemaRegistry schema registry} on all brokers, separated by commas,
+     * for the serializers' {@code schema.registry.url}. They survive restarts.
+     */
+    public String schemaRegistryUrl() {
+        return brokers.stream().map(Broker::schemaRegistryUrl).collect(Collectors.joining(","));
+    }
+
+    /** Returns the URL at which broker 1 serves records over HTTP; see {@link Builder#schemaRegistry}. */
+    public String restProxyUrl() {
+        return broker(1).restProxyUrl();
+    }
+
+    /**
+     * Returns what a Java client needs to connect: {@code bootstrap.servers}, the SASL and TLS settings if any, and those
+     * of Confluent's serializers if there is a schema registry. The map is a new, mutable one.
      */
     public Map<String, Object> clientConfig() {
         return new HashMap<>(run(new Command("client-config")));
@@ -351,6 +371,14 @@ public final class OdradekCluster implements AutoCloseable {
         /** Like {@link #tls}, and requires the client certificate {@code CN=client}, which the client config has. */
         public Builder mutualTls() {
             return tls().set("tls.client.auth", true);
+        }
+
+        /**
+         * Serves the schema registry and records over HTTP on every broker, on free ports. They use the users of {@link
+         * #sasl}, and HTTPS with {@link #tls}.
+         */
+        public Builder schemaRegistry() {
+            return set("schema.registry", true);
         }
 
         /** Runs the nodes in a child JVM even on Java 25 or newer. On older versions they always do. */

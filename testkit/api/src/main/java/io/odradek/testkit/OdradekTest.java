@@ -40,6 +40,9 @@ public @interface OdradekTest {
 
     boolean tls() default false;
 
+    /** See {@link OdradekCluster.Builder#schemaRegistry}. */
+    boolean schemaRegistry() default false;
+
     /** Whether each test of the class gets a new cluster. */
     boolean perTest() default false;
 }

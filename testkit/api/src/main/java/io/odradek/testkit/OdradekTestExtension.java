@@ -98,6 +98,9 @@ final class OdradekTestExtension
         if (!annotation.sasl().isBlank()) {
             builder.sasl(annotation.sasl());
         }
+        if (annotation.schemaRegistry()) {
+            builder.schemaRegistry();
+        }
         return annotation.tls() ? builder.tls() : builder;
     }
 }

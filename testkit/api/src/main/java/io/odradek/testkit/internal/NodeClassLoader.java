@@ -1,7 +1,5 @@
 package io.odradek.testkit.internal;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -13,9 +11,6 @@ import java.net.URLStreamHandler;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Enumeration;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,36 +19,17 @@ import org.jspecify.annotations.Nullable;
  * One instance serves all clusters of a JVM: further clusters then start without loading or compiling anything.
  */
 final class NodeClassLoader extends ClassLoader {
-    private static final String DIRECTORY = "/META-INF/odradek-testkit/";
-    private static final String HOST_JAR = "odradek-testkit-node.jar";
-
-    /** Has the form {@code ./a.jar:./b.jar}. */
-    private static final String LIBRARY_LIST = "libraries.txt";
-
     private static @Nullable NodeClassLoader shared;
 
     static {
         registerAsParallelCapable();
     }
 
-    private final List<NestedJar> jars = new ArrayList<>();
-
-    /** The first jar that has each entry. */
-    private final Map<String, NestedJar> index = new HashMap<>(1 << 16);
+    private final NestedJars jars;
 
     private NodeClassLoader() throws IOException {
         super("odradek-node", getPlatformClassLoader());
-        String libraries;
-        try (InputStream in = nested(LIBRARY_LIST).openStream()) {
-            libraries = new String(in.readAllBytes(), UTF_8).strip().replace("./", "");
-        }
-        for (String name : (HOST_JAR + ":" + libraries).split(":")) {
-            var jar = new NestedJar(nested(name), Runtime.version().feature());
-            jars.add(jar);
-            for (String entry : jar.names()) {
-                index.putIfAbsent(entry, jar);
-            }
-        }
+        jars = new NestedJars("", "odradek-testkit-node.jar");
         // Test runners pass -ea, which is meant for the application.
         clearAssertionStatus();
     }
@@ -69,19 +45,10 @@ final class NodeClassLoader extends ClassLoader {
         return shared;
     }
 
-    private static URL nested(String name) {
-        URL url = NodeClassLoader.class.getResource(DIRECTORY + name);
-        if (url == null) {
-            throw new IllegalStateException("The jar of odradek-testkit is incomplete: it lacks " + DIRECTORY + name
-                    + ". Use the jar as Maven packages it, without removing its nested jars.");
-        }
-        return url;
-    }
-
     @Override
     protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
         String entry = name.replace('.', '/').concat(".class");
-        NestedJar jar = index.get(entry);
+        NestedJar jar = jars.withEntry(entry);
         if (jar == null) {
             return name.equals(NodeSystem.class.getName()) ? NodeSystem.class : jdkClass(name);
         }
@@ -110,14 +77,17 @@ final class NodeClassLoader extends ClassLoader {
 
     @Override
     protected @Nullable URL findResource(String name) {
-        NestedJar jar = index.get(name);
+        if (name.equals(SchemaJarsHandler.RESOURCE)) {
+            return url("/", new SchemaJarsHandler());
+        }
+        NestedJar jar = jars.withEntry(name);
         return jar == null ? null : url(jar, name);
     }
 
     @Override
     protected Enumeration<URL> findResources(String name) {
         var urls = new ArrayList<URL>();
-        for (NestedJar jar : jars) {
+        for (NestedJar jar : jars.all()) {
             if (jar.names().contains(name)) {
                 urls.add(url(jar, name));
             }
@@ -125,7 +95,6 @@ final class NodeClassLoader extends ClassLoader {
         return Collections.enumeration(urls);
     }
 
-    /** The URL carries its handler, so none is registered with the JVM. */
     private URL url(NestedJar jar, String name) {
         var handler = new URLStreamHandler() {
             @Override
@@ -141,8 +110,13 @@ final class NodeClassLoader extends ClassLoader {
                 };
             }
         };
+        return url("/" + jars.all().indexOf(jar) + "/" + name, handler);
+    }
+
+    /** The URL carries its handler, so none is registered with the JVM. */
+    private static URL url(String path, URLStreamHandler handler) {
         try {
-            return new URL("odradek-testkit", null, -1, "/" + jars.indexOf(jar) + "/" + name, handler);
+            return new URL("odradek-testkit", null, -1, path, handler);
         } catch (MalformedURLException e) {
             throw new UncheckedIOException(e);
         }

@@ -34,15 +34,21 @@ record ClusterContextCustomizer(EmbeddedOdradek annotation) implements ContextCu
         if (embedded.broker() != null) {
             beans.registerSingleton(BROKER_BEAN, embedded.broker());
         }
-        publish(cluster.bootstrapServers(), environment.getPropertySources());
+        publish(cluster, environment.getPropertySources());
     }
 
     /** The properties rank like the system properties that {@code @EmbeddedKafka} sets: below a test's own. */
-    private void publish(String bootstrapServers, MutablePropertySources sources) {
+    private void publish(OdradekCluster cluster, MutablePropertySources sources) {
+        String bootstrapServers = cluster.bootstrapServers();
         Map<String, Object> properties = new HashMap<>();
         properties.put("spring.embedded.kafka.brokers", bootstrapServers);
         String name = annotation.bootstrapServersProperty().strip();
         properties.put(name.isEmpty() ? "spring.kafka.bootstrap-servers" : name, bootstrapServers);
+        if (annotation.schemaRegistry()) {
+            properties.put("spring.kafka.properties.schema.registry.url", cluster.schemaRegistryUrl());
+            properties.put("odradek.schema.registry.url", cluster.schemaRegistryUrl());
+            properties.put("odradek.rest.proxy.url", cluster.restProxyUrl());
+        }
         var source = new MapPropertySource(CLUSTER_BEAN, properties);
         if (sources.contains(StandardEnvironment.SYSTEM_PROPERTIES_PROPERTY_SOURCE_NAME)) {
             sources.addBefore(StandardEnvironment.SYSTEM_PROPERTIES_PROPERTY_SOURCE_NAME, source);

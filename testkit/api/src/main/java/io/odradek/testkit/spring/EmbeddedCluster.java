@@ -29,6 +29,9 @@ record EmbeddedCluster(OdradekCluster cluster, @Nullable Object broker) {
         if (!settings.ports().isEmpty()) {
             builder.ports(settings.ports().stream().mapToInt(Integer::intValue).toArray());
         }
+        if (annotation.schemaRegistry()) {
+            builder.schemaRegistry();
+        }
         settings.config().forEach(builder::config);
         for (String topic : topics) {
             builder.topic(topic, annotation.partitions(), annotation.count());

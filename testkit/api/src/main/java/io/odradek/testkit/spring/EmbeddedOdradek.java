@@ -59,6 +59,12 @@ public @interface EmbeddedOdradek {
     /** The property that is set to the bootstrap servers, beside {@code spring.embedded.kafka.brokers}. */
     String bootstrapServersProperty() default "spring.kafka.bootstrap-servers";
 
+    /**
+     * Whether the brokers serve the schema registry and records over HTTP. The {@code Environment} then has {@code
+     * spring.kafka.properties.schema.registry.url}, {@code odradek.schema.registry.url} and {@code odradek.rest.proxy.url}.
+     */
+    boolean schemaRegistry() default false;
+
     /** The timeout of {@code EmbeddedKafkaBroker.addTopics}, in seconds. */
     int adminTimeout() default 10;
 

@@ -61,6 +61,27 @@ final class EmbeddedOdradekIT {
         }
     }
 
+    @Test
+    void publishesTheUrlsOfTheSchemaRegistryAndTheProxy() {
+        try (var context = new GenericApplicationContext()) {
+            var configuration =
+                    new MergedContextConfiguration(getClass(), null, null, null, new AnnotationConfigContextLoader());
+            new ClusterContextCustomizer(WithSchemas.class.getAnnotation(EmbeddedOdradek.class))
+                    .customizeContext(context, configuration);
+            context.refresh();
+            OdradekCluster cluster = context.getBean(OdradekCluster.class);
+            Map.of(
+                            "spring.kafka.properties.schema.registry.url", cluster.schemaRegistryUrl(),
+                            "odradek.schema.registry.url", cluster.schemaRegistryUrl(),
+                            "odradek.rest.proxy.url", cluster.restProxyUrl())
+                    .forEach((name, url) ->
+                            assertEquals(url, context.getEnvironment().getProperty(name)));
+        }
+    }
+
+    @EmbeddedOdradek(schemaRegistry = true)
+    private static final class WithSchemas {}
+
     @EmbeddedOdradek(topics = "orders")
     static final class FailingContext implements Runnable {
         @Override

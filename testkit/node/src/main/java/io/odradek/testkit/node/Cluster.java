@@ -5,6 +5,7 @@ import io.odradek.controller.image.BrokerImage;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.PartitionImage;
 import io.odradek.testkit.node.HostedBroker.State;
+import io.odradek.testkit.node.config.BrokerPorts;
 import io.odradek.testkit.node.config.ClusterSpec;
 import io.odradek.testkit.node.config.NodeSettings;
 import io.odradek.testkit.node.fault.FaultTarget;
@@ -23,6 +24,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntUnaryOperator;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -60,8 +62,8 @@ final class Cluster implements FaultTarget {
         List<PortReservation> ports = new ArrayList<>();
         try {
             spec.ports().forEach(port -> ports.add(PortReservation.of(port)));
-            // The inter-broker ports, then the controller's.
-            for (int i = 0; i <= spec.brokers(); i++) {
+            // The inter-broker ports, those of the registries and the proxies, and the controller's.
+            for (int i = 0; i <= spec.brokers() * (spec.schemaRegistry() ? 3 : 1); i++) {
                 ports.add(PortReservation.of(0));
             }
             NodeSettings settings = new NodeSettings(spec, ports.getLast().port());
@@ -137,8 +139,7 @@ final class Cluster implements FaultTarget {
             try {
                 starts.add(controller.start());
                 for (int i = 0; i < brokerCount(); i++) {
-                    int internalPort = ports.get(brokerCount() + i).port();
-                    brokers.add(new HostedBroker(i + 1, ports.get(i).port(), internalPort, context));
+                    brokers.add(new HostedBroker(i + 1, portsOf(i), context));
                 }
                 brokers.forEach(broker -> starts.add(launch(broker)));
                 Failures.join(starts.getFirst());
@@ -153,6 +154,13 @@ final class Cluster implements FaultTarget {
             starts.forEach(Failures::join);
         });
         brokers.forEach(this::awaitUnfenced);
+    }
+
+    private BrokerPorts portsOf(int index) {
+        IntUnaryOperator port = kind -> ports.get(kind * brokerCount() + index).port();
+        boolean http = context.settings().spec().schemaRegistry();
+        return new BrokerPorts(
+                port.applyAsInt(0), port.applyAsInt(1), http ? port.applyAsInt(2) : 0, http ? port.applyAsInt(3) : 0);
     }
 
     private CompletableFuture<Boolean> launch(HostedBroker broker) {

@@ -38,6 +38,10 @@ final class Commands {
         result.put("directory", cluster.context().storage().root().toString());
         for (HostedBroker broker : cluster.brokers()) {
             result.put("broker." + broker.id() + ".port", Integer.toString(broker.port()));
+            if (spec.schemaRegistry()) {
+                result.put("broker." + broker.id() + ".registry", broker.registryUrl());
+                result.put("broker." + broker.id() + ".proxy", broker.proxyUrl());
+            }
         }
         return result;
     }
@@ -82,6 +86,12 @@ final class Commands {
         Map<String, String> config =
                 new TreeMap<>(spec.security().clientSettings(arguments.values().get("user")));
         config.put(BOOTSTRAP_SERVERS, bootstrapServers());
+        if (spec.schemaRegistry()) {
+            config.put(
+                    "schema.registry.url",
+                    cluster.brokers().stream().map(HostedBroker::registryUrl).collect(Collectors.joining(",")));
+            config.putAll(spec.security().serializerSettings(arguments.values().get("user")));
+        }
         return config;
     }
 

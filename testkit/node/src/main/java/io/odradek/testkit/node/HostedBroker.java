@@ -2,6 +2,7 @@ package io.odradek.testkit.node;
 
 import io.odradek.broker.app.Node;
 import io.odradek.broker.config.BrokerConfig;
+import io.odradek.testkit.node.config.BrokerPorts;
 import io.odradek.testkit.node.fault.BrokerProcess;
 import io.odradek.testkit.node.fault.Faults;
 import java.nio.file.Path;
@@ -30,7 +31,7 @@ final class HostedBroker {
     private record Incarnation(BrokerProcess process, NodeThreads threads) {}
 
     private final int id;
-    private final int port;
+    private final BrokerPorts ports;
     private final String name;
     private final ClusterContext context;
     private final Path directory;
@@ -39,13 +40,13 @@ final class HostedBroker {
     private volatile @Nullable Incarnation current;
     private volatile State ended = State.STOPPED;
 
-    HostedBroker(int id, int port, int internalPort, ClusterContext context) {
+    HostedBroker(int id, BrokerPorts ports, ClusterContext context) {
         this.id = id;
-        this.port = port;
+        this.ports = ports;
         this.name = "broker-" + id;
         this.context = context;
         this.directory = context.storage().directoryOf(name);
-        this.config = context.settings().broker(id, directory, port, internalPort);
+        this.config = context.settings().broker(id, directory, ports);
     }
 
     int id() {
@@ -53,7 +54,15 @@ final class HostedBroker {
     }
 
     int port() {
-        return port;
+        return ports.client();
+    }
+
+    String registryUrl() {
+        return context.settings().httpUrl(ports.registry());
+    }
+
+    String proxyUrl() {
+        return context.settings().httpUrl(ports.proxy());
     }
 
     BrokerConfig config() {

@@ -29,6 +29,7 @@ public record ClusterSpec(
         Map<Integer, Map<String, String>> brokerSettings,
         List<TopicSpec> topics,
         ClusterSecurity security,
+        boolean schemaRegistry,
         Path parentDirectory) {
     private static final int MAX_BROKERS = 16;
     private static final int MAX_PORT = 65_535;
@@ -48,6 +49,7 @@ public record ClusterSpec(
                 brokerSettings(arguments.under("broker."), brokers),
                 topics(arguments, brokers),
                 security(arguments),
+                arguments.flag("schema.registry"),
                 Path.of(arguments.find("directory").orElseGet(() -> System.getProperty("java.io.tmpdir"))));
     }
 

@@ -27,12 +27,18 @@ public record NodeSettings(ClusterSpec spec, int controllerPort) {
         return parse(settings);
     }
 
-    public BrokerConfig broker(int id, Path directory, int clientPort, int internalPort) {
+    public BrokerConfig broker(int id, Path directory, BrokerPorts ports) {
         Map<String, String> settings =
                 common(id, directory, spec.brokerSettings().getOrDefault(id, Map.of()));
         settings.put("process.roles", "broker");
-        settings.put("listeners", "CLIENT://" + HOST + ":" + clientPort + ",INTERNAL://" + HOST + ":" + internalPort);
+        settings.put(
+                "listeners",
+                "CLIENT://" + HOST + ":" + ports.client() + ",INTERNAL://" + HOST + ":" + ports.internal());
         settings.put("inter.broker.listener.name", "INTERNAL");
+        if (spec.schemaRegistry()) {
+            settings.put("schema.registry.listener", httpUrl(ports.registry()));
+            settings.put("rest.proxy.listener", httpUrl(ports.proxy()));
+        }
         spec.security().listenerSettings().forEach((key, value) -> {
             if (settings.put(CLIENT_PREFIX + key, value) != null) {
                 throw new IllegalArgumentException("The broker setting " + CLIENT_PREFIX + key
@@ -40,6 +46,10 @@ public record NodeSettings(ClusterSpec spec, int controllerPort) {
             }
         });
         return parse(settings);
+    }
+
+    public String httpUrl(int port) {
+        return (spec.security().tls() == null ? "http://" : "https://") + HOST + ":" + port;
     }
 
     private Map<String, String> common(int id, Path directory, Map<String, String> own) {

@@ -2,7 +2,9 @@ package io.odradek.testkit.node.config;
 
 import io.odradek.config.BrokerKeys;
 import io.odradek.config.ConfigKey;
+import io.odradek.config.FlushPolicy;
 import io.odradek.config.IgnoredKeys;
+import io.odradek.config.LogKeys;
 import io.odradek.config.PluginKeys;
 import io.odradek.config.SecurityKeyRules;
 import io.odradek.config.UnknownConfigKeys;
@@ -41,6 +43,10 @@ final class UserSettings {
             key.validationError(value).ifPresent(problem -> {
                 throw new IllegalArgumentException(problem);
             });
+            if (key.equals(LogKeys.FLUSH_POLICY) && LogKeys.FLUSH_POLICY.parse(value) == FlushPolicy.SYNC) {
+                throw new IllegalArgumentException("The broker setting " + name + "=sync cannot be honoured: the test"
+                        + " kit's brokers never fsync. Remove it; a killed broker loses no written data.");
+            }
         } else if (securityKey == null && !isAccepted(name)) {
             throw new IllegalArgumentException("Unknown broker setting. " + UnknownConfigKeys.warning(List.of(name)));
         }
@@ -74,6 +80,7 @@ final class UserSettings {
                 "the test kit numbers the brokers from 1 and runs their controller";
             case "log.dir", "log.dirs", "metadata.log.dir", "format.new.node" ->
                 "the test kit creates a temporary directory, and deletes it when the cluster is closed";
+            case "schema.registry.listener", "rest.proxy.listener" -> "use the test kit's option schemaRegistry";
             case "metrics.listener", "console.listener", "balance.continuous", "config.providers" ->
                 "it is not available in an embedded broker";
             default -> null;

@@ -64,6 +64,10 @@ final class BrokerNetwork implements NetworkInterceptor {
         return Objects.requireNonNull(shards);
     }
 
+    boolean reachesClients() {
+        return state.reachesClients(brokerId);
+    }
+
     boolean isKilled() {
         return lifecycle == Lifecycle.KILLED;
     }

@@ -33,8 +33,13 @@ final class EmbeddedBroker implements BrokerProcess {
             }
         };
         try {
-            node = Node.start(
-                    config, configFile, fatalUnlessKilled, new Embedding(disk, network.gate(control), network));
+            var embedding = new Embedding(
+                    disk,
+                    network.gate(control),
+                    network,
+                    NestedSchemaLibraries::loader,
+                    authenticator -> new HttpGate(authenticator, this::holdsHttpRequests, () -> ended));
+            node = Node.start(config, configFile, fatalUnlessKilled, embedding);
         } finally {
             if (node == null) {
                 ended = true;
@@ -56,6 +61,10 @@ final class EmbeddedBroker implements BrokerProcess {
     @Override
     public boolean paused() {
         return pause.isPaused();
+    }
+
+    private boolean holdsHttpRequests() {
+        return paused() || !network.reachesClients();
     }
 
     synchronized void pause() {

@@ -40,6 +40,20 @@ public record ClusterSecurity(
         return settings;
     }
 
+    /** The settings with which Confluent's serializers authenticate to the schema registry. */
+    public Map<String, String> serializerSettings(@Nullable String user) {
+        Map<String, String> settings = new TreeMap<>();
+        if (sasl != null) {
+            String name = user == null ? sasl.firstUser() : user;
+            settings.put("basic.auth.credentials.source", "USER_INFO");
+            settings.put("basic.auth.user.info", name + ":" + sasl.password(name));
+        }
+        if (tls != null) {
+            tls.clientSettings().forEach((key, value) -> settings.put("schema.registry." + key, value));
+        }
+        return settings;
+    }
+
     /** @param user null for the first user */
     public Map<String, String> clientSettings(@Nullable String user) {
         Map<String, String> settings = new TreeMap<>();

@@ -75,12 +75,18 @@ public final class SaslSetup {
     }
 
     /** @throws IllegalArgumentException if there is no such user */
-    public Map<String, String> clientSettings(String user) {
+    String password(String user) {
         @Nullable String password = passwords.get(user);
         if (password == null) {
             throw new IllegalArgumentException(
                     "The cluster has no user '" + user + "'; its users are " + passwords.keySet() + ".");
         }
+        return password;
+    }
+
+    /** @throws IllegalArgumentException if there is no such user */
+    public Map<String, String> clientSettings(String user) {
+        String password = password(user);
         String module = mechanism.equals("PLAIN") ? PLAIN_MODULE : SCRAM_MODULE;
         return Map.of(
                 "sasl.mechanism",
