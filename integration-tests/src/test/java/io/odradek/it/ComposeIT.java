@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.odradek.common.objectstore.ObjectStoreConfig;
 import io.odradek.common.objectstore.StoreProperties;
 import io.odradek.common.objectstore.StoreSetting;
+import io.odradek.config.SchemaKeys;
 import io.odradek.it.cluster.Await;
 import io.odradek.it.cluster.Command;
 import java.io.IOException;
@@ -97,6 +98,31 @@ final class ComposeIT {
         assertEquals("http://s3:9000", store.get(StoreSetting.ENDPOINT));
         assertEquals(environment.get("MINIO_ROOT_USER"), store.get(StoreSetting.ACCESS_KEY_ID));
         assertEquals(environment.get("MINIO_ROOT_PASSWORD"), store.get(StoreSetting.SECRET_ACCESS_KEY));
+    }
+
+    @Test
+    void theSchemasProfileEnablesBothListenersOnThePortsThatItPublishes() throws IOException {
+        assumeTrue(Command.of("bash", "-c", "docker compose version || docker-compose version")
+                        .run()
+                        .status()
+                == 0);
+        String file = Files.readString(ROOT.resolve("docker-compose.yml"));
+        Files.writeString(directory.resolve("docker-compose.yml"), file.replace("context: .", "context: " + ROOT));
+        Map<String, String> environment = new HashMap<>();
+        Pattern.compile("(?m)^ +(KAFKA_(?:SCHEMA|REST)_\\w+): ['\"]?([^'\"\\n]*)")
+                .matcher(compose("--profile", "schemas", "config"))
+                .results()
+                .forEach(variable -> environment.put(variable.group(1), variable.group(2)));
+
+        List<String> properties = Command.of(ROOT + "/deploy/docker/settings.sh")
+                .environment(environment)
+                .run()
+                .ok()
+                .lines()
+                .toList();
+        assertTrue(properties.contains(SchemaKeys.REGISTRY.listener().name() + "=0.0.0.0:8081"), properties::toString);
+        assertTrue(properties.contains(SchemaKeys.PROXY.listener().name() + "=0.0.0.0:8082"), properties::toString);
+        assertTrue(file.contains("\"8081:8081\", \"8082:8082\""));
     }
 
     private void awaitHealth(String service, String status) {

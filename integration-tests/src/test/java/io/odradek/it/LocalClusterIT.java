@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.odradek.it.cluster.Command;
 import io.odradek.it.cluster.Distribution;
 import io.odradek.it.cluster.Ports;
+import io.odradek.it.schemas.RestClient;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -29,6 +30,7 @@ final class LocalClusterIT {
     @Test
     void upServesTheConsoleAndTheDemoSurvivesAFailover() throws Exception {
         int port = Ports.freeTen() * 10;
+        int schemas = Ports.freeTen() * 10;
         // A link, so that the script neither rebuilds nor trains the distribution that other tests use.
         Path dist = Files.createDirectory(data.resolve("distribution"));
         Files.createSymbolicLink(
@@ -38,6 +40,8 @@ final class LocalClusterIT {
             String up = run(
                             "up",
                             "--tiered",
+                            "--schemas-port",
+                            "" + schemas,
                             "--dist",
                             dist.toString(),
                             "--base-port",
@@ -49,6 +53,13 @@ final class LocalClusterIT {
             var page = http.send(
                     HttpRequest.newBuilder(URI.create(console)).build(), HttpResponse.BodyHandlers.ofString());
             assertEquals(200, page.statusCode());
+
+            assertTrue(up.contains("Schema registry: http://127.0.0.1:" + schemas), up);
+            assertEquals(1, new RestClient("http://127.0.0.1:" + schemas).register("a", "AVRO", "\"string\""));
+            new RestClient("http://127.0.0.1:" + (schemas + 8))
+                    .get("/schemas/ids/1")
+                    .ok();
+            new RestClient("http://127.0.0.1:" + (schemas + 5)).get("/brokers").ok();
 
             String demo = run("demo", "--file", "../docs/configuration.md").ok();
             assertTrue(demo.contains("kill -9 node") && demo.contains("Equal: "), demo);

@@ -23,7 +23,8 @@ public record HttpListenerSettings(
         Set<String> hostNames,
         Set<String> trustedOrigins,
         Authenticator authenticator,
-        AccessControl accessControl) {
+        AccessControl accessControl,
+        HttpResponseCounts responses) {
     /** @param context called for every connection, so that a rotated certificate takes effect; it must not block */
     public record Tls(Supplier<SSLContext> context, SSLParameters parameters) {}
 }

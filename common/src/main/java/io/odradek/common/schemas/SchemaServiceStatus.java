@@ -1,5 +1,7 @@
 package io.odradek.common.schemas;
 
+import java.util.Optional;
+
 /**
  * The state of the registry on one node, for metrics and health checks.
  *
@@ -27,6 +29,14 @@ public record SchemaServiceStatus(
     public SchemaServiceStatus withProblem(String other) {
         return new SchemaServiceStatus(
                 state, other, nextOffset, subjects, versions, memoryBytes, skippedRecords, ambiguousIds);
+    }
+
+    /** Empty if the registry works, or nothing has needed it. */
+    public Optional<String> whyUnavailable() {
+        if (!problem.isEmpty()) {
+            return Optional.of(problem);
+        }
+        return state == State.LOADING ? Optional.of("it is still loading _schemas") : Optional.empty();
     }
 
     public enum State {

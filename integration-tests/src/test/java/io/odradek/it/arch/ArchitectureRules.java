@@ -43,6 +43,7 @@ record ArchitectureRules(String root) {
             "config", List.of("controller.image", "common"),
             "controller", List.of("raft", "wire", "log", "config", "common"),
             "broker", List.of("log", "wire", "controller", "config", "common"),
+            "schemas", List.of("common", "log.shard"),
             "tools", List.of("wire", "log", "common"));
 
     /** Deterministic state machines and formats: (state, input, now) → outputs. */
@@ -150,10 +151,16 @@ record ArchitectureRules(String root) {
     ArchRule threadsStartInShells() {
         return noClasses()
                 .that()
-                .resideOutsideOfPackages(root + "..runtime..", in("broker.net"), in("broker.app"), in("tools"))
+                .resideOutsideOfPackages(
+                        root + "..runtime..",
+                        in("broker.net"),
+                        in("broker.app"),
+                        in("schemas.http.server"),
+                        in("tools"))
                 .should()
                 .accessTargetWhere(STARTS_THREAD)
-                .because("threads are created only in *.runtime, broker.net and broker.app (and by commands)");
+                .because(
+                        "threads are created only in *.runtime, broker.net, broker.app and the HTTP server (and by commands)");
     }
 
     ArchRule filesOpenInLogIo() {

@@ -5,7 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import com.tngtech.archunit.core.importer.Location;
+import com.tngtech.archunit.core.importer.Locations;
 import com.tngtech.archunit.lang.ArchRule;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -39,13 +42,25 @@ final class ArchitectureTest {
         JavaClasses production = new ClassFileImporter()
                 .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
                 .withImportOption(location -> !location.contains("/odradek/it/"))
-                .importPackages("io.odradek");
+                .importLocations(productionLocations());
+        assertTrue(production.contain("io.odradek.schemas.service.DefaultSchemaService"));
         return CHECKS.stream()
                 .map(check -> DynamicTest.dynamicTest(
                         check.name,
                         () -> check.rule
                                 .apply(new ArchitectureRules("io.odradek"))
                                 .check(production)));
+    }
+
+    /** The schema modules are not on the class path, where their libraries would clash with those of the tests. */
+    private static List<Location> productionLocations() {
+        List<Location> locations = new ArrayList<>(Locations.ofPackage("io.odradek"));
+        for (String module : List.of("formats", "registry", "http", "proxy", "service", "client")) {
+            locations.add(Location.of(Path.of("../schemas", module, "target/classes")
+                    .toAbsolutePath()
+                    .normalize()));
+        }
+        return locations;
     }
 
     @TestFactory
@@ -71,6 +86,7 @@ final class ArchitectureTest {
         addDependencyCheck(checks, "controller", "controller.server.KnowsBroker");
         addDependencyCheck(checks, "broker", "broker.api.KnowsRaft");
         addDependencyCheck(checks, "tools", "tools.KnowsController");
+        addDependencyCheck(checks, "schemas", "schemas.KnowsController");
         checks.add(new Check(
                 "broker uses only the controller's image package",
                 ArchitectureRules::brokerUsesOnlyTheImage,

@@ -61,7 +61,9 @@ import io.odradek.broker.tier.rewrite.RewriteService;
 import io.odradek.common.history.HistorySink;
 import io.odradek.common.id.KafkaUuid;
 import io.odradek.common.objectstore.ObjectStore;
+import io.odradek.common.schemas.SchemaServiceStatus;
 import io.odradek.config.AuthorizerKeys;
+import io.odradek.config.LimitKeys;
 import io.odradek.config.NetKeys;
 import io.odradek.config.NodeKeys;
 import io.odradek.config.OperationKeys;
@@ -84,6 +86,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -123,6 +126,7 @@ public final class BrokerCore {
     private final ClientTelemetryStore clientTelemetryStore = new ClientTelemetryStore(CLIENT_METRICS_MAX_BYTES);
     private final ApiHandlerFactory.ControllerClients controllers;
     private final HandlerRegistry handlers;
+    private volatile Supplier<SchemaServiceStatus> schemaStatus = () -> SchemaServiceStatus.IDLE;
     private @Nullable BrokerSession session;
 
     /**
@@ -419,7 +423,9 @@ public final class BrokerCore {
                         CoordinatorTopics.TRANSACTIONS,
                         transactions,
                         CoordinatorTopics.SHARES,
-                        shareCoordinators));
+                        shareCoordinators),
+                this::schemaStatus,
+                LimitKeys.SCHEMAS.in(config.given(), env.limits().heapBytes()));
         var activity = new ActivityReporter(
                 env.control(), env.io(), view, fetchSessions, groups, transactions, sharePartitions);
         return ReportHandler.around(all, plan.nodeId(), status, activity);
@@ -512,6 +518,15 @@ public final class BrokerCore {
     /** Null while tiered storage is off. */
     public @Nullable TierServices tier() {
         return tier;
+    }
+
+    /** The schema modules are outside the core, which only reports their status. */
+    void reportSchemas(Supplier<SchemaServiceStatus> status) {
+        schemaStatus = status;
+    }
+
+    SchemaServiceStatus schemaStatus() {
+        return schemaStatus.get();
     }
 
     public HealthMonitor health() {

@@ -193,6 +193,7 @@ final class BrokerRole implements AutoCloseable {
                     SchemaModules.settings(config, nodeDirectories.clusterId(), plan.nodeId()),
                     embedding == null ? SchemaClassLoader::ofDistribution : embedding.schemaLibraries(),
                     core::openSchemaLog));
+            core.reportSchemas(schemas::status);
             core.replicas()
                     .startValidation(new SchemaValidation(
                             shards.control(), validationPool, validationLimits, System::nanoTime, schemas::validator));

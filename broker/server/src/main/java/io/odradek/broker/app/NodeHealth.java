@@ -40,7 +40,20 @@ public final class NodeHealth {
             case READY -> readinessFailures();
             case CAUGHT_UP -> catchUpFailures();
             case SAFE_TO_STOP -> safeToStopFailures();
+            case SCHEMAS_READY -> schemaFailures();
         };
+    }
+
+    private List<String> schemaFailures() {
+        if (broker == null) {
+            return List.of("This node is not a broker.");
+        }
+        if (!broker.isInService()) {
+            return readinessFailures();
+        }
+        return broker.schemaStatus().whyUnavailable().stream()
+                .map(reason -> "The schema registry is unavailable: " + reason)
+                .toList();
     }
 
     private List<String> livenessFailures() {

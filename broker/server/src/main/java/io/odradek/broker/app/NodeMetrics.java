@@ -29,6 +29,7 @@ import io.odradek.broker.metrics.ReplicaMetrics;
 import io.odradek.broker.metrics.ReplicationMetrics;
 import io.odradek.broker.metrics.RequestDetailMetrics;
 import io.odradek.broker.metrics.RequestMetrics;
+import io.odradek.broker.metrics.SchemaRegistryMetrics;
 import io.odradek.broker.metrics.ShareGroupMetrics;
 import io.odradek.broker.metrics.TieredStorageMetrics;
 import io.odradek.broker.metrics.TopicMetrics;
@@ -83,6 +84,7 @@ final class NodeMetrics {
                     new IntegrityMetrics(core.replicas().integrityStats()),
                     new DeletedTopicMetrics(core.replicas().retainedLogs()),
                     new GrayFailureMetrics(core.health()),
+                    new SchemaRegistryMetrics(broker.schemas()),
                     new QuotaMetrics(broker.quotas().throttled()),
                     new ShareGroupMetrics(core.sharePartitions().stats()),
                     new ClientMetrics(core.clientTelemetryStore()));

@@ -109,7 +109,10 @@ final class SchemaListeners {
                 Set.copyOf(hostNames),
                 Set.copyOf(config.get(keys.trustedOrigins())),
                 interceptor.apply(security.authenticator()),
-                security.accessControl());
+                security.accessControl(),
+                keys.equals(SchemaKeys.REGISTRY)
+                        ? broker.schemas().registryResponses()
+                        : broker.schemas().proxyResponses());
     }
 
     /** Empty unless {@code schema.registry.listener} is set. */

@@ -10,6 +10,7 @@ import io.odradek.broker.replica.ReplicaDamage;
 import io.odradek.broker.replica.ReplicaManager;
 import io.odradek.broker.replica.ShardReplicas;
 import io.odradek.broker.replica.integrity.IntegrityIncidents;
+import io.odradek.common.schemas.SchemaServiceStatus;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.log.shard.Shard;
 import java.util.List;
@@ -21,7 +22,7 @@ import java.util.stream.Collectors;
 
 /**
  * Reports a broker's health: demotion, broken links, damaged replicas, recent repairs and losses, exhausted limits,
- * coordinators that failed to load, and tiered storage. Reads no file. Thread-safe.
+ * coordinators that failed to load, the schema registry, and tiered storage. Reads no file. Thread-safe.
  *
  * @param inService whether a controller has recently acknowledged a heartbeat
  * @param coordinators by the name of their topic
@@ -33,7 +34,9 @@ public record StatusReporter(
         HealthMonitor health,
         BooleanSupplier inService,
         Supplier<List<HeapBudget.Exhaustion>> limits,
-        Map<String, HostedCoordinators<?>> coordinators)
+        Map<String, HostedCoordinators<?>> coordinators,
+        Supplier<SchemaServiceStatus> schemas,
+        long schemaBytesMax)
         implements ReportSource {
 
     @Override
@@ -52,6 +55,7 @@ public record StatusReporter(
         return replicas.gather(ShardReplicas::damage).thenCombine(failedCoordinators(), (damage, failed) -> {
             Report report = new Report();
             addBroker(report);
+            addSchemaRegistry(report);
             failed.forEach(topic -> report.add("coordinator-failed", "topic", topic));
             limits.get()
                     .forEach(one -> report.add(
@@ -75,6 +79,26 @@ public record StatusReporter(
                 status.fsyncMs(),
                 "unreachable",
                 health.unreachablePeers().stream().map(String::valueOf).collect(Collectors.joining(",")));
+    }
+
+    private void addSchemaRegistry(Report report) {
+        SchemaServiceStatus status = schemas.get();
+        if (status.state() != SchemaServiceStatus.State.IDLE) {
+            report.add(
+                    "schema-registry",
+                    "loaded",
+                    status.state() == SchemaServiceStatus.State.LOADED,
+                    "problem",
+                    status.problem(),
+                    "skipped",
+                    status.skippedRecords(),
+                    "ambiguous",
+                    status.ambiguousIds(),
+                    "used",
+                    status.memoryBytes(),
+                    "limit",
+                    schemaBytesMax);
+        }
     }
 
     private static void add(Report report, ClusterImage image, ReplicaDamage damage) {

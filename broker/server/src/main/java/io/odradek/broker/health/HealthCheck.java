@@ -10,7 +10,9 @@ public enum HealthCheck {
     /** The node is ready and has caught up on what it missed while it was down. */
     CAUGHT_UP("caught up"),
     /** Stopping the node would not reduce availability for clients. */
-    SAFE_TO_STOP("safe to stop");
+    SAFE_TO_STOP("safe to stop"),
+    /** The broker is in service, and its schema registry, if anything has needed it, has loaded and can read its topic. */
+    SCHEMAS_READY("schemas ready");
 
     private final String label;
 

@@ -138,6 +138,16 @@ final class MetricsReference {
             odradek_tiered_downloaded_bytes_total | bytes | Far above `remotefetchbytes`: records are evicted before they are read. Raise `remote.log.cache.bytes`.
             odradek_tiered_failed_downloads_total | requests | Rising: the store is unavailable, or objects are missing or corrupt.
             odradek_tiered_revoked_responses_total | responses | Rising: clients request remote records and do not read the responses; their connections are closed.
+            ## Schema registry and REST proxy
+            odradek_schema_registry_unavailable | 0 or 1 | 1 for long: validated topics reject writes, and new ids cannot be looked up. `/health/schemas-ready` gives the reason.
+            odradek_schema_registry_offset | offset | Stays behind the other brokers': this one cannot read `_schemas`. It is 0 until a listener or a validated record needs the registry.
+            odradek_schema_registry_subjects | subjects | Rising steadily: a client derives subjects from changing names.
+            odradek_schema_registry_versions | versions | Rising steadily: a client generates a new schema for each run or record.
+            odradek_schema_registry_memory_bytes | bytes | Near the maximum: registrations are about to be rejected. Delete versions permanently, or raise it.
+            odradek_schema_registry_memory_max_bytes | bytes | 1/8 of the heap, unless it is set.
+            odradek_schema_registry_skipped_records_total | records | Above 0: something other than a registry wrote to `_schemas`. The log has the offsets.
+            odradek_schema_registry_ambiguous_ids | ids | Above 0: two registries wrote to `_schemas`, and consumers may decode with the wrong schema. The log has the ids.
+            odradek_http_responses_total | responses | `5xx` rising: `_schemas` or a topic has no leader, or a listener is at its limit of requests. Serializers cause some `4xx` in normal operation.
             ## Quorum
             kafka_controller_kafkacontroller_activecontrollercount | 0 or 1 | The sum over all controllers should be 1. 0 for more than 1 s: the quorum has no majority.
             kafka_controller_kafkacontroller_activebrokercount | brokers | Fewer than were started: some are down, or cannot reach the controllers.

@@ -88,7 +88,8 @@ public final class DefaultSchemaService implements SchemaService {
                 tls == null ? null : new TlsSettings(tls.context(), tls.parameters()),
                 requests,
                 listener.hostNames(),
-                listener.trustedOrigins());
+                listener.trustedOrigins(),
+                listener.responses());
         JettyServer server = JettyServer.start(config, router, listener.authenticator(), listener.accessControl());
         listenerClosers.push(server::close);
         return server.port();

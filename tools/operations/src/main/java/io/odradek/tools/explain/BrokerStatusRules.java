@@ -43,6 +43,7 @@ record BrokerStatusRules(ClusterFacts facts, SuggestedCommands commands) {
         if (clusterWide) {
             facts.brokers().forEach(broker -> partitionLimit(broker).ifPresent(findings::add));
             notFsynced().ifPresent(findings::add);
+            findings.addAll(new SchemaRegistryRules(facts, commands).findings());
         }
         Set<Integer> unsupported = facts.after().reports().unsupported();
         if (!unsupported.isEmpty()) {

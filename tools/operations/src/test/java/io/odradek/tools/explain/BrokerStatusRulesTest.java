@@ -51,11 +51,28 @@ final class BrokerStatusRulesTest {
                                         List.of(),
                                         List.of(),
                                         List.of(),
-                                        List.of("__consumer_offsets")))
+                                        List.of("__consumer_offsets"),
+                                        null),
+                        "schema-registry-loading", registry(false, "", 0, 0, 0),
+                        "schema-registry-unavailable!", registry(true, "_schemas has 3 partitions", 0, 0, 0))
                 .forEach((expected, status) -> {
                     assertEquals("", alarms(HEALTHY, status));
                     assertEquals(expected, alarms(status, status));
                 });
+    }
+
+    @Test
+    void theContentsOfASchemaRegistryAreChecked() {
+        assertEquals("", alarms(HEALTHY, registry(true, "", 0, 0, 800)));
+        assertEquals("schema-records-skipped", alarms(HEALTHY, registry(true, "", 2, 0, 0)));
+        assertEquals("schema-ids-ambiguous", alarms(HEALTHY, registry(true, "", 0, 1, 0)));
+        assertEquals("limit-reached", alarms(HEALTHY, registry(true, "", 0, 0, 950)));
+    }
+
+    private static BrokerStatus registry(boolean loaded, String problem, long skipped, long ambiguous, long used) {
+        var registry = new BrokerStatus.SchemaRegistry(loaded, problem, skipped, ambiguous, used, 1000);
+        return new BrokerStatus(
+                true, Demotion.NOT_DEMOTED, 1, Set.of(), List.of(), List.of(), List.of(), List.of(), registry);
     }
 
     @Test
@@ -87,7 +104,7 @@ final class BrokerStatusRulesTest {
         var incident = new BrokerStatus.Incident(
                 2, partition, BrokerStatus.Incident.Kind.LOST, ageMs, "offsets 5 to 9 are missing");
         return new BrokerStatus(
-                true, Demotion.NOT_DEMOTED, 1, Set.of(), List.of(), List.of(incident), List.of(), List.of());
+                true, Demotion.NOT_DEMOTED, 1, Set.of(), List.of(), List.of(incident), List.of(), List.of(), null);
     }
 
     @Test

@@ -96,7 +96,7 @@ final class FactsFixture {
             Set<Integer> unreachable,
             DamagedReplica... damaged) {
         return new BrokerStatus(
-                inService, demotion, fsyncMs, unreachable, List.of(damaged), List.of(), List.of(), List.of());
+                inService, demotion, fsyncMs, unreachable, List.of(damaged), List.of(), List.of(), List.of(), null);
     }
 
     static BrokerStatus damaged(DamagedReplica... replicas) {

@@ -2,6 +2,7 @@ package io.odradek.broker.schemas.runtime;
 
 import io.odradek.broker.config.BrokerConfig;
 import io.odradek.broker.schemas.store.TopicSchemaLog;
+import io.odradek.common.schemas.HttpResponseCounts;
 import io.odradek.common.schemas.SchemaService;
 import io.odradek.common.schemas.SchemaServiceSettings;
 import io.odradek.common.schemas.SchemaServiceStatus;
@@ -42,6 +43,8 @@ public final class SchemaModules {
 
     private final Context context;
     private final List<Bound> listeners = new ArrayList<>();
+    private final HttpResponseCounts registryResponses = new HttpResponseCounts();
+    private final HttpResponseCounts proxyResponses = new HttpResponseCounts();
     private volatile SchemaInstance instance;
     private volatile String listenerProblem = "";
     private volatile boolean restarted;
@@ -79,6 +82,18 @@ public final class SchemaModules {
     public SchemaServiceStatus status() {
         SchemaServiceStatus status = instance.status();
         return listenerProblem.isEmpty() ? status : status.withProblem(listenerProblem);
+    }
+
+    public long memoryBytesMax() {
+        return context.settings().registryBytes();
+    }
+
+    public HttpResponseCounts registryResponses() {
+        return registryResponses;
+    }
+
+    public HttpResponseCounts proxyResponses() {
+        return proxyResponses;
     }
 
     /** Loads the modules and opens the listener; returns its port. */

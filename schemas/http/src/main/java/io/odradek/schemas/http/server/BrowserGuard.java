@@ -37,7 +37,8 @@ final class BrowserGuard {
                 throw new HttpError(
                         403,
                         "Host " + HttpError.quote(host) + " is refused, to prevent DNS rebinding: a loopback server"
-                                + " without authentication must be called as localhost or by its IP address.");
+                                + " without authentication must be called as localhost or by its IP address,"
+                                + " unless the name is in schema.registry.host.names or rest.proxy.host.names.");
             }
         }
         String origin = headers.get("Origin");
@@ -45,7 +46,10 @@ final class BrowserGuard {
             throw new HttpError(
                     403,
                     "Requests from web pages are refused, to prevent cross-site request forgery"
-                            + (origin == null ? "." : ": Origin " + HttpError.quote(origin) + " is not trusted."));
+                            + (origin == null
+                                    ? "."
+                                    : ": Origin " + HttpError.quote(origin)
+                                            + " is not trusted; see schema.registry.trusted.origins and rest.proxy.trusted.origins."));
         }
     }
 

@@ -1,5 +1,6 @@
 package io.odradek.schemas.http.server;
 
+import io.odradek.common.schemas.HttpResponseCounts;
 import java.net.InetSocketAddress;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -19,7 +20,19 @@ public record ListenerConfig(
         @Nullable TlsSettings tls,
         HttpLimits limits,
         Set<String> hostNames,
-        Set<String> trustedOrigins) {
+        Set<String> trustedOrigins,
+        HttpResponseCounts responses) {
+    /** For a server whose responses nobody monitors. */
+    public ListenerConfig(
+            String name,
+            InetSocketAddress address,
+            @Nullable TlsSettings tls,
+            HttpLimits limits,
+            Set<String> hostNames,
+            Set<String> trustedOrigins) {
+        this(name, address, tls, limits, hostNames, trustedOrigins, new HttpResponseCounts());
+    }
+
     public ListenerConfig {
         if (address.isUnresolved()) {
             throw new IllegalArgumentException("Failed to resolve the listener's host " + address.getHostString());

@@ -24,6 +24,7 @@ final class RequestAcceptor extends Handler.Abstract {
     public boolean handle(Request request, Response response, Callback callback) {
         // The idle timeout applies to a stalled read or write, not to a handler that waits for the cluster.
         request.addIdleTimeoutListener(_ -> false);
+        Request.addCompletionListener(request, _ -> context.config().responses().add(response.getStatus()));
         try {
             start(request, response, callback);
         } catch (HttpError e) {

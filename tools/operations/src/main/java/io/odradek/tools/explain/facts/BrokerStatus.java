@@ -3,6 +3,7 @@ package io.odradek.tools.explain.facts;
 import java.util.List;
 import java.util.Set;
 import org.apache.kafka.common.TopicPartition;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A broker's own report of its health.
@@ -11,6 +12,7 @@ import org.apache.kafka.common.TopicPartition;
  * @param fsyncMs the latency of its slowest log directory, or the age of an fsync that hangs
  * @param unreachable the brokers that do not respond to its probes
  * @param failedCoordinators the internal topics from which it failed to load a coordinator
+ * @param schemaRegistry null unless it runs on that broker
  */
 public record BrokerStatus(
         boolean inService,
@@ -20,7 +22,8 @@ public record BrokerStatus(
         List<DamagedReplica> damaged,
         List<Incident> incidents,
         List<Limit> limits,
-        List<String> failedCoordinators) {
+        List<String> failedCoordinators,
+        @Nullable SchemaRegistry schemaRegistry) {
 
     public BrokerStatus {
         unreachable = Set.copyOf(unreachable);
@@ -48,6 +51,10 @@ public record BrokerStatus(
             UNRECOGNIZED
         }
     }
+
+    /** @param problem why it cannot read {@code _schemas}; empty if it can */
+    public record SchemaRegistry(
+            boolean loaded, String problem, long skippedRecords, long ambiguousIds, long usedBytes, long limitBytes) {}
 
     /** A heap limit at which the broker rejects new state. */
     public record Limit(String setting, long usedBytes, long limitBytes) {}

@@ -119,7 +119,17 @@ record ReportSource(Admin admin, HedgedAdminCalls calls) {
                         .map(one ->
                                 new BrokerStatus.Limit(one.text("setting"), one.number("used"), one.number("limit")))
                         .toList(),
-                of(entries, "coordinator-failed").map(one -> one.text("topic")).toList());
+                of(entries, "coordinator-failed").map(one -> one.text("topic")).toList(),
+                of(entries, "schema-registry")
+                        .map(one -> new BrokerStatus.SchemaRegistry(
+                                one.flag("loaded"),
+                                one.text("problem"),
+                                one.number("skipped"),
+                                one.number("ambiguous"),
+                                one.number("used"),
+                                one.number("limit")))
+                        .findFirst()
+                        .orElse(null));
     }
 
     /**
