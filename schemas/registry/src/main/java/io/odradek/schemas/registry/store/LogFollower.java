@@ -25,6 +25,10 @@ import org.slf4j.LoggerFactory;
  */
 final class LogFollower {
     private static final Logger LOG = LoggerFactory.getLogger(LogFollower.class);
+    private static final long PROBE_INTERVAL_MS = 1_000;
+
+    /** While a cluster starts, it is normal for the topic to have no leader. */
+    private static final long STARTUP_GRACE_MS = 10_000;
 
     /** Barriers that wait for the state to reach {@code end}, which was requested when {@code gaps} gaps had been seen. */
     private record Round(List<CompletableFuture<Void>> barriers, long end, long gaps) {}
@@ -107,11 +111,17 @@ final class LogFollower {
     /** Skipping the record instead could give its id to another schema. */
     private void stopAt(long offset) {
         if (!full) {
-            problem = null;
-            report("its contents exceed schema.registry.state.max.bytes at offset " + offset
-                    + "; raise that setting or the heap, and restart the node");
             full = true;
+            problem = "its contents exceed schema.registry.state.max.bytes at offset " + offset
+                    + "; raise that setting or the heap, and restart the node";
+            LOG.error("Stopped reading _schemas: {}", problem);
+            probe();
         }
+    }
+
+    /** The log notices only during a call that its topic was replaced. */
+    private void probe() {
+        calls.after(PROBE_INTERVAL_MS, () -> calls.call(log::committedEnd, _ -> probe(), _ -> probe()));
     }
 
     private void skipTo(long offset) {
@@ -127,6 +137,9 @@ final class LogFollower {
 
     private void onChunk(SchemaLog.Chunk chunk) {
         readBackoff.reset();
+        if (!loaded && !full && !chunk.entries().isEmpty()) {
+            problem = null;
+        }
         if (problem != null && !requestingEnd && rounds.isEmpty()) {
             // Clears the problem without waiting for a request.
             catchUp(new CompletableFuture<>());
@@ -222,9 +235,18 @@ final class LogFollower {
         if (full) {
             return;
         }
-        if (problem == null) {
-            LOG.warn("Failed to read _schemas; retrying: {}", reason);
-        }
+        boolean first = problem == null;
         problem = reason;
+        if (first && loaded) {
+            warn();
+        } else if (first) {
+            calls.after(STARTUP_GRACE_MS, this::warn);
+        }
+    }
+
+    private void warn() {
+        if (problem != null && !full) {
+            LOG.warn("Failed to read _schemas; retrying: {}", problem);
+        }
     }
 }
