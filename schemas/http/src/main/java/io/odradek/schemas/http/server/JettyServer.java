@@ -35,6 +35,9 @@ public final class JettyServer implements AutoCloseable {
     private static final int MAX_IO_THREADS = 16;
     private static final int LISTEN_QUEUE = 1024;
 
+    /** A connection holds one only while it reads. Jetty's 8 KiB take many system calls for a batch of records. */
+    private static final int INPUT_BUFFER_BYTES = 32 << 10;
+
     /** Jetty's default is 1/8 of the heap, and as much direct memory, which the broker's budgets do not leave free. */
     private static final long POOLED_BUFFER_BYTES = 4 << 20;
 
@@ -135,6 +138,7 @@ public final class JettyServer implements AutoCloseable {
     private static ConnectionFactory[] connectionFactories(ServerContext context) {
         HttpConfiguration settings = new HttpConfiguration();
         settings.setSendServerVersion(false);
+        settings.setInputBufferSize(INPUT_BUFFER_BYTES);
         settings.setRequestHeaderSize(context.config().limits().maxHeaderBytes());
         // The cache would keep Authorization headers, and takes about 100 KiB for each connection.
         settings.setHeaderCacheSize(0);

@@ -3,14 +3,16 @@ package io.odradek.schemas.http.server;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
-import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PushbackInputStream;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.Locale;
 import java.util.concurrent.TimeoutException;
 import java.util.function.IntConsumer;
+import java.util.function.LongConsumer;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipException;
 import org.eclipse.jetty.io.Content;
@@ -21,6 +23,8 @@ import org.jspecify.annotations.Nullable;
 /** The body of a request, which can be read once. Failures are thrown as {@link HttpError}. Confined to its request. */
 public final class RequestBody {
     private static final int CHUNK_BYTES = 8192;
+    private static final int FIRST_BUFFER_BYTES = 384 << 10;
+    private static final int TRANSCODING_BYTES_PER_BYTE = 6;
 
     /** So that a few large uploads cannot block ordinary requests. The limit on requests bounds this memory. */
     private static final int UNCHARGED_BYTES = 16 << 10;
@@ -59,16 +63,53 @@ public final class RequestBody {
     }
 
     /**
-     * The body in UTF-8, for a streaming parser, within the limits of a whole body. The reader must check that it is
-     * UTF-8, and account for what it keeps. A body in another charset is read as a whole first.
+     * The whole body in UTF-8, for a handler that has its own memory budget. The reader must check that it is UTF-8.
+     *
+     * @param reserve is told before the buffer grows by this many bytes, and may throw {@link HttpError}
      */
-    public InputStream utf8Stream() throws IOException {
-        return asUtf8(new SizeLimited(open(true)));
+    public ByteBuffer utf8Bytes(LongConsumer reserve) throws IOException {
+        InputStream in = open(true);
+        // A declared length is not trusted with more memory than the first buffer. The extra byte finds the end.
+        long expected = request.getLength() + 1;
+        byte[] body = new byte[0];
+        int length = 0;
+        for (int n = 0; n >= 0; n = in.read(body, length, body.length - length)) {
+            length += n;
+            if (length > limits.maxBodyBytes()) {
+                throw tooLarge(" after decompression");
+            }
+            if (length == body.length) {
+                long size = expected > length
+                        ? Math.min(expected, Math.max(FIRST_BUFFER_BYTES, 2L * length))
+                        : Math.min(limits.maxBodyBytes() + 1L, Math.max(CHUNK_BYTES, 2L * length));
+                reserve.accept(size - length);
+                body = Arrays.copyOf(body, (int) size);
+            }
+        }
+        String contentType = request.getHeaders().get("Content-Type");
+        if (BodyText.isPlainUtf8(length == 0 ? -1 : Byte.toUnsignedInt(body[0]), contentType)) {
+            return ByteBuffer.wrap(body, 0, length);
+        }
+        reserve.accept((long) TRANSCODING_BYTES_PER_BYTE * length);
+        return ByteBuffer.wrap(
+                BodyText.decode(Arrays.copyOf(body, length), contentType).getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Like {@link #utf8Stream}, but with the limits of {@link #stream}. */
-    public InputStream endlessUtf8Stream() throws IOException {
-        return asUtf8(open(false));
+    /**
+     * Like {@link #stream}, in UTF-8, which the reader must check. A body with a byte order mark or in another charset
+     * is read as a whole first.
+     */
+    public InputStream utf8Stream() throws IOException {
+        String contentType = request.getHeaders().get("Content-Type");
+        PushbackInputStream in = new PushbackInputStream(open(false));
+        int first = in.read();
+        if (first >= 0) {
+            in.unread(first);
+        }
+        return BodyText.isPlainUtf8(first, contentType)
+                ? in
+                : new ByteArrayInputStream(
+                        BodyText.decode(readAll(in), contentType).getBytes(StandardCharsets.UTF_8));
     }
 
     /** Whether the next read of the body is known not to wait for the client. */
@@ -107,19 +148,6 @@ public final class RequestBody {
             body.write(chunk, 0, n);
         }
         return body.toByteArray();
-    }
-
-    private InputStream asUtf8(InputStream body) throws IOException {
-        String contentType = request.getHeaders().get("Content-Type");
-        PushbackInputStream in = new PushbackInputStream(body);
-        int first = in.read();
-        if (first >= 0) {
-            in.unread(first);
-        }
-        return BodyText.isPlainUtf8(first, contentType)
-                ? in
-                : new ByteArrayInputStream(
-                        BodyText.decode(readAll(in), contentType).getBytes(StandardCharsets.UTF_8));
     }
 
     private InputStream open(boolean bounded) throws IOException {
@@ -226,25 +254,6 @@ public final class RequestBody {
                 }
                 throw new HttpError(400, "The request body is incomplete, or its chunked encoding is invalid.");
             }
-        }
-    }
-
-    /** Applies the limit of a whole body after decompression. */
-    private final class SizeLimited extends FilterInputStream {
-        private long total;
-
-        SizeLimited(InputStream in) {
-            super(in);
-        }
-
-        @Override
-        public int read(byte[] buffer, int offset, int length) throws IOException {
-            int n = super.read(buffer, offset, length);
-            total += Math.max(n, 0);
-            if (total > limits.maxBodyBytes()) {
-                throw tooLarge(" after decompression");
-            }
-            return n;
         }
     }
 

@@ -3,83 +3,134 @@ package io.odradek.schemas.proxy.codec;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
 import io.odradek.schemas.format.InvalidPayloadException;
+import io.odradek.schemas.format.Utf8Check;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.Base64;
-import org.jspecify.annotations.Nullable;
 
-/** A key or value as a request has it. It is read before its format is known, because JSON fields come in any order. */
+/**
+ * A key or value as a request has it: a range of the body that holds one JSON value with valid syntax. Only a value
+ * with escapes is parsed again. Confined to its request.
+ */
 public final class EmbeddedData {
-    /** What a schema format's tree of the value takes, at most, for each token and each byte. */
-    private static final int TREE_BYTES_PER_TOKEN = 100;
+    /** A parser holds a string as characters, in a builder and as a string, before it is decoded. */
+    private static final int PARSING_BYTES_PER_BYTE = 6;
 
-    private static final int TREE_BYTES_PER_BYTE = 6;
+    /** What a schema format's tree takes, at most, for each member or element. */
+    private static final int TREE_BYTES_PER_VALUE = 200;
 
-    private final @Nullable String text;
-    private final byte @Nullable [] json;
-    private final int tokens;
+    private final JsonCompactor compactor;
+    private final byte[] bytes;
+    private final int start;
+    private final int end;
 
-    private EmbeddedData(@Nullable String text, byte @Nullable [] json, int tokens) {
-        this.text = text;
-        this.json = json;
-        this.tokens = tokens;
+    EmbeddedData(JsonCompactor compactor, byte[] bytes, int start, int end) {
+        this.compactor = compactor;
+        this.bytes = bytes;
+        this.start = start;
+        this.end = end;
     }
 
-    /** Reads the value at the parser's current token. JSON's {@code null} is a null key or value in every format. */
-    public static @Nullable EmbeddedData read(JsonParser parser, JsonCompactor compactor) throws IOException {
-        if (parser.hasToken(JsonToken.VALUE_NULL)) {
-            return null;
-        }
-        if (parser.hasToken(JsonToken.VALUE_STRING)) {
-            JsonCompactor.requireUnicode(parser);
-            return new EmbeddedData(parser.getText(), null, 1);
-        }
-        byte[] json = compactor.copyValue(parser);
-        return new EmbeddedData(null, json, compactor.tokens());
+    /** The heap that {@link #encode} may need while it runs. */
+    public long encodingBytes() {
+        return (long) PARSING_BYTES_PER_BYTE * (end - start);
     }
 
-    /** The heap that this object keeps, without its fixed overhead. */
-    public long retainedBytes() {
-        return json != null ? json.length : text == null ? 0 : 2L * text.length();
-    }
-
-    /** The heap that {@link WriterSchema#encode} needs while it runs. */
+    /** The heap that {@link WriterSchema#encode} may need while it runs. */
     public long conversionBytes() {
-        return (long) TREE_BYTES_PER_TOKEN * tokens + TREE_BYTES_PER_BYTE * retainedBytes();
+        long values = 1;
+        for (int at = start; at < end; at++) {
+            values += bytes[at] == ',' || bytes[at] == '[' || bytes[at] == '{' ? 1 : 0;
+        }
+        return TREE_BYTES_PER_VALUE * values + encodingBytes();
     }
 
     /** The record's bytes in a format without a schema. */
     public byte[] encode(EmbeddedFormat format) throws InvalidPayloadException {
         return switch (format) {
-            case BINARY -> base64(string("a base64 string"));
-            case STRING -> string("a string").getBytes(UTF_8);
+            case BINARY -> base64();
+            case STRING -> string("a string");
             case JSON -> json();
             case AVRO, JSONSCHEMA, PROTOBUF -> throw new IllegalArgumentException(format + " needs a schema");
         };
     }
 
-    byte[] json() {
-        return json != null ? json : JsonCompactor.quote(String.valueOf(text));
-    }
-
-    private String string(String expected) throws InvalidPayloadException {
-        if (text == null) {
-            throw new InvalidPayloadException("", "it must be " + expected);
-        }
-        return text;
-    }
-
-    private static byte[] base64(String text) throws InvalidPayloadException {
-        try {
-            return Base64.getDecoder().decode(text);
-        } catch (IllegalArgumentException wrapped) {
-            // The base64 command breaks its output into lines.
-            try {
-                return Base64.getDecoder().decode(text.strip().replace("\r", "").replace("\n", ""));
-            } catch (IllegalArgumentException e) {
-                throw new InvalidPayloadException("", "it is not base64 with the standard alphabet");
+    /** The value without whitespace and needless escapes, so that equal keys have equal bytes. */
+    byte[] json() throws InvalidPayloadException {
+        requireUtf8();
+        byte[] compact = new byte[end - start];
+        int length = 0;
+        int kept = start;
+        int at = start;
+        while (at < end) {
+            byte b = bytes[at++];
+            if (b == '"') {
+                at = JsonSource.nextQuoteOrBackslash(bytes, at, end);
+                if (bytes[at++] == '\\') {
+                    return reparsedJson();
+                }
+            } else if (b <= ' ') {
+                System.arraycopy(bytes, kept, compact, length, at - 1 - kept);
+                length += at - 1 - kept;
+                kept = at;
             }
         }
+        System.arraycopy(bytes, kept, compact, length, end - kept);
+        length += end - kept;
+        return length == compact.length ? compact : Arrays.copyOf(compact, length);
+    }
+
+    private byte[] reparsedJson() throws InvalidPayloadException {
+        try (JsonParser parser = compactor.parser(bytes, start, end - start)) {
+            parser.nextToken();
+            return compactor.copyValue(parser);
+        } catch (IOException e) {
+            throw notJson(e);
+        }
+    }
+
+    private byte[] string(String expected) throws InvalidPayloadException {
+        if (bytes[start] != '"') {
+            throw new InvalidPayloadException("", "it must be " + expected);
+        }
+        requireUtf8();
+        if (JsonSource.nextQuoteOrBackslash(bytes, start + 1, end) == end - 1) {
+            return Arrays.copyOfRange(bytes, start + 1, end - 1);
+        }
+        try (JsonParser parser = compactor.parser(bytes, start, end - start)) {
+            parser.nextToken();
+            JsonCompactor.requireUnicode(parser);
+            return parser.getText().getBytes(UTF_8);
+        } catch (IOException e) {
+            throw notJson(e);
+        }
+    }
+
+    private byte[] base64() throws InvalidPayloadException {
+        try {
+            if (bytes[start] == '"' && JsonSource.nextQuoteOrBackslash(bytes, start + 1, end) == end - 1) {
+                ByteBuffer decoded = Base64.getDecoder().decode(ByteBuffer.wrap(bytes, start + 1, end - start - 2));
+                byte[] array = decoded.array();
+                return array.length == decoded.limit() ? array : Arrays.copyOf(array, decoded.limit());
+            }
+            // The base64 command breaks its output into lines.
+            String text = new String(string("a base64 string"), UTF_8);
+            return Base64.getDecoder().decode(text.replace("\r", "").replace("\n", ""));
+        } catch (IllegalArgumentException e) {
+            throw new InvalidPayloadException("", "it is not base64 with the standard alphabet");
+        }
+    }
+
+    /** The parser accepts overlong forms and encoded surrogates. */
+    private void requireUtf8() throws InvalidPayloadException {
+        if (!Utf8Check.isValid(ByteBuffer.wrap(bytes), start, end)) {
+            throw new InvalidPayloadException("", "it is not valid UTF-8");
+        }
+    }
+
+    private static InvalidPayloadException notJson(IOException failure) {
+        return new InvalidPayloadException("", "it is not valid JSON" + JsonCompactor.explain(failure));
     }
 }

@@ -18,7 +18,6 @@ import com.fasterxml.jackson.core.json.JsonWriteFeature;
 import com.fasterxml.jackson.core.util.JsonRecyclerPools;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
 import org.jspecify.annotations.Nullable;
 
@@ -56,7 +55,6 @@ public final class JsonCompactor {
     private long factoryInputBytes;
     private ByteArrayOutputStream buffer = new ByteArrayOutputStream();
     private @Nullable JsonGenerator generator;
-    private int tokens;
 
     /** A generator that neither flushes nor closes the stream, and writes nothing between values. */
     public static JsonGenerator generator(OutputStream out) throws IOException {
@@ -99,27 +97,28 @@ public final class JsonCompactor {
         return quoted;
     }
 
-    public JsonParser parser(InputStream in) throws IOException {
-        return newReaders().createParser(in);
-    }
-
-    public JsonParser parser(byte[] bytes, int offset, int length) throws IOException {
-        JsonFactory factory = readers == null ? newReaders() : readers;
-        factoryInputBytes = (readers == null ? 0 : factoryInputBytes) + length;
-        readers = factoryInputBytes > MAX_FACTORY_INPUT_BYTES ? null : factory;
+    JsonParser parser(byte[] bytes, int offset, int length) throws IOException {
+        if (readers == null || factoryInputBytes > MAX_FACTORY_INPUT_BYTES) {
+            readers = newReaders();
+            factoryInputBytes = 0;
+        }
+        JsonFactory factory = readers;
+        factoryInputBytes += length;
+        if (length > MAX_FACTORY_INPUT_BYTES) {
+            readers = null;
+        }
         return factory.createParser(bytes, offset, length);
     }
 
     /** Copies the value that starts at the parser's current token, and leaves the parser at its last token. */
-    public byte[] copyValue(JsonParser parser) throws IOException {
+    byte[] copyValue(JsonParser parser) throws IOException {
         JsonGenerator out = generator == null ? generator(buffer) : generator;
         // A generator that failed within a value cannot be used again.
         generator = null;
         buffer.reset();
-        tokens = 0;
         int depth = 0;
         do {
-            JsonToken token = tokens++ == 0 ? parser.currentToken() : parser.nextToken();
+            JsonToken token = depth == 0 ? parser.currentToken() : parser.nextToken();
             if (token == null) {
                 throw new JsonEOFException(parser, null, "Unexpected end-of-input");
             } else if (token.isNumeric()) {
@@ -139,11 +138,6 @@ public final class JsonCompactor {
             generator = out;
         }
         return json;
-    }
-
-    /** The number of tokens in the value that was copied last. */
-    int tokens() {
-        return tokens;
     }
 
     /** An unpaired surrogate has no UTF-8 form, so it would be stored as another character. */
@@ -171,7 +165,7 @@ public final class JsonCompactor {
                 .disable(JsonFactory.Feature.CHARSET_DETECTION)
                 .disable(JsonFactory.Feature.FAIL_ON_SYMBOL_HASH_OVERFLOW)
                 .disable(StreamReadFeature.AUTO_CLOSE_SOURCE)
-                .recyclerPool(JsonRecyclerPools.newBoundedPool(1))
+                .recyclerPool(JsonRecyclerPools.newBoundedPool(2))
                 .build();
     }
 }

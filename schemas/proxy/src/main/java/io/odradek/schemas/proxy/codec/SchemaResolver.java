@@ -129,7 +129,9 @@ public final class SchemaResolver {
             exchange.require(Permission.onSubject(Operation.WRITE, named.toString()));
             exchange.require(Permission.onSubject(Operation.WRITE, subject));
         }
-        return registry.register(subject, request, false);
+        RegisteredSchema registered = registry.register(subject, request, false);
+        exchange.audit(subject, "registered version " + registered.version() + " with id " + registered.id());
+        return registered;
     }
 
     /** Returns whether the caller may also write the subject. */

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.JsonToken;
 import io.odradek.schemas.http.server.HttpError;
 import io.odradek.schemas.proxy.codec.EmbeddedData;
 import io.odradek.schemas.proxy.codec.JsonCompactor;
+import io.odradek.schemas.proxy.codec.JsonSource;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
@@ -13,14 +14,17 @@ import org.jspecify.annotations.Nullable;
  * Confined to its request.
  */
 final class BodyReader {
+    /** For strings other than keys and values, such as a schema, which are held as characters. */
+    private static final int MAX_STRING_BYTES = 2 << 20;
+
+    private final JsonSource source;
     private final JsonParser parser;
-    private final JsonCompactor compactor;
     private final int invalidCode;
 
     /** {@code invalidCode} is the error code for valid JSON that has the wrong shape. */
-    BodyReader(JsonParser parser, JsonCompactor compactor, int invalidCode) {
-        this.parser = parser;
-        this.compactor = compactor;
+    BodyReader(JsonSource source, int invalidCode) {
+        this.source = source;
+        this.parser = source.parser();
         this.invalidCode = invalidCode;
     }
 
@@ -79,6 +83,9 @@ final class BodyReader {
         if (!parser.hasToken(JsonToken.VALUE_STRING)) {
             throw invalid("The field " + field + " must be a string.");
         }
+        if (source.stringBytes() > MAX_STRING_BYTES) {
+            throw invalid("The field " + field + " exceeds the limit of " + MAX_STRING_BYTES + " bytes.");
+        }
         JsonCompactor.requireUnicode(parser);
         return parser.getText();
     }
@@ -86,7 +93,8 @@ final class BodyReader {
     /** Like Confluent's proxy, this also takes a number in quotes. */
     int integer(String field) throws IOException {
         try {
-            return Integer.parseInt(parser.getText().strip());
+            return Integer.parseInt(
+                    parser.hasToken(JsonToken.VALUE_STRING) ? string(field).strip() : parser.getText());
         } catch (NumberFormatException e) {
             throw invalid("The field " + field + " must be a 32-bit integer.");
         }
@@ -94,7 +102,7 @@ final class BodyReader {
 
     @Nullable
     EmbeddedData data() throws IOException {
-        return EmbeddedData.read(parser, compactor);
+        return source.data();
     }
 
     /** A misspelled field is refused, because ignoring it would store a wrong record, such as a tombstone. */

@@ -15,6 +15,9 @@ import org.jspecify.annotations.Nullable;
 final class ObjectSplitter {
     static final int MAX_OBJECT_BYTES = 8 << 20;
 
+    /** The buffer, and a record's strings, such as its schema. */
+    private static final int BYTES_PER_BUFFERED_BYTE = 3;
+
     private static final int INITIAL_BYTES = 16 << 10;
 
     private final InputStream in;
@@ -28,7 +31,7 @@ final class ObjectSplitter {
     private boolean inString;
     private boolean escaped;
 
-    /** {@code memory} is for the buffer and for parsing its contents, and is used by nothing else. */
+    /** {@code memory} is for the buffer and what is parsed from it, and is used by nothing else. */
     ObjectSplitter(InputStream in, BooleanSupplier ready, RequestMemory memory) {
         this.in = in;
         this.ready = ready;
@@ -89,7 +92,7 @@ final class ObjectSplitter {
                 throw new HttpError(413, "A record exceeds the limit of " + MAX_OBJECT_BYTES + " bytes of JSON.");
             }
             int size = Math.min(MAX_OBJECT_BYTES, pending + pending / 2);
-            memory.need((long) RequestMemory.PARSING_BYTES_PER_BYTE * size);
+            memory.need((long) BYTES_PER_BUFFERED_BYTE * size);
             buffer = Arrays.copyOf(buffer, size);
         } else if (buffer.length > INITIAL_BYTES && pending < INITIAL_BYTES) {
             buffer = Arrays.copyOf(Arrays.copyOfRange(buffer, start, end), INITIAL_BYTES);

@@ -26,6 +26,7 @@ final class OutgoingRecord {
     private final byte @Nullable [] key;
     private final byte @Nullable [] value;
     private final List<Header> headers;
+    private final long batchBytes;
     private @Nullable RecordMetadata metadata;
     private @Nullable HttpError error;
 
@@ -40,6 +41,14 @@ final class OutgoingRecord {
         this.key = key;
         this.value = value;
         this.headers = headers;
+        long bytes = MAX_FRAMING_BYTES + length(key) + length(value);
+        for (int i = 0; i < headers.size(); i++) {
+            Header header = headers.get(i);
+            bytes += MAX_HEADER_FRAMING_BYTES
+                    + (long) MAX_UTF8_BYTES_PER_CHAR * header.key().length()
+                    + length(header.value());
+        }
+        this.batchBytes = bytes;
     }
 
     /** The partition that the client chose. */
@@ -54,13 +63,7 @@ final class OutgoingRecord {
 
     /** An upper bound of the record's size in a batch. */
     long batchBytes() {
-        long bytes = MAX_FRAMING_BYTES + length(key) + length(value);
-        for (Header header : headers) {
-            bytes += MAX_HEADER_FRAMING_BYTES
-                    + (long) MAX_UTF8_BYTES_PER_CHAR * header.key().length()
-                    + length(header.value());
-        }
-        return bytes;
+        return batchBytes;
     }
 
     /** The record's bytes count twice, because the producer copies them. */

@@ -1,6 +1,5 @@
 package io.odradek.schemas.proxy.produce;
 
-import com.fasterxml.jackson.core.JsonParser;
 import io.odradek.common.schemas.access.Operation;
 import io.odradek.schemas.http.server.Access;
 import io.odradek.schemas.http.server.Exchange;
@@ -12,10 +11,11 @@ import io.odradek.schemas.proxy.client.KafkaErrors;
 import io.odradek.schemas.proxy.client.PartitionLeaders;
 import io.odradek.schemas.proxy.codec.EmbeddedFormat;
 import io.odradek.schemas.proxy.codec.JsonCompactor;
+import io.odradek.schemas.proxy.codec.JsonSource;
 import io.odradek.schemas.proxy.shared.ProxyContext;
 import io.odradek.schemas.proxy.shared.ProxyRoute;
 import java.io.IOException;
-import java.io.InputStream;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
@@ -113,7 +113,7 @@ public final class ProduceApi implements AutoCloseable {
     private Reply produceStream(Exchange exchange) throws IOException, InterruptedException {
         TopicWriter writer = v3Writer(exchange);
         V3Stream stream = new V3Stream(
-                new ObjectSplitter(exchange.body().endlessUtf8Stream(), exchange.body()::isReady, memory(exchange)),
+                new ObjectSplitter(exchange.body().utf8Stream(), exchange.body()::isReady, memory(exchange)),
                 memory(exchange),
                 () -> context.codecs().resolver(exchange, writer.topic()),
                 writer,
@@ -149,10 +149,10 @@ public final class ProduceApi implements AutoCloseable {
 
     private static void parse(Exchange exchange, RequestMemory memory, int invalidCode, BodyParser body)
             throws IOException {
-        JsonCompactor compactor = new JsonCompactor();
-        InputStream in = memory.charging(exchange.body().utf8Stream());
-        try (JsonParser parser = compactor.parser(in)) {
-            body.read(new BodyReader(parser, compactor, invalidCode));
+        ByteBuffer bytes = exchange.body().utf8Bytes(memory::keep);
+        try (JsonSource source =
+                new JsonSource(new JsonCompactor(), bytes.array(), bytes.arrayOffset(), bytes.remaining())) {
+            body.read(new BodyReader(source, invalidCode));
         } catch (IOException e) {
             throw BodyReader.notJson("The request body", e);
         }

@@ -3,16 +3,10 @@ package io.odradek.schemas.proxy.produce;
 import io.odradek.schemas.http.server.HttpError;
 import io.odradek.schemas.proxy.client.FairBudget;
 import io.odradek.schemas.proxy.client.KafkaErrors;
-import java.io.FilterInputStream;
-import java.io.IOException;
-import java.io.InputStream;
 import java.time.Duration;
 
 /** The heap that one produce request has reserved. Confined to its request. */
 final class RequestMemory implements AutoCloseable {
-    /** A parser holds a long string as characters, in a builder and as a string, before it is decoded. */
-    static final int PARSING_BYTES_PER_BYTE = 6;
-
     private static final int GRANULE_BYTES = 64 << 10;
     private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
@@ -20,36 +14,22 @@ final class RequestMemory implements AutoCloseable {
     private final String topic;
     private long reservedBytes;
     private long keptBytes;
-    private long parsingBytes;
+    private boolean refused;
 
     RequestMemory(FairBudget budget, String topic) {
         this.budget = budget;
         this.topic = topic;
     }
 
-    /** Charges what is read from the stream, until {@link #keep} replaces that by the size of the result. */
-    InputStream charging(InputStream body) {
-        return new FilterInputStream(body) {
-            @Override
-            public int read(byte[] buffer, int offset, int length) throws IOException {
-                int n = super.read(buffer, offset, length);
-                parsingBytes += (long) PARSING_BYTES_PER_BYTE * Math.max(n, 0);
-                need(0);
-                return n;
-            }
-        };
-    }
-
-    /** Adds bytes that stay in use, or removes them if the number is negative. */
+    /** Adds bytes that stay in use. */
     void keep(long bytes) {
-        parsingBytes = 0;
         need(bytes);
         keptBytes += bytes;
     }
 
     /** Makes sure that this many bytes are reserved besides those in use. */
     void need(long bytes) {
-        long needed = keptBytes + parsingBytes + bytes;
+        long needed = keptBytes + bytes;
         if (needed <= reservedBytes) {
             return;
         }
@@ -61,7 +41,9 @@ final class RequestMemory implements AutoCloseable {
                             + " bytes of memory that this node has for it; send fewer or smaller records.");
         }
         try {
-            if (!budget.acquire(topic, rounded - reservedBytes, TIMEOUT)) {
+            // Waits once, not for each record of a batch.
+            if (!budget.acquire(topic, rounded - reservedBytes, refused ? Duration.ZERO : TIMEOUT)) {
+                refused = true;
                 throw KafkaErrors.busy("memory for requests to this topic");
             }
         } catch (InterruptedException e) {
@@ -81,6 +63,6 @@ final class RequestMemory implements AutoCloseable {
         budget.release(topic, reservedBytes);
         reservedBytes = 0;
         keptBytes = 0;
-        parsingBytes = 0;
+        refused = false;
     }
 }

@@ -85,6 +85,7 @@ final class V2Request {
             }
             try {
                 if (schema == null) {
+                    memory.need(data.encodingBytes());
                     return data.encode(format);
                 }
                 memory.need(data.conversionBytes());
@@ -177,8 +178,7 @@ final class V2Request {
             if (format.hasSchema()) {
                 keys.used |= record.key() != null;
                 values.used |= record.value() != null;
-                memory.keep(
-                        OutgoingRecord.OVERHEAD_BYTES + retainedBytes(record.key()) + retainedBytes(record.value()));
+                memory.keep(OutgoingRecord.OVERHEAD_BYTES);
                 parsed.add(record);
             } else {
                 add(record);
@@ -218,9 +218,5 @@ final class V2Request {
                 List.of());
         memory.keep(record.heapBytes());
         records.add(record);
-    }
-
-    private static long retainedBytes(@Nullable EmbeddedData data) {
-        return data == null ? 0 : data.retainedBytes();
     }
 }

@@ -10,11 +10,10 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.regex.Pattern;
 
 /** A request to {@code records:batch}. Each entry succeeds or fails by itself. Confined to its request. */
 final class V3Batch {
-    private static final Pattern ID = Pattern.compile("[\\w-]{1,80}");
+    private static final int MAX_ID_CHARS = 80;
     private static final int MULTI_STATUS = 207;
 
     private final List<V3Record> entries = new ArrayList<>();
@@ -49,12 +48,13 @@ final class V3Batch {
         V3Report.deliver(reports, writer);
         return new Reply(MULTI_STATUS, out -> {
             try (JsonGenerator json = JsonCompactor.generator(out)) {
+                V3ReportWriter reportWriter = new V3ReportWriter(json, clusterId);
                 json.writeStartObject();
                 for (boolean failed : new boolean[] {false, true}) {
                     json.writeArrayFieldStart(failed ? "failures" : "successes");
                     for (V3Report report : reports) {
                         if (report.hasFailed() == failed) {
-                            report.writeTo(json, clusterId);
+                            reportWriter.write(report);
                         }
                     }
                     json.writeEndArray();
@@ -64,6 +64,16 @@ final class V3Batch {
         });
     }
 
+    private static boolean isValidId(String id) {
+        for (int i = 0; i < id.length(); i++) {
+            char c = id.charAt(i);
+            if (c > 'z' || !(Character.isLetterOrDigit(c) || c == '-' || c == '_')) {
+                return false;
+            }
+        }
+        return !id.isEmpty() && id.length() <= MAX_ID_CHARS;
+    }
+
     private void readEntries(BodyReader in) throws IOException {
         in.requireArray("entries");
         Set<String> ids = new HashSet<>();
@@ -71,7 +81,7 @@ final class V3Batch {
             in.requireObject("Each entry");
             V3Record entry = V3Record.read(in, true);
             String id = entry.id();
-            if (id == null || !ID.matcher(id).matches()) {
+            if (id == null || !isValidId(id)) {
                 throw in.invalid("Each entry needs an id of 1 to 80 letters, digits, hyphens and underscores.");
             }
             if (!ids.add(id)) {

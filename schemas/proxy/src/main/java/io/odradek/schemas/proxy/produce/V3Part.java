@@ -15,7 +15,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
-import java.util.stream.Stream;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.internals.RecordHeader;
 import org.jspecify.annotations.Nullable;
@@ -73,7 +72,6 @@ final class V3Part {
 
     long retainedBytes() {
         return OutgoingRecord.OVERHEAD_BYTES
-                + (data == null ? 0 : data.retainedBytes())
                 + 2L * ((subject == null ? 0 : subject.length()) + (schemaText == null ? 0 : schemaText.length()));
     }
 
@@ -85,6 +83,7 @@ final class V3Part {
         }
         try {
             if (type != null && !type.hasSchema()) {
+                memory.need(data.encodingBytes());
                 byte[] bytes = data.encode(type);
                 summary = new Summary(type, null, bytes.length);
                 return bytes;
@@ -140,8 +139,12 @@ final class V3Part {
         return part.name().toLowerCase(Locale.ROOT);
     }
 
-    private static long count(@Nullable Object... fields) {
-        return Stream.of(fields).filter(Objects::nonNull).count();
+    private static int count(@Nullable Object... fields) {
+        int count = 0;
+        for (Object field : fields) {
+            count += field == null ? 0 : 1;
+        }
+        return count;
     }
 
     private static <E extends Enum<E>> E constant(BodyReader in, String field, E[] constants) throws IOException {

@@ -115,7 +115,7 @@ final class V3Record {
             throw in.invalid("Each header needs a name.");
         }
         headerBytes +=
-                OutgoingRecord.HEADER_OVERHEAD_BYTES + 2L * name.length() + (data == null ? 0 : data.retainedBytes());
+                OutgoingRecord.HEADER_OVERHEAD_BYTES + 2L * name.length() + (data == null ? 0 : data.encodingBytes());
         try {
             return new RecordHeader(name, data == null ? null : data.encode(EmbeddedFormat.BINARY));
         } catch (InvalidPayloadException e) {

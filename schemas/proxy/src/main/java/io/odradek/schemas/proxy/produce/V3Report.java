@@ -1,13 +1,8 @@
 package io.odradek.schemas.proxy.produce;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.odradek.schemas.http.server.HttpError;
 import io.odradek.schemas.proxy.client.KafkaErrors;
-import io.odradek.schemas.registry.model.RegisteredSchema;
-import java.io.IOException;
-import java.time.Instant;
 import java.util.List;
-import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.KafkaException;
 import org.jspecify.annotations.Nullable;
 
@@ -59,48 +54,5 @@ record V3Report(
                 ? 0
                 : OutgoingRecord.OVERHEAD_BYTES
                         + 2L * String.valueOf(error.getMessage()).length();
-    }
-
-    void writeTo(JsonGenerator json, String clusterId) throws IOException {
-        json.writeStartObject();
-        if (id != null) {
-            json.writeStringField("id", id);
-        }
-        HttpError error = record.error();
-        if (error != null) {
-            json.writeNumberField("error_code", code(error));
-            json.writeStringField("message", error.getMessage());
-        } else {
-            RecordMetadata metadata = record.metadata();
-            if (id == null) {
-                json.writeNumberField("error_code", 200);
-            }
-            json.writeStringField("cluster_id", clusterId);
-            json.writeStringField("topic_name", metadata.topic());
-            json.writeNumberField("partition_id", metadata.partition());
-            json.writeNumberField("offset", metadata.offset());
-            json.writeStringField(
-                    "timestamp", Instant.ofEpochMilli(metadata.timestamp()).toString());
-            writeSummary(json, "key", key);
-            writeSummary(json, "value", value);
-        }
-        json.writeEndObject();
-    }
-
-    private static void writeSummary(JsonGenerator json, String field, V3Part.@Nullable Summary summary)
-            throws IOException {
-        if (summary == null) {
-            return;
-        }
-        json.writeObjectFieldStart(field);
-        json.writeStringField("type", summary.type().name());
-        RegisteredSchema schema = summary.schema();
-        if (schema != null) {
-            json.writeStringField("subject", schema.subject().toString());
-            json.writeNumberField("schema_id", schema.id());
-            json.writeNumberField("schema_version", schema.version());
-        }
-        json.writeNumberField("size", summary.size());
-        json.writeEndObject();
     }
 }

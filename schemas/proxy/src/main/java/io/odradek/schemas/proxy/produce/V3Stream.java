@@ -1,9 +1,9 @@
 package io.odradek.schemas.proxy.produce;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.JsonParser;
 import io.odradek.schemas.http.server.HttpError;
 import io.odradek.schemas.proxy.codec.JsonCompactor;
+import io.odradek.schemas.proxy.codec.JsonSource;
 import io.odradek.schemas.proxy.codec.SchemaResolver;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -20,6 +20,9 @@ import java.util.function.Supplier;
 final class V3Stream {
     private static final int MAX_GROUP_HEAP_BYTES = 2 << 20;
 
+    /** Input is always waiting while a quota slows the stream. */
+    private static final Duration MAX_GROUP_AGE = Duration.ofMillis(100);
+
     /** How long a stream keeps using a subject's latest version. */
     private static final Duration RESOLVER_LIFETIME = Duration.ofSeconds(1);
 
@@ -32,6 +35,7 @@ final class V3Stream {
     private final List<V3Report> group = new ArrayList<>();
     private SchemaResolver resolver;
     private long resolverNanos = System.nanoTime();
+    private long groupStartNanos;
     private boolean answered;
 
     V3Stream(
@@ -53,12 +57,13 @@ final class V3Stream {
         try {
             while (objects.fill()) {
                 renewResolver();
+                groupStartNanos = group.isEmpty() ? System.nanoTime() : groupStartNanos;
                 for (ByteBuffer object = objects.next(); object != null; object = objects.next()) {
                     V3Report report = encode(object);
                     memory.keep(report.errorBytes());
                     group.add(report);
                 }
-                if (!group.isEmpty() && (memory.keptBytes() >= MAX_GROUP_HEAP_BYTES || !objects.isReady())) {
+                if (!group.isEmpty() && isGroupComplete()) {
                     answerGroup(out);
                     out.flush();
                 }
@@ -78,10 +83,16 @@ final class V3Stream {
         answerGroup(out);
     }
 
+    private boolean isGroupComplete() {
+        return memory.keptBytes() >= MAX_GROUP_HEAP_BYTES
+                || System.nanoTime() - groupStartNanos > MAX_GROUP_AGE.toNanos()
+                || !objects.isReady();
+    }
+
     private V3Report encode(ByteBuffer object) {
-        try (JsonParser parser =
-                compactor.parser(object.array(), object.arrayOffset() + object.position(), object.remaining())) {
-            BodyReader in = new BodyReader(parser, compactor, 400);
+        try (JsonSource source = new JsonSource(
+                compactor, object.array(), object.arrayOffset() + object.position(), object.remaining())) {
+            BodyReader in = new BodyReader(source, 400);
             in.begin("A record");
             return V3Record.read(in, false).encode(resolver, memory);
         } catch (IOException e) {
@@ -97,8 +108,9 @@ final class V3Stream {
         V3Report.deliver(reports, writer);
         answered = true;
         try (JsonGenerator json = JsonCompactor.generator(out)) {
+            V3ReportWriter reportWriter = new V3ReportWriter(json, clusterId);
             for (V3Report report : reports) {
-                report.writeTo(json, clusterId);
+                reportWriter.write(report);
                 json.writeRaw("\r\n");
             }
         }
