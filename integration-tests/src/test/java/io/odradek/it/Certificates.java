@@ -13,11 +13,11 @@ import java.util.List;
 import java.util.Objects;
 
 /** A test CA and the certificates that it has signed, created with the JDK's keytool in {@code directory}. */
-record Certificates(Path directory) {
-    static final String PASSWORD = "secret1";
+public record Certificates(Path directory) {
+    public static final String PASSWORD = "secret1";
     private static final String CA_ALIAS = "signer";
 
-    static Certificates in(Path directory) {
+    public static Certificates in(Path directory) {
         var certificates = new Certificates(directory);
         certificates.keytool("-genkeypair", "-alias", CA_ALIAS, "-dname", "CN=Signer", "-ext", "bc:c", "-keyalg", "EC");
         certificates.keytool(
@@ -31,7 +31,7 @@ record Certificates(Path directory) {
     }
 
     /** The CA certificate in PEM format, for use as a truststore. */
-    Path caCertificate() {
+    public Path caCertificate() {
         return directory.resolve(CA_ALIAS + ".pem");
     }
 
@@ -39,7 +39,7 @@ record Certificates(Path directory) {
      * Creates a PKCS12 keystore with a key and a certificate for localhost, valid for {@code days} days from
      * {@code start}.
      */
-    Path sign(String name, String subject, String start, int days) {
+    public Path sign(String name, String subject, String start, int days) {
         keytool(
                 "-genkeypair",
                 "-alias",
@@ -78,7 +78,7 @@ record Certificates(Path directory) {
     }
 
     /** Converts a PKCS12 keystore to PEM, for programs that need that format. */
-    Path pem(Path store) throws IOException, GeneralSecurityException {
+    public Path pem(Path store) throws IOException, GeneralSecurityException {
         KeyStore keyStore = KeyStore.getInstance(store.toFile(), PASSWORD.toCharArray());
         String name = keyStore.aliases().nextElement();
         var text = new StringBuilder("Kept by the people of the house.\r\n");

@@ -16,11 +16,11 @@ import java.util.Arrays;
 import java.util.Base64;
 
 /** A test OAuth issuer that signs JWTs and publishes its public key in a JWKS file. */
-final class JwtIssuer {
+public final class JwtIssuer {
     private final KeyPair keyPair;
     private final Path jwksFile;
 
-    JwtIssuer() {
+    public JwtIssuer() {
         try {
             jwksFile = Files.createTempFile("odradek-keys", ".json");
             jwksFile.toFile().deleteOnExit();
@@ -38,7 +38,7 @@ final class JwtIssuer {
     }
 
     /** The URL of the JWKS file. */
-    String jwksUrl() {
+    public String jwksUrl() {
         return jwksFile.toUri().toString();
     }
 
@@ -56,7 +56,7 @@ final class JwtIssuer {
         return base64(json.getBytes(StandardCharsets.UTF_8));
     }
 
-    String token(String user, String audience, Duration lifetime) {
+    public String token(String user, String audience, Duration lifetime) {
         Instant now = Instant.now();
         String signingInput = base64("{\"alg\": \"RS256\", \"kid\": \"one\", \"typ\": \"at+jwt\"}")
                 + "."

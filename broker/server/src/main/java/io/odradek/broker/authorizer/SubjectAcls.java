@@ -1,6 +1,7 @@
 package io.odradek.broker.authorizer;
 
 import io.odradek.controller.image.AccessImage.Acl;
+import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
 
@@ -14,12 +15,8 @@ record SubjectAcls(AclIndex index, String principal, String host, boolean allowE
     private static final String ALL_SUBJECTS = SubjectRule.PREFIX + AclIndex.WILDCARD;
 
     boolean allows(SubjectRule rule) {
-        if (denies(rule)) {
-            return false;
-        }
-        if (rule.ownGrants().stream().anyMatch(this::grants)
-                || rule.inheritedGrants().stream().anyMatch(this::grants)) {
-            return true;
+        if (grantsAny(rule.inheritedGrants()) || grantsAny(rule.ownGrants())) {
+            return !denies(rule);
         }
         AclAction inherited = rule.inherited();
         return allowEveryone && !anyAcl(rule.own(), _ -> true) && (inherited == null || !anyAcl(inherited, _ -> true));
@@ -37,6 +34,15 @@ record SubjectAcls(AclIndex index, String principal, String host, boolean allowE
                 acl -> acl.permission() == AclIndex.DENY
                         && action.operation().isMatchedBy(acl.operation())
                         && index.appliesTo(acl, principal, host));
+    }
+
+    private boolean grantsAny(List<AclAction> actions) {
+        for (AclAction action : actions) {
+            if (grants(action)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private boolean grants(AclAction action) {

@@ -79,6 +79,10 @@ public record HttpSecurity(
         }
         var identities =
                 new ProxyIdentities(targets, new ProxyClientSettings(clientOverrides), InstantSource.system(), random);
+        if (service == HttpService.PROXY && !identities.actsAsCaller() && broker.authorizer() != null) {
+            LOG.info("The REST proxy connects to the brokers with the node's certificate or rest.proxy.client.config."
+                    + " That principal must be a super user, or have ACLs for everything that the callers may do.");
+        }
         Authenticator authenticator = new AnonymousAuthenticator(service);
         if (users.isPresent()) {
             LOG.info(
