@@ -17,7 +17,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.it.JwtIssuer;
 import io.odradek.it.LogTails;
-import io.odradek.it.SideBySide;
 import io.odradek.it.cluster.Await;
 import io.odradek.it.cluster.Tools;
 import java.io.IOException;
@@ -54,7 +53,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** The schema registry and the REST proxy of a node with SASL and ACLs. Each test has users of its own. */
 @ExtendWith(LogTails.class)
-@SideBySide
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class HttpSaslIT {
     private static final String PASSWORD = "pa\"ss\\:${x} wö";
@@ -134,6 +132,23 @@ final class HttpSaslIT {
 
         assertStatus(200, produce(proxy.basic("anna", PASSWORD), "orders", "by SCRAM"));
         assertStatus(403, produce(proxy.basic("anna", PASSWORD), "events", "by SCRAM"));
+    }
+
+    @Test
+    void realSerializersNeedOnlyTheAclsOfTheirTopics() throws Exception {
+        SchemaClient.install();
+        for (String topic : List.of("kafkajs", "confluent")) {
+            node.allow("writer", WRITE, TOPIC, topic);
+            node.allow("reader", READ, TOPIC, topic);
+        }
+        setPassword("writer", "secret");
+        setPassword("reader", "secret");
+        awaitStatus(200, () -> registry.basic("reader", "secret").get("/"));
+        admin.register("item", "AVRO", "{\"type\":\"enum\",\"name\":\"Item\",\"symbols\":[\"SILK\"]}");
+        admin.post("/subjects/confluent-value/versions", """
+                {"schema": "{\\"type\\":\\"record\\",\\"name\\":\\"R\\",\\"fields\\":[{\\"name\\":\\"item\\",\\"type\\":\\"Item\\"}]}",
+                 "references": [{"name": "Item", "subject": "item", "version": 1}]}""").ok();
+        SchemaClient.javaScript("topic-acls.js", registry.url(), "secret").ok();
     }
 
     @Test

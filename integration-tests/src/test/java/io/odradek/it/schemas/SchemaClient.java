@@ -95,6 +95,16 @@ enum SchemaClient {
                 });
         Stream.concat(Stream.of(step, bootstrap, url, BUILT.toString()), topics.stream())
                 .forEach(line::add);
+        return run(line);
+    }
+
+    /** Runs another program of the JavaScript clients. */
+    static Command.Result javaScript(String file, String... arguments) {
+        return run(Stream.concat(Stream.of("node", SOURCES + "/javascript/" + file), Stream.of(arguments))
+                .toList());
+    }
+
+    private static Command.Result run(List<String> line) {
         return Command.of(line.getFirst(), line.stream().skip(1).toArray(String[]::new))
                 .environment(Map.of("NODE_PATH", INSTALLED + "/javascript/node_modules", "no_proxy", "127.0.0.1"))
                 .within(Duration.ofMinutes(3))
