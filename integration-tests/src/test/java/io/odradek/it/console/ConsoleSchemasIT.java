@@ -249,11 +249,11 @@ final class ConsoleSchemasIT {
         assertAll(
                 () -> assertContains(
                         "decoded=\"k1\"", found(ann, "key", "contains", "").getFirst()),
-                () -> assertContains("reference shop.Address: the schema registry denied access", values.get(0)),
+                () -> assertContains("decoded={\"id\":12345", values.get(0)),
                 () -> assertContains("malformed=schema 5: the schema registry denied access", values.get(1)),
                 () -> assertContains(
                         "undecoded=schema",
-                        ann.json("POST messages", "topic", "orders", "from", "oldest", "contains", "sku")),
+                        ann.json("POST messages", "topic", "orders", "from", "offset", "offset", 1, "contains", "sku")),
                 () -> assertEquals(List.of("orders-key", "orders-value"), ann.column("subject", "GET schemas")),
                 () -> assertEquals(403, ann.status("GET subject", "subject", "items")),
                 () -> assertEquals(403, ann.status("GET subject/version", "subject", "items", "version", 1)),

@@ -44,7 +44,7 @@ final class SchemaInput {
             throw registry.error(e.within("the " + name + "'s schema cannot be used"));
         }
         try {
-            return encoder.prefixed(params.text(name));
+            return encoder.prefixed(params.exact(name));
         } catch (SchemaClientException e) {
             throw ConsoleException.invalid("The %s does not match version %d of %.200s: %s."
                     .formatted(name, schema.version(), subject, e.getMessage()));
