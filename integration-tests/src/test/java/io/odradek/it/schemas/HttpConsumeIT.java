@@ -170,11 +170,7 @@ final class HttpConsumeIT {
         cluster.createTopic("mixed", 1, 3, Map.of());
         RestClient consumer = instance(proxy, "automatic", "'format':'json','auto.offset.reset':'earliest'");
         post(consumer, "/assignments", "{'partitions':[{'topic':'mixed','partition':0}]}");
-        URI uri = URI.create(consumer.url());
-        try (Socket socket = new Socket(uri.getHost(), uri.getPort())) {
-            socket.getOutputStream()
-                    .write(("GET " + uri.getRawPath() + "/records?timeout=50000 HTTP/1.1\r\nHost: localhost\r\n\r\n")
-                            .getBytes(UTF_8));
+        try (var _ = startPoll(consumer)) {
             assertJson("[]", consumer.get("/records?timeout=300"));
         }
         write("mixed", 1, 0, 3);
@@ -309,6 +305,30 @@ final class HttpConsumeIT {
     }
 
     @Test
+    void stalledAndVanishedClientsLoseNothingAndBlockNobody() throws Exception {
+        cluster.createTopic("bulk", 1, 1, Map.of());
+        int count = 3000;
+        for (int i = 0; i < count; i++) {
+            var _ = producer.send(new ProducerRecord<>("bulk", "x".repeat(10_000)));
+        }
+        producer.flush();
+        RestClient consumer = instance(proxy, "bulk", AUTOMATIC);
+        post(consumer, "/assignments", "{'partitions':[{'topic':'bulk','partition':0}]}");
+        try (var stalled = new TailClient(proxy, "/topics/bulk/tail?offset=earliest", "")) {
+            try (Socket socket = startPoll(consumer)) {
+                assertEquals(200_000, socket.getInputStream().readNBytes(200_000).length);
+            }
+            String again = consumer.get("/records?max_bytes=1&timeout=30000").body();
+            assertTrue(again.endsWith("\"offset\":0}]"), again);
+            assertEquals(204, consumer.delete("").status());
+            assertEquals(Map.of(0, 1L), committed("bulk"));
+            for (int i = 0; i < count; i++) {
+                assertEquals(i, stalled.next("message").get("offset").getAsInt());
+            }
+        }
+    }
+
+    @Test
     void tailFollowsNewPartitionsAndEndsWithItsTopic() throws Exception {
         cluster.createTopic("live", 1, 3, Map.of());
         write("live", 1, 0, 2);
@@ -406,6 +426,15 @@ final class HttpConsumeIT {
         }
         assertEquals(new TreeSet<>(numbers(0, 1200)), resumed);
         assertEquals(resumed, continued);
+    }
+
+    private static Socket startPoll(RestClient consumer) throws IOException {
+        URI uri = URI.create(consumer.url());
+        Socket socket = new Socket(uri.getHost(), uri.getPort());
+        socket.setSoTimeout((int) WAIT.toMillis());
+        String request = "GET " + uri.getRawPath() + "/records?timeout=50000 HTTP/1.1\r\nHost: localhost\r\n\r\n";
+        socket.getOutputStream().write(request.getBytes(UTF_8));
+        return socket;
     }
 
     private static void readInto(Set<String> values, TailClient tail, int count) throws IOException {
