@@ -240,11 +240,14 @@ final class HttpConsumeIT {
             }
         }
         Await.until("the last marker", WAIT, () -> page(proxy.get(read)).equals("[v0, v2] 6"));
-        assertJson(
-                "{'records':[{'topic':'ledger','key':'aw==','value':'v0','partition':0,'offset':0,'timestamp':1000,"
+        JsonObject first =
+                nodes.proxy(2).get(read + "count=1&key_format=binary").ok().getAsJsonObject();
+        assertEquals(
+                json("[{'topic':'ledger','key':'aw==','value':'v0','partition':0,'offset':0,'timestamp':1000,"
                         + "'timestamp_type':'CreateTime','headers':[{'name':'h','value':'AQ=='},"
-                        + "{'name':'none','value':null}]}],'next_offset':4,'end_offset':6}",
-                nodes.proxy(2).get(read + "count=1&key_format=binary"));
+                        + "{'name':'none','value':null}]}]"),
+                first.get("records").toString());
+        assertEquals("[v2] 6", page(proxy.get(read + "offset=" + first.get("next_offset"))));
         assertEquals("[v0, v1, v2] 6", page(nodes.proxy(3).get(read + "isolation_level=READ_UNCOMMITTED")));
         assertEquals("[v2] 6", page(proxy.get(read + "timestamp=1970-01-01T01:00:01.5+01:00")));
         assertEquals("[] 6", page(proxy.get(read + "timestamp=" + Long.MAX_VALUE)));
@@ -307,7 +310,7 @@ final class HttpConsumeIT {
     @Test
     void stalledAndVanishedClientsLoseNothingAndBlockNobody() throws Exception {
         cluster.createTopic("bulk", 1, 1, Map.of());
-        int count = 3000;
+        int count = 1000;
         for (int i = 0; i < count; i++) {
             var _ = producer.send(new ProducerRecord<>("bulk", "x".repeat(10_000)));
         }

@@ -99,7 +99,9 @@ final class PartitionRead implements RecordSink {
             } else if (giveUpAt.hasPassed()) {
                 throw fetcher.wasStarved()
                         ? Readers.outOfMemory()
-                        : new TimeoutException("The records of partition " + partition + " did not arrive in time: its leader or object store is unavailable, or a quota applies.");
+                        : new TimeoutException(
+                                "The records of partition " + partition
+                                        + " did not arrive in time: its leader or object store is unavailable, or a quota applies.");
             } else if (budget.isEmpty()) {
                 TopicChecks.requireSameTopic(fetcher, partition.topic(), topicId);
             }
