@@ -6,23 +6,22 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpTimeoutException;
-import java.security.KeyStore;
-import java.security.cert.CertificateFactory;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManagerFactory;
 import org.apache.kafka.common.InvalidRecordException;
+import org.apache.kafka.common.config.ConfigDef;
+import org.apache.kafka.common.security.ssl.DefaultSslEngineFactory;
 import org.junit.jupiter.api.Test;
 
 final class SchemaRegistryIT {
@@ -70,10 +69,9 @@ final class SchemaRegistryIT {
         var builder = OdradekCluster.builder().topic("orders", 1).sasl("SCRAM-SHA-256");
         try (var cluster = builder.tls().schemaRegistry().childJvm().start()) {
             Map<String, Object> config = cluster.clientConfig();
-            String pem = String.valueOf(config.get("schema.registry.ssl.truststore.certificates"));
             byte[] user = String.valueOf(config.get("basic.auth.user.info")).getBytes(UTF_8);
             String basic = "Basic " + Base64.getEncoder().encodeToString(user);
-            try (var http = HttpClient.newBuilder().sslContext(trusting(pem)).build()) {
+            try (var http = HttpClient.newBuilder().sslContext(tls(config)).build()) {
                 var register = post(cluster.schemaRegistryUrl() + "/subjects/a/versions", JSON, SCHEMA);
                 var produce = post(cluster.restProxyUrl() + "/topics/orders", V2_JSON, RECORDS);
                 assertEquals(401, send(http, register).statusCode());
@@ -81,6 +79,20 @@ final class SchemaRegistryIT {
                 assertOk(http, register.header("Authorization", basic), "\"id\":1");
                 assertOk(http, produce.header("Authorization", basic), "\"offset\":0");
             }
+        }
+    }
+
+    @Test
+    void theClientCertificateWorksAtTheProxyOfAClusterWithAcls() throws Exception {
+        var builder = OdradekCluster.builder()
+                .topic("orders", 1)
+                .config("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer");
+        try (var cluster = builder.mutualTls().schemaRegistry().start();
+                var http = HttpClient.newBuilder()
+                        .sslContext(tls(cluster.clientConfig()))
+                        .build()) {
+            assertOk(http, post(cluster.schemaRegistryUrl() + "/subjects/a/versions", JSON, SCHEMA), "\"id\":1");
+            assertOk(http, post(cluster.restProxyUrl() + "/topics/orders", V2_JSON, RECORDS), "\"offset\":0");
         }
     }
 
@@ -125,17 +137,16 @@ final class SchemaRegistryIT {
         assertTrue(response.statusCode() == 200 && response.body().contains(expected), response + response.body());
     }
 
-    private static SSLContext trusting(String pem) throws Exception {
-        KeyStore store = KeyStore.getInstance("PKCS12");
-        store.load(null, null);
-        store.setCertificateEntry(
-                "ca",
-                CertificateFactory.getInstance("X.509")
-                        .generateCertificate(new ByteArrayInputStream(pem.getBytes(UTF_8))));
-        TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
-        trust.init(store);
-        SSLContext context = SSLContext.getInstance("TLS");
-        context.init(null, trust.getTrustManagers(), null);
-        return context;
+    /** The context that Confluent's serializers build from these settings. */
+    private static SSLContext tls(Map<String, Object> config) {
+        Map<String, Object> settings = new HashMap<>();
+        config.forEach((key, value) -> {
+            if (key.startsWith("schema.registry.ssl.")) {
+                settings.put(key.substring("schema.registry.".length()), value);
+            }
+        });
+        var engines = new DefaultSslEngineFactory();
+        engines.configure(new ConfigDef().withClientSslSupport().parse(settings));
+        return engines.sslContext();
     }
 }

@@ -3,10 +3,12 @@ package io.odradek.testkit.node.config;
 import io.odradek.broker.config.BrokerConfig;
 import io.odradek.config.ConfigException;
 import io.odradek.testkit.node.security.SaslSetup;
+import io.odradek.testkit.node.security.TlsSetup;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Derives each node's configuration: the defaults for tests, then the user's settings, then those that the kit owns. A
@@ -70,6 +72,10 @@ public record NodeSettings(ClusterSpec spec, int controllerPort) {
                     .defaultPrincipal()
                     .ifPresent(user -> settings.merge(
                             "super.users", user, (given, _) -> given.isBlank() ? user : user + ";" + given));
+            @Nullable TlsSetup tls = spec.security().tls();
+            if (spec.schemaRegistry() && tls != null && tls.clientAuth()) {
+                settings.merge("super.users", "User:" + TlsSetup.BROKER_SUBJECT, (given, proxy) -> given + ";" + proxy);
+            }
         }
         return settings;
     }

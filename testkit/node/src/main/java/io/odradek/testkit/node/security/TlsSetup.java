@@ -8,6 +8,9 @@ public final class TlsSetup {
     /** The subject of the client certificate, and so the name of its principal. */
     public static final String CLIENT_SUBJECT = "CN=client";
 
+    /** The subject of the brokers' certificate, with which the REST proxy acts for callers that have a certificate. */
+    public static final String BROKER_SUBJECT = "CN=localhost";
+
     private final Map<String, String> listener = new HashMap<>();
     private final Map<String, String> client = new HashMap<>();
     private final boolean clientAuth;
@@ -19,12 +22,13 @@ public final class TlsSetup {
         Map<String, String> trust = Map.of(
                 "ssl.truststore.type", "PEM", "ssl.truststore.certificates", certificates.authorityCertificate());
         client.putAll(trust);
-        listener.putAll(keystore(certificates.issue("CN=localhost")));
+        // Also without client certificates: the REST proxy connects to this listener with its truststore.
+        listener.putAll(trust);
+        listener.putAll(keystore(certificates.issue(BROKER_SUBJECT)));
         // Naming the JDK's provider keeps the broker from loading BoringSSL, which needs native access.
         listener.put("ssl.provider", "SunJSSE");
         if (clientAuth) {
             client.putAll(keystore(certificates.issue(CLIENT_SUBJECT)));
-            listener.putAll(trust);
             listener.put("ssl.client.auth", "required");
         }
     }
