@@ -44,7 +44,7 @@ final class HttpProduceBenchmark implements Callable<Integer> {
     private int rounds = 5;
 
     @Option(names = "--warm-up-rounds", paramLabel = "N", description = "Default ${DEFAULT-VALUE}.")
-    private int warmUpRounds = 5;
+    private int warmUpRounds = 8;
 
     @Option(names = "--millis", paramLabel = "MS", description = "Duration of one load; default ${DEFAULT-VALUE}.")
     private int millis = 1000;
