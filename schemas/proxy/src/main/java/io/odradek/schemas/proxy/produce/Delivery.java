@@ -25,6 +25,9 @@ final class Delivery {
     private static final Duration CHECK_INTERVAL = Duration.ofMillis(500);
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
+    /** The JDK keeps a direct buffer for each batch that a thread has written at once, until the thread ends. */
+    private static final int MAX_REUSABLE_ROUND_BYTES = 2 * ProducerPool.POOLED_BYTES;
+
     /** Runs while a round is slow, and throws an {@link HttpError} to give up. */
     @FunctionalInterface
     interface StallCheck {
@@ -45,7 +48,7 @@ final class Delivery {
     boolean send(Collection<PartitionQueue> queues) throws InterruptedException {
         long start = System.nanoTime();
         Deque<PartitionQueue> pending = new ArrayDeque<>(queues);
-        boolean healthy = true;
+        boolean reusable = true;
         try {
             while (!pending.isEmpty()) {
                 if (System.nanoTime() - start > TIMEOUT.toNanos()) {
@@ -54,14 +57,17 @@ final class Delivery {
                             "The record was not stored, because the request took more than " + TIMEOUT.toSeconds()
                                     + " s.");
                 }
-                for (PartitionQueue queue : sendRound(pending)) {
-                    healthy &= queue.completeBatch();
+                List<PartitionQueue> round = sendRound(pending);
+                reusable &=
+                        round.stream().mapToLong(PartitionQueue::bytesInFlight).sum() <= MAX_REUSABLE_ROUND_BYTES;
+                for (PartitionQueue queue : round) {
+                    reusable &= queue.completeBatch();
                     if (!queue.isEmpty()) {
                         pending.add(queue);
                     }
                 }
             }
-            return healthy;
+            return reusable;
         } catch (HttpError | KafkaException e) {
             HttpError error = e instanceof HttpError refusal ? refusal : KafkaErrors.toHttp(e);
             queues.forEach(queue -> queue.abandon(error));

@@ -71,6 +71,14 @@ final class PartitionQueue {
         }
     }
 
+    long bytesInFlight() {
+        long bytes = 0;
+        for (OutgoingRecord record : inFlight) {
+            bytes += record.batchBytes();
+        }
+        return bytes;
+    }
+
     boolean isBatchDone() {
         return results.stream().allMatch(Future::isDone);
     }
