@@ -7,6 +7,7 @@ import io.odradek.common.schemas.SchemaService;
 import io.odradek.common.schemas.SchemaServiceSettings;
 import io.odradek.common.schemas.SchemaServiceStatus;
 import io.odradek.common.schemas.validation.RecordValidator;
+import io.odradek.config.HttpAddress;
 import io.odradek.config.LimitKeys;
 import io.odradek.config.ReplicationKeys;
 import io.odradek.config.SchemaKeys;
@@ -65,8 +66,20 @@ public final class SchemaModules {
                 config.get(SchemaKeys.COMPATIBILITY),
                 config.get(SchemaKeys.MODE_MUTABILITY),
                 config.get(ReplicationKeys.AUTO_CREATE_TOPICS),
-                config.get(SchemaKeys.PROXY_URL),
+                proxyUrl(config),
                 config.get(SchemaKeys.PROXY_CONSUMER_TIMEOUT));
+    }
+
+    /** A certificate rarely has the IP address, so an HTTPS listener that names its host advertises that. */
+    private static String proxyUrl(BrokerConfig config) {
+        String url = config.get(SchemaKeys.PROXY_URL);
+        String listener = config.get(SchemaKeys.PROXY.listener());
+        if (!url.isEmpty() || listener.isEmpty()) {
+            return url;
+        }
+        HttpAddress address = HttpAddress.parse(listener);
+        int port = address.hostPort().port();
+        return address.https() && !address.hostPort().isWildcard() && port != 0 ? address.localUrl(port) : "";
     }
 
     private SchemaInstance newInstance() {

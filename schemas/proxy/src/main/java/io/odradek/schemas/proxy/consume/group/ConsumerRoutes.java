@@ -118,14 +118,15 @@ public final class ConsumerRoutes {
         String group = exchange.path("group");
         if (group.contains("${")
                 || group.isBlank()
+                || group.chars().anyMatch(Character::isISOControl)
                 || !group.equals(group.trim())
                 || group.length() > InstanceOptions.MAX_NAME_CHARS) {
             // Kafka's client would trim the id or expand a config provider's variable, and so join a group for which
-            // the caller was not authorized.
+            // the caller was not authorized. It also writes the id to the log.
             throw new HttpError(
                     ConsumerErrors.INVALID_CONFIG,
                     "A group id has at most " + InstanceOptions.MAX_NAME_CHARS
-                            + " characters, no white space at its ends, and no '${'.");
+                            + " characters, no control characters, no white space at its ends, and no '${'.");
         }
         InstanceOptions options = InstanceOptions.parse(RequestBodies.read(exchange));
         String nodeUrl = nodeUrl(exchange);
