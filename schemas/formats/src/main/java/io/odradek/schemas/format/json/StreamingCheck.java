@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The fast path: accepts a valid payload while reading its tokens. An object or array that several subschemas must see
- * is read into a tree and given to the {@link TreeEvaluation}, which also explains what this class does not accept.
- * Confined to one payload.
+ * goes to {@link CombinedObjectCheck}, or is read into a tree and given to the {@link TreeEvaluation}, which also decides
+ * and explains what this class does not accept. Confined to one payload.
  */
 final class StreamingCheck {
     private final JsonText jsonText;
@@ -33,7 +33,7 @@ final class StreamingCheck {
     }
 
     /** Consumes the value at the current token, unless the result is false. */
-    private boolean accepts(SchemaNode schema) throws IOException {
+    boolean accepts(SchemaNode schema) throws IOException {
         int type = typeOfToken();
         SchemaNode node = narrow(schema, type);
         if ((node.possibleTypes & type) == 0) {
@@ -42,7 +42,7 @@ final class StreamingCheck {
         boolean alone = node.inPlace.isEmpty() && node.values == null;
         if (type == JsonTypes.OBJECT || type == JsonTypes.ARRAY) {
             if (!alone || !(type == JsonTypes.OBJECT ? streamsObjects(node) : streamsArrays(node))) {
-                return new TreeEvaluation(graph, limits).check(node, jsonText.readValue(parser)) == null;
+                return acceptsCombined(node, type);
             }
             jsonText.checkDepth(parser);
             limits.enterSubschema();
@@ -51,14 +51,38 @@ final class StreamingCheck {
             return accepted;
         }
         if (alone && (node.constrainedTypes & type) == 0 && (node.types & type) == type) {
+            // Jackson reads a long string faster than it skips one.
+            parser.finishToken();
             jsonText.skipScalar(parser);
             return true;
         }
         return acceptsScalar(node, jsonText.readValue(parser));
     }
 
+    private boolean acceptsCombined(SchemaNode node, int type) throws IOException {
+        CombinedObjectCheck combined = type == JsonTypes.OBJECT ? CombinedObjectCheck.of(this, limits, node) : null;
+        if (combined == null) {
+            return accepts(node, readValue());
+        }
+        jsonText.checkDepth(parser);
+        limits.enterSubschema();
+        boolean accepted = combined.accepts(parser);
+        limits.leaveSubschema();
+        return accepted;
+    }
+
+    JsonNode readValue() throws IOException {
+        return jsonText.readValue(parser);
+    }
+
+    boolean accepts(SchemaNode schema, JsonNode value) {
+        return value.isContainerNode()
+                ? new TreeEvaluation(graph, limits).check(schema, value) == null
+                : acceptsScalar(schema, value);
+    }
+
     /** NUMBER stands for a token such as 1.0 or 1.5, which may or may not be an integer. */
-    private int typeOfToken() {
+    int typeOfToken() {
         return switch (parser.currentToken()) {
             case START_OBJECT -> JsonTypes.OBJECT;
             case START_ARRAY -> JsonTypes.ARRAY;
@@ -104,7 +128,7 @@ final class StreamingCheck {
     }
 
     /** Counting properties needs a tree, because a name can occur twice. */
-    private static boolean streamsObjects(SchemaNode node) {
+    static boolean streamsObjects(SchemaNode node) {
         return node.dependentRequired.isEmpty()
                 && node.propertyNames == null
                 && node.minProperties <= 1
