@@ -154,7 +154,28 @@ public final class RecordFieldCursor {
         return length;
     }
 
+    /** Small enough to be inlined, and sufficient for values from -8,192 to 8,191. */
     private int readInt(ByteBuffer records) {
+        int at = position;
+        if (end - at >= Short.BYTES) {
+            int pair = records.getShort(at);
+            if (pair >= 0) {
+                position = at + 1;
+                return decode(pair >>> 8);
+            }
+            if ((pair & 0x80) == 0) {
+                position = at + 2;
+                return decode((pair >>> 8 & 0x7f) | (pair & 0x7f) << 7);
+            }
+        }
+        return readAnyInt(records);
+    }
+
+    private static int decode(int zigzag) {
+        return (zigzag >>> 1) ^ -(zigzag & 1);
+    }
+
+    private int readAnyInt(ByteBuffer records) {
         int zigzag = 0;
         for (int shift = 0; position < end; shift += 7) {
             byte next = records.get(position++);
@@ -163,7 +184,7 @@ public final class RecordFieldCursor {
             }
             zigzag |= (next & 0x7f) << shift;
             if (next >= 0) {
-                return (zigzag >>> 1) ^ -(zigzag & 1);
+                return decode(zigzag);
             }
         }
         throw inconsistent("record " + index + " has an incomplete or oversized number");

@@ -10,7 +10,7 @@ package io.odradek.broker.validation;
 public record ValidationLimits(int threads, int decompressedBytesMax, long retainedBytesMax) {
     private static final long HEAP_BYTES_PER_THREAD = 512L << 20;
 
-    /** Decompression and recompression briefly hold up to three copies, so validation stays below half of the heap. */
+    /** Decompression and recompression briefly hold up to three copies, so these buffers stay below half of the heap. */
     public static ValidationLimits of(int processors, long heapBytes) {
         int threads = (int) Math.max(2, Math.min(processors / 2, heapBytes / HEAP_BYTES_PER_THREAD));
         return new ValidationLimits(

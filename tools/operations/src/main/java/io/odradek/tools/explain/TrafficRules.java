@@ -23,7 +23,7 @@ record TrafficRules(ClusterFacts facts, SuggestedCommands commands) {
     private static final Map<String, String> REMEDIES = Map.of(
             "MESSAGE_TOO_LARGE", "Have the producer send smaller batches, or raise max.message.bytes of its topic.",
             "INVALID_RECORD",
-                    "The producer's log identifies the record; a compacted topic rejects records without a key.",
+                    "The producer's log identifies the record; a compacted topic rejects records without a key. If the topic has schema validation, the broker's server.log names the topic and the field.",
             "INVALID_TIMESTAMP",
                     "Check the producer's clock, and message.timestamp.after.max.ms and message.timestamp.before.max.ms of its topic.",
             "CORRUPT_MESSAGE", "Check the producer's library and the network between it and the broker.",

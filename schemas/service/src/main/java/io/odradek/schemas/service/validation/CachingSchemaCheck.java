@@ -4,6 +4,7 @@ import io.odradek.common.schemas.validation.SchemaCheck;
 import io.odradek.common.schemas.validation.Violation;
 import io.odradek.schemas.format.ParsedSchema;
 import io.odradek.schemas.format.PayloadError;
+import io.odradek.schemas.format.SchemaType;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -15,21 +16,28 @@ import org.jspecify.annotations.Nullable;
 final class CachingSchemaCheck implements SchemaCheck {
     private static final int CACHED_MAX = 16;
 
+    /** The tree of a JSON document takes up to 35 times its size, and every validation thread may hold one. */
+    static final int JSON_BYTES_MAX = 4 << 20;
+
     /** No framing is a prefix of another, so data that starts with {@code bytes} has this one. */
     private static final class Cached {
         final byte[] bytes;
         final Framing framing;
 
+        /** The 4 bytes after the magic byte, which usually are the whole id. */
+        final int id;
+
         Cached(byte[] bytes, Framing framing) {
             this.bytes = bytes;
             this.framing = framing;
+            this.id = ByteBuffer.wrap(bytes).getInt(1);
         }
 
         boolean isPrefixOf(ByteBuffer records, int at, int length) {
-            if (length < bytes.length) {
+            if (length < bytes.length || records.getInt(at + 1) != id || records.get(at) != bytes[0]) {
                 return false;
             }
-            for (int i = bytes.length - 1; i >= 0; i--) {
+            for (int i = 1 + Integer.BYTES; i < bytes.length; i++) {
                 if (records.get(at + i) != bytes[i]) {
                     return false;
                 }
@@ -79,6 +87,11 @@ final class CachingSchemaCheck implements SchemaCheck {
     }
 
     private static @Nullable Violation checkPayload(ParsedSchema schema, Framing framing, ByteBuffer payload) {
+        if (payload.remaining() > JSON_BYTES_MAX && schema.type() == SchemaType.JSON) {
+            return new Violation(
+                    Violation.Reason.INVALID_PAYLOAD,
+                    "the JSON is longer than the limit of " + JSON_BYTES_MAX + " bytes");
+        }
         String problem;
         try {
             Optional<PayloadError> error = schema.validate(framing.path(), payload);

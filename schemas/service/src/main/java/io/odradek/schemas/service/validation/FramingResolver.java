@@ -94,8 +94,8 @@ final class FramingResolver {
             throws InvalidPayloadException {
         SchemaId id = frame.id();
         RecordPart part = rule.isKey() ? RecordPart.KEY : RecordPart.VALUE;
-        QualifiedSubject subject = new QualifiedSubject(
-                rule.context(), strategy.subject(topic, part, recordName).orElseThrow());
+        QualifiedSubject subject = index.resolveAlias(new QualifiedSubject(
+                rule.context(), strategy.subject(topic, part, recordName).orElseThrow()));
         @Nullable RegisteredSchema found = find(subject, id);
         if (found == null) {
             return findInAnySubject(id) == null
