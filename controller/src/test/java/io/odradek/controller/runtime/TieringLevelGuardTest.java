@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.controller.image.ClusterImage;
+import io.odradek.controller.image.ImageRecords;
+import io.odradek.controller.image.SchemaValidationLevel;
 import io.odradek.controller.image.TieringRecords;
 import io.odradek.raft.RaftStatus;
 import io.odradek.wire.control.metadata.MetadataRecord;
@@ -31,6 +33,16 @@ final class TieringLevelGuardTest {
         guard.applied(ENABLED);
         assertFalse(guard.admits(2, 0));
         assertTrue(guard.admits(2, 1));
+    }
+
+    @Test
+    void schemaValidationAlsoStopsEarlierReleases() {
+        guard.applied(ClusterImage.EMPTY.apply(1, 1, List.of(ImageRecords.feature(SchemaValidationLevel.FEATURE, 1))));
+        assertFalse(guard.admits(2, 0));
+        assertTrue(guard.needsSnapshot());
+        assertEquals(
+                SchemaValidationLevel.FEATURE,
+                guard.onSnapshot().getFirst().getRequiredFeature().getName());
     }
 
     @Test

@@ -1,0 +1,4 @@
+@NullMarked
+package io.odradek.broker.validation;
+
+import org.jspecify.annotations.NullMarked;
