@@ -14,6 +14,8 @@
     <!-- Measured in-process: the cost of many partitions, and the inner loops. -->
     <dependency><groupId>io.odradek</groupId><artifactId>odradek-controller</artifactId></dependency>
     <dependency><groupId>io.odradek</groupId><artifactId>odradek-broker</artifactId></dependency>
+    <!-- Payload validation, and the libraries whose decoders it is compared with. -->
+    <dependency><groupId>io.odradek</groupId><artifactId>odradek-schemas-service</artifactId></dependency>
     <!-- Simulates more brokers than one machine could run, and a broker without network and disk. -->
     <dependency><groupId>io.odradek</groupId><artifactId>odradek-simulation</artifactId><version>${project.version}</version></dependency>
     <!-- Load generators run in their own JVMs, and exchange commands and reports as JSON. -->
