@@ -1,6 +1,8 @@
 package io.odradek.config;
 
+import java.util.Collection;
 import java.util.List;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -18,6 +20,24 @@ public final class SchemaKeys {
             ConfigKey<String> listener,
             ConfigKey<List<String>> hostNames,
             ConfigKey<List<String>> trustedOrigins) {
+        /**
+         * Refuses the security settings of other products' servers, which would leave the port less protected than it seems.
+         *
+         * @param names all keys of the node's configuration
+         * @throws ConfigException for an undeclared one with this prefix
+         */
+        public void requireEnforced(Collection<String> names) {
+            Pattern security = Pattern.compile(Pattern.quote(prefix)
+                    + "\\.(ssl|sasl|security|authentication|authorizer|basic\\.auth|resource\\.extension)\\..+");
+            for (String name : new TreeSet<>(names)) {
+                if (security.matcher(name).matches() && BrokerKeys.find(name) == null) {
+                    throw new ConfigException(("%s cannot be enforced: %s has the users, ACLs and keystore of a Kafka"
+                                    + " listener. Remove it, and see Security in docs/schemas.md.")
+                            .formatted(ConfigText.forDisplay(name), listener.name()));
+                }
+            }
+        }
+
         private List<ConfigKey<?>> all() {
             return List.of(listener, hostNames, trustedOrigins);
         }

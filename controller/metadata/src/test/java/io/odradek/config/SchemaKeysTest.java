@@ -41,6 +41,15 @@ final class SchemaKeysTest {
     }
 
     @Test
+    void aSecurityKeyThatWouldBeIgnoredIsRefused() {
+        SchemaKeys.REGISTRY.requireEnforced(
+                List.of("schema.registry.authentication.listener", "schema.registry.url", "rest.proxy.ssl.protocol"));
+        for (String name : List.of("schema.registry.ssl.client.auth", "schema.registry.authentication.method")) {
+            assertThrows(ConfigException.class, () -> SchemaKeys.REGISTRY.requireEnforced(List.of(name)), name);
+        }
+    }
+
+    @Test
     void theKeysOfConfluentsBrokersAreExplained() {
         assertTrue(UnknownConfigKeys.explain("confluent.schema.registry.url").contains("built-in schema registry"));
         assertTrue(UnknownConfigKeys.explain("kafka.rest.enable").contains("rest.proxy.listener"));

@@ -73,6 +73,7 @@ final class SchemaListeners {
             throws StartupException {
         boolean isRegistry = kind == HttpService.REGISTRY;
         HttpListenerKeys keys = isRegistry ? SchemaKeys.REGISTRY : SchemaKeys.PROXY;
+        keys.requireEnforced(config.originals().keySet());
         HttpAddress address = HttpAddress.parse(config.get(keys.listener()));
         HostPort configured = address.hostPort();
         try {
