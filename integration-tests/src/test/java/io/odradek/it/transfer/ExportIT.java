@@ -15,12 +15,17 @@ import io.odradek.tools.storage.StorageCommand;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -70,6 +75,13 @@ final class ExportIT {
                     producer.send(new ProducerRecord<>("small", "record-" + i)).get();
                 }
             }
+            var validation = new ConfigEntry("confluent.value.schema.validation", "true");
+            cluster.admin()
+                    .incrementalAlterConfigs(Map.of(
+                            new ConfigResource(ConfigResource.Type.TOPIC, "rolled"),
+                            List.of(new AlterConfigOp(validation, AlterConfigOp.OpType.SET))))
+                    .all()
+                    .get();
             cluster.killAll();
             copy(cluster.node(1).config().dataDir(), templates.resolve("killed"));
             TransferSteps.start(cluster);
@@ -208,6 +220,21 @@ final class ExportIT {
                 -1,
                 Files.mismatch(templates.resolve("stopped/" + segment + suffix), exported.resolve(segment + suffix)));
         assertTrue(Files.isSameFile(original.resolve(segment + ".log"), exported.resolve(segment + ".log")));
+    }
+
+    @Test
+    void schemaValidationAndItsFeatureAreDropped() throws IOException {
+        copy(templates.resolve("stopped"), original);
+        String report = export(0);
+        assertTrue(report.contains("confluent.value.schema.validation of topic rolled"), report);
+        var metadata = new StringBuilder();
+        try (var files = Files.list(exported.resolve("__cluster_metadata-0"))) {
+            for (Path file : files.toList()) {
+                metadata.append(Files.readString(file, StandardCharsets.ISO_8859_1));
+            }
+        }
+        assertTrue(metadata.indexOf("segment.bytes") >= 0);
+        assertEquals(-1, metadata.indexOf("schema.validation"));
     }
 
     @Test
