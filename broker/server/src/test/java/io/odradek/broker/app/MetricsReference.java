@@ -147,6 +147,9 @@ final class MetricsReference {
             odradek_schema_registry_memory_max_bytes | bytes | 1/8 of the heap, unless it is set.
             odradek_schema_registry_skipped_records_total | records | Above 0: something other than a registry wrote to `_schemas`. The log has the offsets.
             odradek_schema_registry_ambiguous_ids | ids | Above 0: two registries wrote to `_schemas`, and consumers may decode with the wrong schema. The log has the ids.
+            odradek_schema_validation_checked_records_total | records | 0 while producers write: the topic's validation is off, or this broker leads none of its partitions.
+            odradek_schema_validation_invalid_records_total | records | Rising: a producer uses an unregistered schema, or none. Let it reach 0 in audit mode before enforcing.
+            odradek_schema_validation_unchecked_records_total | records | Rising: the registry is unavailable, or validation is at a limit; `reason` says which.
             odradek_http_responses_total | responses | `5xx` rising: `_schemas` or a topic has no leader, or a listener is at its limit of requests. Serializers cause some `4xx` in normal operation.
             ## Quorum
             kafka_controller_kafkacontroller_activecontrollercount | 0 or 1 | The sum over all controllers should be 1. 0 for more than 1 s: the quorum has no majority.
