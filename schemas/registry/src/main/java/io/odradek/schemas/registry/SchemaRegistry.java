@@ -1,6 +1,7 @@
 package io.odradek.schemas.registry;
 
 import io.odradek.common.schemas.SchemaLog;
+import io.odradek.schemas.format.ParsedSchema;
 import io.odradek.schemas.format.SchemaFormat;
 import io.odradek.schemas.format.SchemaType;
 import io.odradek.schemas.registry.model.ConfigUpdate;
@@ -14,12 +15,14 @@ import io.odradek.schemas.registry.model.RegistryError;
 import io.odradek.schemas.registry.model.RegistryException;
 import io.odradek.schemas.registry.model.RegistrySettings;
 import io.odradek.schemas.registry.model.RegistryStats;
+import io.odradek.schemas.registry.model.SchemaContent;
 import io.odradek.schemas.registry.model.SchemaRequest;
 import io.odradek.schemas.registry.rules.Decision;
 import io.odradek.schemas.registry.rules.IdQueries;
 import io.odradek.schemas.registry.rules.Operation;
 import io.odradek.schemas.registry.rules.RegistryRules;
 import io.odradek.schemas.registry.rules.SubjectQueries;
+import io.odradek.schemas.registry.runtime.ParsingBudget;
 import io.odradek.schemas.registry.runtime.StoreThread;
 import io.odradek.schemas.registry.state.RegistryState;
 import io.odradek.schemas.registry.store.SchemaStore;
@@ -59,6 +62,7 @@ public final class SchemaRegistry implements AutoCloseable {
     private final IdQueries ids;
     private final SchemaStore store;
     private final SchemaIndex index;
+    private final ParsingBudget budget;
 
     private SchemaRegistry(SchemaLog log, Function<SchemaType, SchemaFormat> formats, RegistrySettings settings) {
         this.settings = settings;
@@ -68,6 +72,7 @@ public final class SchemaRegistry implements AutoCloseable {
         this.store = new SchemaStore(
                 log, state, thread, settings.timeoutMs(), settings.limits().loadBytesMax());
         this.index = new SchemaIndex(state, rules, store);
+        this.budget = new ParsingBudget(settings.parsedCacheCharsMax(), settings.timeoutMs());
     }
 
     /** Starts a thread that follows the log, and returns without waiting for it. */
@@ -100,7 +105,11 @@ public final class SchemaRegistry implements AutoCloseable {
 
     /** {@code GET /subjects/S/versions/V/referencedby}: the live versions that refer to it. The response has their ids. */
     public List<RegisteredSchema> referencedBy(String subject, int version) {
-        return read(() -> subjects.referencedBy(QualifiedSubject.parse(subject), version));
+        return referencedBy(subject, version, DeletedFilter.LIVE);
+    }
+
+    public List<RegisteredSchema> referencedBy(String subject, int version, DeletedFilter referrers) {
+        return read(() -> subjects.referencedBy(QualifiedSubject.parse(subject), version, referrers));
     }
 
     /** {@code GET /subjects/S/metadata}: the latest version whose metadata has all these properties. */
@@ -169,29 +178,41 @@ public final class SchemaRegistry implements AutoCloseable {
         if (format == null || format.isBlank()) {
             return schema.content().text();
         }
-        return index.parsed(schema)
-                .formattedText(format.strip().toLowerCase(Locale.ROOT))
-                .orElse(schema.content().text());
+        return compute(
+                rules.parsedChars(schema.subject(), schema.content()),
+                () -> index.parsed(schema)
+                        .formattedText(format.strip().toLowerCase(Locale.ROOT))
+                        .orElse(schema.content().text()));
+    }
+
+    /** Parses a text that has no subject or references, within this node's limits. It does not wait for the log. */
+    public ParsedSchema parse(SchemaType type, String text) {
+        return compute(text.length(), () -> rules.parse(SchemaContent.of(type.name(), text)));
     }
 
     /** {@code POST /subjects/S}. */
     public RegisteredSchema lookUp(String subject, SchemaRequest request, boolean normalize, boolean deleted) {
-        return read(() -> rules.lookUp(QualifiedSubject.parse(subject), request, normalize, deleted));
+        return readParsing(subject, request, name -> rules.lookUp(name, request, normalize, deleted));
     }
 
     /** {@code POST /subjects/S/versions}: the new version, or the existing one that has this schema. */
     public RegisteredSchema register(String subject, SchemaRequest request, boolean normalize) {
-        return write(rules.register(QualifiedSubject.parse(subject), request, normalize));
+        QualifiedSubject name = QualifiedSubject.parse(subject);
+        Operation<RegisteredSchema> operation = rules.register(name, request, normalize);
+        // The operation holds the parsed schema until it is stored.
+        return budget.withMemory(
+                read(() -> rules.parsedChars(name, request.content())),
+                () -> commit(operation, budget.withProcessor(() -> operation.decide(thread.wallClockMs()))));
     }
 
     /** {@code POST /compatibility/subjects/S/versions}: the incompatibilities under the subject's level; empty if there are none. */
     public List<String> checkCompatibility(String subject, SchemaRequest request, boolean normalize) {
-        return read(() -> rules.checkCompatibility(QualifiedSubject.parse(subject), request, normalize));
+        return readParsing(subject, request, name -> rules.checkCompatibility(name, request, normalize));
     }
 
     /** {@code POST /compatibility/subjects/S/versions/V}: the incompatibilities with that version; empty if compatible. */
     public List<String> checkCompatibility(String subject, int version, SchemaRequest request, boolean normalize) {
-        return read(() -> rules.checkCompatibility(QualifiedSubject.parse(subject), version, request, normalize));
+        return readParsing(subject, request, name -> rules.checkCompatibility(name, version, request, normalize));
     }
 
     /** {@code DELETE /subjects/S/versions/V}: the deleted version's number. */
@@ -269,12 +290,24 @@ public final class SchemaRegistry implements AutoCloseable {
         return query.get();
     }
 
+    private <T> T readParsing(String subject, SchemaRequest request, Function<QualifiedSubject, T> query) {
+        QualifiedSubject name = QualifiedSubject.parse(subject);
+        return compute(read(() -> rules.parsedChars(name, request.content())), () -> query.apply(name));
+    }
+
+    private <T> T compute(long parsedChars, Supplier<T> computation) {
+        return budget.withMemory(parsedChars, () -> budget.withProcessor(computation));
+    }
+
     /**
      * Decides on the caller's thread first. That answers the requests that change nothing, and leaves the results of
      * parsing and comparing in the operation, so that the store's thread has little to do.
      */
     private <T> T write(Operation<T> operation) {
-        Decision<T> trial = read(() -> operation.decide(thread.wallClockMs()));
+        return commit(operation, read(() -> operation.decide(thread.wallClockMs())));
+    }
+
+    private <T> T commit(Operation<T> operation, Decision<T> trial) {
         return trial.records().isEmpty() ? trial.result() : await(store.write(operation));
     }
 

@@ -8,6 +8,7 @@ import io.odradek.schemas.http.server.Access;
 import io.odradek.schemas.http.server.Exchange;
 import io.odradek.schemas.http.server.HttpError;
 import io.odradek.schemas.registry.SchemaRegistry;
+import io.odradek.schemas.registry.model.DeletedFilter;
 import io.odradek.schemas.registry.model.QualifiedSubject;
 import io.odradek.schemas.registry.model.RegisteredSchema;
 import io.odradek.schemas.registry.model.RegistryException;
@@ -63,7 +64,8 @@ record ReferenceAccess(SchemaRegistry registry) {
     /** An unknown version is denied like any other, but an outage must not look like a denial. */
     private List<RegisteredSchema> referrers(SubjectVersion target) {
         try {
-            return registry.referencedBy(target.subject().toString(), target.version());
+            // Old records still name a soft-deleted schema.
+            return registry.referencedBy(target.subject().toString(), target.version(), DeletedFilter.ALL);
         } catch (RegistryException e) {
             if (RegistryRoute.isOutage(e)) {
                 throw new HttpError(e.error().code(), String.valueOf(e.getMessage()));

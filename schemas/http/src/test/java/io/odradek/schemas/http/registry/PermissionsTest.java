@@ -186,6 +186,10 @@ class PermissionsTest {
             api.get("/subjects/part/versions/" + version).assertError(40301);
         }
         api.post("/subjects/whole", body(avroRecord("W", "p:P"), TO_PART)).assertError(40301);
+        api.registry.deleteSubject("whole", false);
+        api.registry.deleteSubject("middle", false);
+        api.get("/subjects/middle/versions/1?deleted=true").assertOk();
+        api.get("/subjects/part/versions/1").assertOk();
         api.security.allowOnly(Permission.onSubject(READ, "whole"));
         api.get("/subjects/middle/versions/1").assertError(40301);
     }

@@ -2,13 +2,9 @@ package io.odradek.schemas.proxy.codec;
 
 import io.odradek.common.schemas.access.Operation;
 import io.odradek.common.schemas.access.Permission;
-import io.odradek.schemas.format.InvalidSchemaException;
 import io.odradek.schemas.format.MessagePath;
-import io.odradek.schemas.format.ParseMode;
 import io.odradek.schemas.format.ParsedSchema;
-import io.odradek.schemas.format.SchemaLimits;
 import io.odradek.schemas.format.SchemaType;
-import io.odradek.schemas.format.builtin.SchemaFormats;
 import io.odradek.schemas.http.server.Exchange;
 import io.odradek.schemas.http.server.HttpError;
 import io.odradek.schemas.proxy.client.KafkaErrors;
@@ -22,7 +18,6 @@ import io.odradek.schemas.registry.model.SchemaContent;
 import io.odradek.schemas.registry.model.SchemaRequest;
 import io.odradek.schemas.registry.model.Versions;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -161,12 +156,7 @@ public final class SchemaResolver {
         if (selector.text() == null) {
             throw new HttpError(400, "The strategy " + selector.strategy() + " needs a schema or a schema_id.");
         }
-        try {
-            return SchemaFormats.of(type(selector), SchemaLimits.DEFAULT)
-                    .parse(selector.text(), List.of(), ParseMode.LOOKUP);
-        } catch (InvalidSchemaException e) {
-            throw new HttpError(INVALID_SCHEMA, "Invalid schema: " + e.getMessage());
-        }
+        return registry.parse(type(selector), selector.text());
     }
 
     private boolean mayUse(String subject) {

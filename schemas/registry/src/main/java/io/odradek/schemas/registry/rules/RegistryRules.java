@@ -1,5 +1,7 @@
 package io.odradek.schemas.registry.rules;
 
+import io.odradek.schemas.format.ParseMode;
+import io.odradek.schemas.format.ParsedSchema;
 import io.odradek.schemas.format.SchemaFormat;
 import io.odradek.schemas.format.SchemaType;
 import io.odradek.schemas.registry.model.DeletedFilter;
@@ -8,6 +10,7 @@ import io.odradek.schemas.registry.model.RegisteredSchema;
 import io.odradek.schemas.registry.model.RegistryError;
 import io.odradek.schemas.registry.model.RegistryException;
 import io.odradek.schemas.registry.model.RegistrySettings;
+import io.odradek.schemas.registry.model.SchemaContent;
 import io.odradek.schemas.registry.model.SchemaRequest;
 import io.odradek.schemas.registry.model.Versions;
 import io.odradek.schemas.registry.state.RegistryState;
@@ -84,6 +87,16 @@ public final class RegistryRules {
         Submission.Prepared prepared = submission.prepare();
         submission.checkNew(prepared);
         return submission.incompatibilities(prepared, newestFirst);
+    }
+
+    /** The length of the text and all references that a request with this content has to parse. */
+    public long parsedChars(QualifiedSubject subject, SchemaContent content) {
+        return new Submission(this, subject, content, false).parsedChars();
+    }
+
+    /** Parses a content without its references. */
+    public ParsedSchema parse(SchemaContent content) {
+        return parser.parse(content, List.of(), ParseMode.LOOKUP);
     }
 
     public SubjectQueries subjects() {

@@ -49,12 +49,12 @@ public final class SubjectQueries {
         });
     }
 
-    public List<RegisteredSchema> referencedBy(QualifiedSubject subject, int version) {
+    public List<RegisteredSchema> referencedBy(QualifiedSubject subject, int version, DeletedFilter referrers) {
         RegisteredSchema target = find(subject, version, false)
                 .map(StoredVersion::schema)
                 .orElseGet(() -> version(subject, version, true));
         return versions.byReference().get(target.subjectVersion()).stream()
-                .filter(StoredVersion::isLive)
+                .filter(referrer -> referrers.accepts(!referrer.isLive()))
                 .map(StoredVersion::schema)
                 .sorted(Comparator.comparingInt(RegisteredSchema::id))
                 .toList();

@@ -10,6 +10,7 @@ import io.odradek.schemas.registry.model.DeletedFilter;
 import io.odradek.schemas.registry.model.QualifiedSubject;
 import io.odradek.schemas.registry.model.RegisteredSchema;
 import io.odradek.schemas.registry.model.RegistryConfig;
+import io.odradek.schemas.registry.model.RegistryException;
 import io.odradek.schemas.registry.model.SchemaContent;
 import io.odradek.schemas.registry.model.SchemaReference;
 import io.odradek.schemas.registry.model.SubjectVersion;
@@ -56,9 +57,7 @@ final class Submission {
 
     Prepared prepare() {
         RegistryConfig config = rules.scopes().configInEffect(subject);
-        SchemaContent latest = versions.latest(subject, DeletedFilter.LIVE)
-                .map(StoredVersion::content)
-                .orElse(null);
+        SchemaContent latest = latest();
         SchemaContent content = requested;
         if (content.text().isBlank()) {
             if (latest == null || (content.metadata() == null && content.ruleSet() == null)) {
@@ -74,6 +73,28 @@ final class Submission {
         }
         SchemaContent given = content.withText(candidate.text());
         return new Prepared(candidate, given, DataContracts.complete(given, latest, config), config);
+    }
+
+    /** The length of the text and all references that {@link #prepare} would parse now. */
+    long parsedChars() {
+        SchemaContent content = requested.text().isBlank() ? requireNonNullElse(latest(), requested) : requested;
+        long chars = content.text().length();
+        try {
+            content = content.withReferences(pinnedReferences(content.references(), false));
+            return chars
+                    + rules.parser().resolve(subject, content).stream()
+                            .mapToLong(reference -> reference.text().length())
+                            .sum();
+        } catch (RegistryException e) {
+            // The request itself reports this, after the errors that take precedence.
+            return chars;
+        }
+    }
+
+    private @Nullable SchemaContent latest() {
+        return versions.latest(subject, DeletedFilter.LIVE)
+                .map(StoredVersion::content)
+                .orElse(null);
     }
 
     /** The content to import. Its text stays as it is, because existing records may name the schema by its GUID. */
