@@ -40,12 +40,14 @@ final class SchemaRenderer {
         if (!format.equalsIgnoreCase("serialized")) {
             authorizer.requireAllReferences(exchange, schema);
         }
+        String text = registry.text(schema, format);
+        exchange.reserveForResponse(2L * text.length());
         return new RegisteredSchema(
                 schema.subject(),
                 schema.version(),
                 schema.id(),
                 schema.guid(),
-                schema.content().withText(registry.text(schema, format)),
+                schema.content().withText(text),
                 schema.deleted(),
                 schema.timestampMs());
     }

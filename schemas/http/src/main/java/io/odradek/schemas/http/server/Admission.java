@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
-/** The server's budgets for requests, streams and body memory. Nothing waits for them. Thread-safe, by semaphores. */
+/** The server's budgets for requests, streams and memory. Nothing waits for them. Thread-safe, by semaphores. */
 final class Admission {
     private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
 
@@ -12,6 +12,7 @@ final class Admission {
     private final Semaphore requests;
     private final Semaphore streams;
     private final Semaphore bodyBytes;
+    private final Semaphore responseBytes;
     private volatile boolean closed;
 
     Admission(HttpLimits limits) {
@@ -19,6 +20,7 @@ final class Admission {
         requests = new Semaphore(limits.maxRequests());
         streams = new Semaphore(limits.maxStreams());
         bodyBytes = new Semaphore(limits.bodyMemoryBytes());
+        responseBytes = new Semaphore(limits.responseMemoryBytes());
     }
 
     static HttpError shuttingDown() {
@@ -50,6 +52,7 @@ final class Admission {
     final class Ticket {
         private Semaphore slot = requests;
         private int reservedBytes;
+        private int reservedResponseBytes;
 
         void becomeStream() {
             if (!streams.tryAcquire()) {
@@ -66,7 +69,17 @@ final class Admission {
             reservedBytes += bytes;
         }
 
+        /** A response that exceeds the whole budget takes all of it. */
+        void reserveResponse(long bytes) {
+            int more = Math.clamp(bytes, 0, limits.responseMemoryBytes() - reservedResponseBytes);
+            if (!responseBytes.tryAcquire(more)) {
+                throw busy(limits.responseMemoryBytes() + " bytes for responses");
+            }
+            reservedResponseBytes += more;
+        }
+
         void release() {
+            responseBytes.release(reservedResponseBytes);
             bodyBytes.release(reservedBytes);
             slot.release();
         }

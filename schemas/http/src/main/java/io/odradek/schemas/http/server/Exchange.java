@@ -22,11 +22,15 @@ import org.eclipse.jetty.util.BufferUtil;
 public final class Exchange {
     private static final int VISIBILITY_BATCH = 500;
 
+    /** So that slow readers of large responses cannot block ordinary ones. The limit on requests bounds this memory. */
+    private static final int UNCHARGED_RESPONSE_BYTES = 64 << 10;
+
     private final Request request;
     private final Route route;
     private final Map<String, String> pathParameters;
     private final QueryParameters query;
     private final RequestBody body;
+    private final Admission.Ticket ticket;
     private final Caller caller;
     private final AccessControl accessControl;
     private final RequestGuard guard;
@@ -34,13 +38,20 @@ public final class Exchange {
     private boolean filtered;
     private boolean pipelinedByteLost;
 
-    Exchange(Request request, Router.Match match, RequestBody body, Caller caller, AccessControl accessControl) {
+    Exchange(
+            Request request,
+            Router.Match match,
+            RequestBody body,
+            Admission.Ticket ticket,
+            Caller caller,
+            AccessControl accessControl) {
         this.request = request;
         this.route = match.route();
         this.pathParameters = match.parameters();
         this.query = new QueryParameters(
                 route, RequestTarget.query(request.getHttpURI().getQuery()));
         this.body = body;
+        this.ticket = ticket;
         this.caller = caller;
         this.accessControl = accessControl;
         this.guard = new RequestGuard(accessControl, caller, route);
@@ -115,6 +126,11 @@ public final class Exchange {
         } catch (IOException e) {
             return true;
         }
+    }
+
+    /** Charges heap that the reply holds until the client has read it. Throws an {@link HttpError} if there is too little. */
+    public void reserveForResponse(long bytes) {
+        ticket.reserveResponse(bytes - UNCHARGED_RESPONSE_BYTES);
     }
 
     /** Runs the action once the response has been written or has failed. */

@@ -39,6 +39,11 @@ public record HttpLimits(
         }
     }
 
+    /** What handlers {@linkplain Exchange#reserveForResponse reserve} for all responses in progress; above it, status 503. */
+    int responseMemoryBytes() {
+        return Math.clamp(4L * bodyMemoryBytes, 1, Integer.MAX_VALUE);
+    }
+
     public HttpLimits withConcurrency(int connections, int requests, int streams) {
         return new HttpLimits(
                 connections,

@@ -13,6 +13,8 @@ import java.util.function.Function;
  * that the client cannot take a part for the whole.
  */
 public record Reply(int status, BodyWriter body) {
+    private static final int TEXT_CHUNK_CHARS = 8192;
+
     /** Runs on the request's thread. Writes block while the client does not read. */
     @FunctionalInterface
     public interface BodyWriter {
@@ -29,8 +31,19 @@ public record Reply(int status, BodyWriter body) {
         return new Reply(204, out -> {});
     }
 
+    /** The text is encoded in chunks, so that a slow client does not hold a copy of it. */
     public static Reply text(String text) {
-        return new Reply(200, out -> out.write(text.getBytes(StandardCharsets.UTF_8)));
+        return new Reply(200, out -> {
+            int start = 0;
+            while (start < text.length()) {
+                int end = Math.min(text.length(), start + TEXT_CHUNK_CHARS);
+                if (end < text.length() && Character.isLowSurrogate(text.charAt(end))) {
+                    end++;
+                }
+                out.write(text.substring(start, end).getBytes(StandardCharsets.UTF_8));
+                start = end;
+            }
+        });
     }
 
     public static Reply json(JsonNode value) {

@@ -83,7 +83,7 @@ final class RequestCall implements Runnable {
         routeName = route.name();
         throttle(authenticated);
 
-        Exchange exchange = new Exchange(request, match, body, authenticated, server.accessControl());
+        Exchange exchange = new Exchange(request, match, body, ticket, authenticated, server.accessControl());
         body.onReceived(exchange.guard()::received);
         String mediaType = exchange.responseType();
         if (mediaType.endsWith("json")) {

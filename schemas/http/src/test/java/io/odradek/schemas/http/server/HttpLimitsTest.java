@@ -47,6 +47,19 @@ class HttpLimitsTest {
     }
 
     @Test
+    void largeResponsesShareOneMemoryBudget() throws Exception {
+        try (TestServer http = start(HttpLimits.DEFAULT.withBodyBytes(100_000, 100_000));
+                RawConnection slow = http.connect()) {
+            slow.writeHead("GET /reserve/1000000 HTTP/1.1", "Slow: true");
+            TestServer.await("the handler", () -> api.waiting.get() == 1);
+            http.get("/reserve/100000").assertError(503, "400000 bytes for responses");
+            http.get("/reserve/60000").assertOk();
+            api.release.countDown();
+            TestServer.await("free memory", () -> http.get("/reserve/100000").status() == 200);
+        }
+    }
+
+    @Test
     void atTheConnectionLimitAnIdleConnectionMakesRoom() throws Exception {
         try (TestServer http =
                         start(HttpLimits.DEFAULT.withConcurrency(2, 10, 1).withTimeouts(LONG, LONG));

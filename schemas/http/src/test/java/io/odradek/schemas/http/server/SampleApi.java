@@ -46,6 +46,7 @@ final class SampleApi {
                                 .consumes(List.of("application/json"))
                                 .to(this::write),
                         Route.of("wait", "POST", "/wait", ANYONE).to(this::waitForRelease),
+                        Route.of("reserve", "GET", "/reserve/{bytes}", ANYONE).to(this::reserve),
                         Route.of("large", "GET", "/large", ANYONE)
                                 .to(_ -> Reply.jsonArray(Collections.nCopies(100_000, 7), IntNode::valueOf)),
                         Route.of("failsLate", "GET", "/fails/{bytes}", ANYONE).to(SampleApi::failAfterBytes),
@@ -70,6 +71,16 @@ final class SampleApi {
         waiting.incrementAndGet();
         release.await();
         return Reply.text(Integer.toString(body.length));
+    }
+
+    private Reply reserve(Exchange exchange) {
+        exchange.reserveForResponse(Long.parseLong(exchange.path("bytes")));
+        return new Reply(200, _ -> {
+            if (exchange.header("Slow").isPresent()) {
+                waiting.incrementAndGet();
+                release.await();
+            }
+        });
     }
 
     private static Reply failAfterBytes(Exchange exchange) {
