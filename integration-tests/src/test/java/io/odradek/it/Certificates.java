@@ -7,10 +7,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
+import java.security.cert.CertificateFactory;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Objects;
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManagerFactory;
+import org.jspecify.annotations.Nullable;
 
 /** A test CA and the certificates that it has signed, created with the JDK's keytool in {@code directory}. */
 public record Certificates(Path directory) {
@@ -57,29 +62,21 @@ public record Certificates(Path directory) {
                 "-validity",
                 Integer.toString(days));
         Path store = directory.resolve(name + ".p12");
-        Command.of(
-                        keytool(),
-                        "-importkeystore",
-                        "-srckeystore",
-                        sharedKeystore(),
-                        "-srcstorepass",
-                        PASSWORD,
-                        "-srcalias",
-                        name,
-                        "-destkeystore",
-                        store.toString(),
-                        "-deststorepass",
-                        PASSWORD,
-                        "-deststoretype",
-                        "PKCS12")
-                .run()
-                .ok();
+        try (var out = Files.newOutputStream(store)) {
+            var protection = new KeyStore.PasswordProtection(PASSWORD.toCharArray());
+            KeyStore own = KeyStore.getInstance("PKCS12");
+            own.load(null, null);
+            own.setEntry(name, load(Path.of(sharedKeystore())).getEntry(name, protection), protection);
+            own.store(out, PASSWORD.toCharArray());
+        } catch (IOException | GeneralSecurityException e) {
+            throw new IllegalStateException("Failed to write " + store, e);
+        }
         return store;
     }
 
     /** Converts a PKCS12 keystore to PEM, for programs that need that format. */
     public Path pem(Path store) throws IOException, GeneralSecurityException {
-        KeyStore keyStore = KeyStore.getInstance(store.toFile(), PASSWORD.toCharArray());
+        KeyStore keyStore = load(store);
         String name = keyStore.aliases().nextElement();
         var text = new StringBuilder("Kept by the people of the house.\r\n");
         block(
@@ -91,6 +88,27 @@ public record Certificates(Path directory) {
             block(text, "CERTIFICATE", certificate.getEncoded());
         }
         return Files.writeString(directory.resolve(name + ".pem"), text);
+    }
+
+    /** The context of a client that trusts the CA, and has this keystore's certificate or none. */
+    public SSLContext clientContext(@Nullable Path keystore) throws IOException, GeneralSecurityException {
+        KeyStore trusted = KeyStore.getInstance("PKCS12");
+        trusted.load(null, null);
+        try (var pem = Files.newInputStream(caCertificate())) {
+            trusted.setCertificateEntry(
+                    "ca", CertificateFactory.getInstance("X.509").generateCertificate(pem));
+        }
+        TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
+        trust.init(trusted);
+        KeyManagerFactory keys = KeyManagerFactory.getInstance("SunX509");
+        keys.init(keystore == null ? null : load(keystore), PASSWORD.toCharArray());
+        SSLContext context = SSLContext.getInstance("TLS");
+        context.init(keys.getKeyManagers(), trust.getTrustManagers(), null);
+        return context;
+    }
+
+    private static KeyStore load(Path store) throws IOException, GeneralSecurityException {
+        return KeyStore.getInstance(store.toFile(), PASSWORD.toCharArray());
     }
 
     private static void block(StringBuilder text, String kind, byte[] bytes) {

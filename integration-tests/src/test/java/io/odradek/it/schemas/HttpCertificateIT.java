@@ -4,6 +4,8 @@ import static io.odradek.it.schemas.SecuredNode.assertStatus;
 import static io.odradek.it.schemas.SecuredNode.awaitStatus;
 import static io.odradek.it.schemas.SecuredNode.produce;
 import static org.apache.kafka.common.acl.AclOperation.ALL;
+import static org.apache.kafka.common.acl.AclOperation.CREATE;
+import static org.apache.kafka.common.acl.AclOperation.WRITE;
 import static org.apache.kafka.common.resource.ResourceType.GROUP;
 import static org.apache.kafka.common.resource.ResourceType.TOPIC;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -15,24 +17,14 @@ import io.odradek.it.Certificates;
 import io.odradek.it.LogTails;
 import io.odradek.it.SideBySide;
 import io.odradek.it.cluster.Await;
-import io.odradek.it.cluster.ClusterSpec;
-import io.odradek.it.cluster.ProcessCluster;
-import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.KeyStore;
 import java.security.cert.Certificate;
-import java.security.cert.CertificateFactory;
 import java.util.List;
 import java.util.Map;
-import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLSocket;
-import javax.net.ssl.TrustManagerFactory;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.common.config.ConfigResource;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -48,11 +40,9 @@ import org.junit.jupiter.api.io.TempDir;
 @SideBySide
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class HttpCertificateIT {
-    private static final char[] PASSWORD = Certificates.PASSWORD.toCharArray();
-
     private final Certificates certificates;
-    private final Path nodeKeystore;
     private final SecuredNode node;
+    private final SSLContext anonymous;
     private final SSLContext admin;
     private final SSLContext anna;
     private final RestClient registry;
@@ -61,9 +51,10 @@ final class HttpCertificateIT {
     HttpCertificateIT(@TempDir Path directory) throws Exception {
         certificates = Certificates.in(directory);
         Path adminStore = certificates.sign("admin", "CN=Admin,O=Odradek", "-1d", 30);
-        nodeKeystore = certificates.pem(adminStore);
-        admin = tls(adminStore);
-        anna = tls(certificates.sign("anna", "CN=Anna,O=Odradek", "-1d", 30));
+        Path nodeKeystore = certificates.pem(adminStore);
+        anonymous = certificates.clientContext(null);
+        admin = certificates.clientContext(adminStore);
+        anna = certificates.clientContext(certificates.sign("anna", "CN=Anna,O=Odradek", "-1d", 30));
         node = SecuredNode.start(SecuredNode.spec("http-certificates", "SSL")
                 .with("schema.registry.listener", "https://127.0.0.1:{port+5}")
                 .with("rest.proxy.listener", "https://127.0.0.1:{port+6}")
@@ -71,6 +62,7 @@ final class HttpCertificateIT {
                 .with("listener.name.users.ssl.keystore.location", nodeKeystore.toString())
                 .with("ssl.truststore.type", "PEM")
                 .with("ssl.truststore.location", certificates.caCertificate().toString())
+                .with("auto.create.topics.enable", "true")
                 .with("ssl.client.auth", "requested")
                 .with("ssl.principal.mapping.rules", "RULE:CN=([^,]+),O=Odradek/$1/L"));
         registry = node.schemas().registry(1);
@@ -95,7 +87,7 @@ final class HttpCertificateIT {
         for (RestClient port : List.of(registry, proxy)) {
             var routes = new SecuredRoutes(
                     port.tls(admin), registry.tls(admin), node.cluster().clusterId());
-            routes.assertAllUnauthenticated(port.tls(tls(null)));
+            routes.assertAllUnauthenticated(port.tls(anonymous));
             routes.assertAllUnauthenticated(port.tls(admin).basic("anna", "guess"));
             routes.assertAllDenied(port.tls(anna));
         }
@@ -107,10 +99,19 @@ final class HttpCertificateIT {
         node.allow("anna", ALL, TOPIC, "annas");
         awaitStatus(200, () -> produce(client, "annas", "mine"));
         assertPatternsAndAssignmentsStayWithinTheAcls(client);
+        assertCreatingATopicNeedsItsOwnAcl(client);
 
         node.setQuota("anna", "producer_byte_rate", 100);
         awaitStatus(429, () -> produce(client, "annas", "x".repeat(5_000)));
         assertStatus(200, produce(proxy.tls(admin), "annas", "not throttled"));
+    }
+
+    private void assertCreatingATopicNeedsItsOwnAcl(RestClient client) throws Exception {
+        node.allow("anna", WRITE, TOPIC, "missing");
+        awaitStatus(404, () -> produce(client, "missing", "refused"));
+        assertFalse(node.cluster().admin().listTopics().names().get().contains("missing"));
+        node.allow("anna", CREATE, TOPIC, "missing");
+        awaitStatus(200, () -> produce(client, "missing", "created"));
     }
 
     private static void assertPatternsAndAssignmentsStayWithinTheAcls(RestClient client) {
@@ -135,7 +136,7 @@ final class HttpCertificateIT {
 
     @Test
     void thePortsFollowTheListenersRotatedKeystore() throws Exception {
-        Certificate before = serverCertificate();
+        Certificate before = SecuredNode.serverCertificate(registry, anonymous);
         Path renewed = certificates.pem(certificates.sign("renewed", "CN=Admin,O=Odradek", "-1d", 60));
         var change = new AlterConfigOp(
                 new ConfigEntry("listener.name.users.ssl.keystore.location", renewed.toString()),
@@ -146,50 +147,7 @@ final class HttpCertificateIT {
                 .all()
                 .get();
         node.awaitLog("Reloaded the TLS keystore");
-        assertNotEquals(before, serverCertificate());
+        assertNotEquals(before, SecuredNode.serverCertificate(registry, anonymous));
         assertTrue(proxy.tls(admin).get("/topics").body().contains("annas"));
-    }
-
-    @Test
-    void aNodeRefusesToReceiveThePasswordsOfATlsListenerInPlaintext() {
-        ClusterSpec spec = SecuredNode.spec("http-plaintext-passwords", "SASL_SSL")
-                .with("sasl.enabled.mechanisms", "SCRAM-SHA-512")
-                .with("ssl.keystore.type", "PEM")
-                .with("ssl.keystore.location", nodeKeystore.toString())
-                .with("schema.registry.listener", "0.0.0.0:{port+5}");
-        ProcessCluster refused = ProcessCluster.formatted(spec, node.cluster().distribution());
-        try {
-            refused.node(1).start();
-            assertNotEquals(0, refused.node(1).waitForExit(ProcessCluster.START_DEADLINE));
-            String log = refused.node(1).logTail();
-            assertTrue(log.contains("Start its value with https://, or set schema.registry.allow.plaintext=true"), log);
-        } finally {
-            refused.end();
-        }
-    }
-
-    private Certificate serverCertificate() throws Exception {
-        try (var socket = (SSLSocket) tls(null)
-                .getSocketFactory()
-                .createSocket("127.0.0.1", URI.create(registry.url()).getPort())) {
-            socket.setSoTimeout((int) SecuredNode.DEADLINE.toMillis());
-            return socket.getSession().getPeerCertificates()[0];
-        }
-    }
-
-    private SSLContext tls(@Nullable Path keystore) throws Exception {
-        KeyStore trusted = KeyStore.getInstance("PKCS12");
-        trusted.load(null, null);
-        try (var pem = Files.newInputStream(certificates.caCertificate())) {
-            trusted.setCertificateEntry(
-                    "ca", CertificateFactory.getInstance("X.509").generateCertificate(pem));
-        }
-        TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
-        trust.init(trusted);
-        KeyManagerFactory keys = KeyManagerFactory.getInstance("SunX509");
-        keys.init(keystore == null ? null : KeyStore.getInstance(keystore.toFile(), PASSWORD), PASSWORD);
-        SSLContext context = SSLContext.getInstance("TLS");
-        context.init(keys.getKeyManagers(), trust.getTrustManagers(), null);
-        return context;
     }
 }

@@ -15,6 +15,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.odradek.it.Certificates;
 import io.odradek.it.JwtIssuer;
 import io.odradek.it.LogTails;
 import io.odradek.it.cluster.Await;
@@ -31,11 +32,13 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import javax.net.ssl.SSLContext;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
@@ -44,14 +47,17 @@ import org.apache.kafka.clients.admin.ScramMechanism;
 import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
 import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.resource.PatternType;
+import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.security.token.delegation.DelegationToken;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
 
-/** The schema registry and the REST proxy of a node with SASL and ACLs. Each test has users of its own. */
+/** The schema registry and the REST proxy of a node with SASL_SSL and ACLs. Each test has users of its own. */
 @ExtendWith(LogTails.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class HttpSaslIT {
@@ -60,17 +66,35 @@ final class HttpSaslIT {
     private static final String INT = "{\"schema\":\"\\\"int\\\"\"}";
 
     private final JwtIssuer issuer = new JwtIssuer();
-    private final SecuredNode node = SecuredNode.start(SecuredNode.spec("http-sasl", "SASL_PLAINTEXT")
-            .with("sasl.enabled.mechanisms", "SCRAM-SHA-512,PLAIN,OAUTHBEARER")
-            .with("listener.name.users.plain.sasl.jaas.config", PLAIN + "user_admin=\"a\" user_paul=\"p\";")
-            .with("sasl.oauthbearer.jwks.endpoint.url", issuer.jwksUrl())
-            .with("sasl.oauthbearer.expected.audience", "odradek")
-            .with("sasl.oauthbearer.expected.issuer", "https://issuer.test")
-            .with("sasl.oauthbearer.clock.skew.seconds", "0")
-            .with("delegation.token.secret.key", "secret"));
-    private final RestClient registry = node.schemas().registry(1);
-    private final RestClient proxy = node.schemas().proxy(1);
-    private final RestClient admin = registry.basic("admin", "a");
+    private final Certificates certificates;
+    private final SSLContext tls;
+    private final SecuredNode node;
+    private final RestClient registry;
+    private final RestClient proxy;
+    private final RestClient admin;
+
+    HttpSaslIT(@TempDir Path directory) throws Exception {
+        certificates = Certificates.in(directory);
+        tls = certificates.clientContext(null);
+        node = SecuredNode.start(SecuredNode.spec("http-sasl", "SASL_SSL")
+                .with("rest.proxy.listener", "https://127.0.0.1:{port+6}")
+                .with("listener.name.rest_proxy.ssl.keystore.location", keystore("proxy"))
+                .with("listener.name.rest_proxy.ssl.keystore.password", Certificates.PASSWORD)
+                .with("listener.name.users.ssl.keystore.location", keystore("node"))
+                .with("listener.name.users.ssl.keystore.password", Certificates.PASSWORD)
+                .with("ssl.truststore.type", "PEM")
+                .with("ssl.truststore.location", certificates.caCertificate().toString())
+                .with("sasl.enabled.mechanisms", "SCRAM-SHA-512,PLAIN,OAUTHBEARER")
+                .with("listener.name.users.plain.sasl.jaas.config", PLAIN + "user_admin=\"a\" user_paul=\"p\";")
+                .with("sasl.oauthbearer.jwks.endpoint.url", issuer.jwksUrl())
+                .with("sasl.oauthbearer.expected.audience", "odradek")
+                .with("sasl.oauthbearer.expected.issuer", "https://issuer.test")
+                .with("sasl.oauthbearer.clock.skew.seconds", "0")
+                .with("delegation.token.secret.key", "secret"));
+        registry = node.schemas().registry(1);
+        proxy = node.schemas().proxy(1).tls(tls);
+        admin = registry.basic("admin", "a");
+    }
 
     @BeforeAll
     void createTopics() throws Exception {
@@ -83,8 +107,26 @@ final class HttpSaslIT {
     @AfterAll
     void stop() throws IOException {
         try (node) {
-            assertFalse(Files.readString(node.cluster().node(1).logFile()).contains("${x}"), "a password is logged");
+            String log = Files.readString(node.cluster().node(1).logFile());
+            // Every JWT starts with the Base64 form of '{"a'.
+            for (String secret : List.of("${x}", Certificates.PASSWORD, "eyJh")) {
+                assertFalse(log.contains(secret), secret + " is logged");
+            }
         }
+    }
+
+    @Test
+    void aPortHasAKeystoreOfItsOwnWhosePasswordIsNotDescribed() throws Exception {
+        assertEquals(
+                "CN=proxy",
+                SecuredNode.serverCertificate(proxy, tls)
+                        .getSubjectX500Principal()
+                        .getName());
+        var broker = new ConfigResource(ConfigResource.Type.BROKER, "1");
+        node.cluster().admin().describeConfigs(List.of(broker)).all().get().values().stream()
+                .flatMap(config -> config.entries().stream())
+                .forEach(entry ->
+                        assertFalse(String.valueOf(entry.value()).contains(Certificates.PASSWORD), entry.name()));
     }
 
     @Test
@@ -108,7 +150,9 @@ final class HttpSaslIT {
         RestClient anna = createUser("anna");
         RestClient otto = createUser("otto");
         addAcls("--allow-principal User:anna --producer --topic orders --topic subject:shared");
-        addAcls("--allow-principal User:otto --operation All --resource-pattern-type prefixed --topic subject::.team:");
+        node.add(
+                new AccessControlEntry("User:otto", "*", ALL, ALLOW),
+                new ResourcePattern(TOPIC, "subject::.team:", PatternType.PREFIXED));
         awaitStatus(200, () -> otto.post("/contexts/.team/subjects/any/versions", INT));
         assertStatus(403, otto.post("/subjects/orders-value/versions", INT));
 
@@ -170,7 +214,7 @@ final class HttpSaslIT {
         RestClient old = proxy.basic("rita", PASSWORD);
         awaitStatus(200, () -> old.get("/topics/events"));
         old.post("/consumers/ritas", "{\"name\":\"one\"}").ok();
-        try (HttpClient http = HttpClient.newHttpClient()) {
+        try (HttpClient http = HttpClient.newBuilder().sslContext(tls).build()) {
             CompletableFuture<?> tail = tail(http, "rita:" + PASSWORD);
             try {
                 assertFalse(tail.isDone());
@@ -204,7 +248,11 @@ final class HttpSaslIT {
                 "bootstrap.servers",
                 "127.0.0.1:" + (node.cluster().node(1).config().kafkaPort() + 7),
                 "security.protocol",
-                "SASL_PLAINTEXT",
+                "SASL_SSL",
+                "ssl.truststore.type",
+                "PEM",
+                "ssl.truststore.location",
+                certificates.caCertificate().toString(),
                 "sasl.mechanism",
                 "PLAIN",
                 "sasl.jaas.config",
@@ -227,6 +275,10 @@ final class HttpSaslIT {
         awaitStatus(429, () -> quinn.get("/openapi.json"));
         assertTrue(quinn.get("/subjects").headers().firstValue("Retry-After").isPresent());
         admin.get("/subjects").ok();
+
+        RestClient busy = createUser("busy");
+        node.setQuota("busy", "request_percentage", 0.01);
+        awaitStatus(429, () -> busy.get("/subjects"));
 
         RestClient records = proxy.basic("quinn", PASSWORD);
         awaitStatus(200, () -> produce(records, "events", "first"));
@@ -295,6 +347,10 @@ final class HttpSaslIT {
                     }
                 },
                 Thread::startVirtualThread);
+    }
+
+    private String keystore(String name) {
+        return certificates.sign(name, "CN=" + name, "-1d", 30).toString();
     }
 
     private void addAcls(String arguments) {

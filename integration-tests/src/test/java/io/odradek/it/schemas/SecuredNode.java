@@ -5,10 +5,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.odradek.it.cluster.Await;
 import io.odradek.it.cluster.ClusterSpec;
 import io.odradek.it.cluster.ProcessCluster;
+import java.io.IOException;
+import java.net.URI;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSocket;
 import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclOperation;
@@ -53,7 +58,11 @@ record SecuredNode(SchemaCluster schemas) implements AutoCloseable {
     }
 
     AclBinding add(AccessControlEntry entry, ResourceType type, String name) throws Exception {
-        var acl = new AclBinding(new ResourcePattern(type, name, PatternType.LITERAL), entry);
+        return add(entry, new ResourcePattern(type, name, PatternType.LITERAL));
+    }
+
+    AclBinding add(AccessControlEntry entry, ResourcePattern resources) throws Exception {
+        var acl = new AclBinding(resources, entry);
         cluster().admin().createAcls(List.of(acl)).all().get();
         return acl;
     }
@@ -72,6 +81,14 @@ record SecuredNode(SchemaCluster schemas) implements AutoCloseable {
     static RestClient.Response produce(RestClient proxy, String topic, String text) {
         return proxy.header("Content-Type", "application/vnd.kafka.json.v2+json")
                 .post("/topics/" + topic, "{\"records\":[{\"value\":\"" + text + "\"}]}");
+    }
+
+    static X509Certificate serverCertificate(RestClient port, SSLContext client) throws IOException {
+        try (var socket = (SSLSocket) client.getSocketFactory()
+                .createSocket("127.0.0.1", URI.create(port.url()).getPort())) {
+            socket.setSoTimeout((int) DEADLINE.toMillis());
+            return (X509Certificate) socket.getSession().getPeerCertificates()[0];
+        }
     }
 
     static void assertStatus(int status, RestClient.Response response) {

@@ -64,8 +64,8 @@ public record HttpSecurity(
         BrokerConfig config = broker.config();
         Optional<KafkaListener> users =
                 new UserListenerChoice(config, broker.plan(), broker.listeners(), service, https).choose();
-        if (users.isPresent() && !https && !host.isLoopbackAddress()) {
-            checkPlaintext(config, service, users.get());
+        if (users.isPresent() && !https) {
+            checkPlaintext(config, service, users.get(), host);
         }
         List<KeyStoreReloader<?>> keyStores = new ArrayList<>();
         @Nullable HttpsContext tls = https ? tls(broker, service, users, keyStores) : null;
@@ -106,14 +106,14 @@ public record HttpSecurity(
                 List.copyOf(keyStores));
     }
 
-    private static void checkPlaintext(BrokerConfig config, HttpService service, KafkaListener users) {
-        if (config.get(service.plaintextKey())) {
+    static void checkPlaintext(BrokerConfig config, HttpService service, KafkaListener users, InetAddress host) {
+        if (host.isLoopbackAddress() || config.get(service.plaintextKey())) {
             return;
         }
         String problem = ("%s receives passwords and tokens unencrypted. Start its value with https://, or set %s=true"
                         + " if a proxy in front of it terminates TLS.")
                 .formatted(service.listenerKey(), service.plaintextKey().name());
-        if (users.tls() != null) {
+        if (users.protocol().endsWith("SSL")) {
             throw new ConfigException("The listener %s uses TLS, but %s".formatted(users.name(), problem));
         }
         LOG.warn("{}", problem);

@@ -11,6 +11,7 @@ import io.odradek.broker.sasl.PluginMechanism;
 import io.odradek.broker.sasl.SaslMechanism;
 import io.odradek.config.AuthorizerKeys;
 import io.odradek.config.ConfigException;
+import java.net.InetAddress;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -66,6 +67,22 @@ class UserListenerChoiceTest {
         assertRefused(KEY + " cannot be used: A checks no credentials", all);
         properties.put(KEY, "D");
         assertRefused("listeners are [INSIDE, A, B, C]", all);
+    }
+
+    @Test
+    void thePasswordsOfATlsListenerAreReceivedInPlaintextOnlyOnLoopbackOrIfAllowed() {
+        checkPlaintext("SASL_SSL", "127.0.0.1");
+        checkPlaintext("SASL_PLAINTEXT", "0.0.0.0");
+        String message = String.valueOf(assertThrows(ConfigException.class, () -> checkPlaintext("SASL_SSL", "0.0.0.0"))
+                .getMessage());
+        assertTrue(message.contains("Start its value with https://, or set rest.proxy.allow.plaintext=true"), message);
+        properties.put("rest.proxy.allow.plaintext", "true");
+        checkPlaintext("SASL_SSL", "0.0.0.0");
+    }
+
+    private void checkPlaintext(String protocol, String host) {
+        var users = new KafkaListener("USERS", protocol, "host:1", LoginSettings.of(List.of()), null);
+        HttpSecurity.checkPlaintext(BrokerConfig.of(properties), HttpService.PROXY, users, InetAddress.ofLiteral(host));
     }
 
     private void assertRefused(String expected, KafkaListener... listeners) {
