@@ -32,13 +32,14 @@ final class SchemaFailoverIT {
     }
 
     @Test
-    @Soak // noIdIsLostOrReused has one kill and one pause.
+    @Soak // noIdIsLostOrReused has one kill and one pause, and SchemaStorageIT a restart.
     void manyFailoversLoseAndReuseNoId() throws InterruptedException {
         run("schema-failover-soak", 10);
     }
 
     private static void run(String name, int rounds) throws InterruptedException {
-        try (SchemaCluster schemas = SchemaCluster.start(ClusterSpec.combined(name, 3))) {
+        try (SchemaCluster schemas =
+                SchemaCluster.start(ClusterSpec.combined(name, 3).with("rest.proxy.listener", ""))) {
             ProcessCluster cluster = schemas.cluster();
             var clients = new RegisteringClients(
                     cluster.nodes().stream()
@@ -65,21 +66,15 @@ final class SchemaFailoverIT {
             }
             assertEquals(List.of(), clients.anomalies());
             Map<String, Integer> ids = new TreeMap<>();
-            cluster.nodes().stream()
-                    .filter(NodeProcess::alive)
-                    .forEach(node -> verify(clients, schemas.registry(node.id()), ids));
-
-            cluster.killAll();
-            cluster.nodes().forEach(NodeProcess::start);
-            cluster.awaitWhole();
-            for (NodeProcess node : cluster.nodes()) {
-                schemas.awaitRegistry(node.id());
-                verify(clients, schemas.registry(node.id()), ids);
+            RestClient registry = verifyRunning(schemas, clients, ids);
+            if (rounds > 1) {
+                cluster.killAll();
+                cluster.nodes().forEach(NodeProcess::start);
+                cluster.awaitWhole();
+                verifyRunning(schemas, clients, ids);
             }
             int next = Await.value(
-                    "a registration after the restart",
-                    DEADLINE,
-                    () -> RegisteringClients.register(schemas.registry(1), "last", "Last"));
+                    "a last registration", DEADLINE, () -> RegisteringClients.register(registry, "last", "Last"));
             assertFalse(ids.containsValue(next), "The id " + next + " was reused");
             System.out.printf("%s: %d versions, %d faults%n", name, ids.size(), 2 * rounds);
         }
@@ -88,6 +83,18 @@ final class SchemaFailoverIT {
     private static NodeProcess leader(ProcessCluster cluster) {
         cluster.awaitInSync(SCHEMAS.topic(), 3, DEADLINE);
         return cluster.leader(SCHEMAS);
+    }
+
+    /** Returns one of the verified registries. */
+    private static RestClient verifyRunning(
+            SchemaCluster schemas, RegisteringClients clients, Map<String, Integer> seen) {
+        List<NodeProcess> running =
+                schemas.cluster().nodes().stream().filter(NodeProcess::alive).toList();
+        for (NodeProcess node : running) {
+            schemas.awaitRegistry(node.id());
+            verify(clients, schemas.registry(node.id()), seen);
+        }
+        return schemas.registry(running.getFirst().id());
     }
 
     /** A node may have more versions than were seen before, because a change that timed out may still be stored. */

@@ -54,14 +54,22 @@ final class SchemaStorageIT {
             "{\"type\":\"record\",\"name\":\"Large\",\"doc\":\"" + "x".repeat(1_500_000) + "\",\"fields\":[]}";
 
     @Test
-    void idsOutliveEverythingButTheTopic() throws Exception {
-        ClusterSpec spec = ClusterSpec.combined("schema-storage", 1)
-                .with("offsets.topic.replication.factor", "1")
-                .with("transaction.state.log.num.partitions", "1")
-                .with("log.cleaner.backoff.ms", "100");
-        try (SchemaCluster schemas = SchemaCluster.start(spec)) {
+    void idsOutliveEverythingButTheTopic(@TempDir Path keys) throws Exception {
+        SecureListeners secure = SecureListeners.with(keys.resolve("keys"), Distribution.underTest());
+        try (SchemaCluster schemas = new SchemaCluster(ProcessCluster.start(spec(secure)))) {
             ProcessCluster cluster = schemas.cluster();
-            RestClient registry = schemas.registry(1);
+            var oneBytePerSecond = new ClientQuotaAlteration(
+                    new ClientQuotaEntity(Map.of(ClientQuotaEntity.USER, "broker")),
+                    List.of(
+                            new ClientQuotaAlteration.Op("producer_byte_rate", 1.0),
+                            new ClientQuotaAlteration.Op("consumer_byte_rate", 1.0)));
+            cluster.admin().alterClientQuotas(List.of(oneBytePerSecond)).all().get();
+            secure.createUser(cluster);
+            RestClient registry = schemas.registry(1).basic(SecureListeners.USER, secure.password());
+            Await.until(
+                    "the registry has loaded",
+                    DEADLINE,
+                    () -> registry.get("/subjects").status() == 200);
             assertEquals(40403, registry.get("/schemas/ids/7").errorCode());
             assertFalse(cluster.admin().listTopics().names().get().contains(TOPIC), "A read has created the topic");
 
@@ -95,14 +103,13 @@ final class SchemaStorageIT {
         }
     }
 
-    @Test
-    void brokersOnSaslSslNeedNoAclAndHaveNoQuota(@TempDir Path keys) throws Exception {
-        SecureListeners secure = SecureListeners.with(keys.resolve("keys"), Distribution.underTest());
-        ClusterSpec spec = ClusterSpec.combined("schema-storage-secure", 1);
+    /** The broker reaches {@code _schemas} over SASL_SSL, as the user "broker", whose quota must not apply. */
+    private static ClusterSpec spec(SecureListeners secure) {
+        ClusterSpec spec = ClusterSpec.combined("schema-storage", 1);
         for (var setting : secure.settings().entrySet()) {
             spec = spec.with(setting.getKey(), setting.getValue());
         }
-        spec = spec.with("inter.broker.listener.name", "SEALED")
+        return spec.with("inter.broker.listener.name", "SEALED")
                 .with("sasl.mechanism.inter.broker.protocol", "PLAIN")
                 .with("listener.name.sealed.sasl.enabled.mechanisms", "PLAIN")
                 .with(
@@ -110,32 +117,11 @@ final class SchemaStorageIT {
                         "org.apache.kafka.common.security.plain.PlainLoginModule required"
                                 + " username=broker password=secret user_broker=secret;")
                 .with("offsets.topic.replication.factor", "1")
+                .with("transaction.state.log.num.partitions", "1")
+                .with("log.cleaner.backoff.ms", "100")
+                .with("super.users", "User:ANONYMOUS;User:" + SecureListeners.USER)
                 .with("schema.registry.listener", "127.0.0.1:{port+5}")
                 .with("schema.registry.authentication.listener", "NAMED");
-        try (SchemaCluster schemas = new SchemaCluster(ProcessCluster.start(spec))) {
-            ProcessCluster cluster = schemas.cluster();
-            var oneBytePerSecond = new ClientQuotaAlteration(
-                    new ClientQuotaEntity(Map.of(ClientQuotaEntity.USER, "broker")),
-                    List.of(
-                            new ClientQuotaAlteration.Op("producer_byte_rate", 1.0),
-                            new ClientQuotaAlteration.Op("consumer_byte_rate", 1.0)));
-            cluster.admin().alterClientQuotas(List.of(oneBytePerSecond)).all().get();
-            secure.createUser(cluster);
-            RestClient registry = schemas.registry(1).basic(SecureListeners.USER, secure.password());
-            Await.until(
-                    "the registry has loaded",
-                    DEADLINE,
-                    () -> registry.get("/subjects").status() == 200);
-            assertEquals(1, registry.register("a-value", "AVRO", "\"string\""));
-            assertEquals(2, registry.register("b-value", "AVRO", "\"long\""));
-
-            // A node applies its own appends without fetching them.
-            try (var producer =
-                    new KafkaProducer<>(cluster.client(Map.of()), new StringSerializer(), new StringSerializer())) {
-                send(producer, "orders-value", 7, ORDER);
-            }
-            assertEquals(ORDER, field(registry.get("/schemas/ids/7"), "schema"));
-        }
     }
 
     /** Writes as MirrorMaker does with exactly-once support. The producer's Metadata request creates the topic. */
