@@ -8,7 +8,10 @@ import io.odradek.it.LogTails;
 import io.odradek.it.SideBySide;
 import io.odradek.it.cluster.Await;
 import io.odradek.it.cluster.ProcessCluster;
+import io.odradek.it.migrate.ApacheKafka;
 import io.odradek.it.migrate.MirrorCommands;
+import io.odradek.it.schemas.RegisteredSchemas;
+import io.odradek.it.schemas.SchemaCluster;
 import io.odradek.log.segment.SegmentFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -31,7 +34,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * With the shipped migration settings, compressed topics stay small, and a record that fitted the source topic's size
- * limit is accepted by its copy.
+ * limit is accepted by its copy. Schemas keep their ids, and the switch names the validation that was not copied.
  */
 @ExtendWith(LogTails.class)
 @SideBySide
@@ -44,8 +47,9 @@ final class MirrorCompressionIT {
 
     @Test
     void everyCodecAndSizeLimitIsMirrored() throws Exception {
-        try (var source = ProcessCluster.start(MigrationIT.withAuthorizer("codecs-old", 1));
-                var target = ProcessCluster.start(MigrationIT.withAuthorizer("codecs-new", 1))) {
+        try (var source = ProcessCluster.start(ApacheKafka.spec("codecs-old", 1));
+                var target = ProcessCluster.start(
+                        ApacheKafka.spec("codecs-new", 1).with("schema.registry.listener", "127.0.0.1:{port+5}"))) {
             for (String codec : CODECS) {
                 write(
                         source,
@@ -66,6 +70,12 @@ final class MirrorCompressionIT {
                     Stream.generate(() -> text(1_000, 256)).limit(300).toList());
             // With the batch overhead this record is exactly at the limit, and any codec makes it larger.
             write(source, "full", "none", Map.of(LIMIT, "50072"), List.of(text(50_000, 256)));
+            RegisteredSchemas.populate(source);
+            records.put("_schemas", (long) RegisteredSchemas.RECORDS);
+            records.put(RegisteredSchemas.TOPIC, 1L);
+            // Reading the new registry leaves the topic's creation to the mirror.
+            SchemaCluster schemas = new SchemaCluster(target);
+            schemas.awaitRegistry(1);
 
             MirrorCommands mirror = MirrorCommands.of(source, target);
             try (var maker = mirror.start(mirror.migration(MigrationIT.fileNextTo(target, "mm2.properties"), 1))) {
@@ -82,8 +92,15 @@ final class MirrorCompressionIT {
                 assertTrue(bytes(target, codec) < 1.5 * bytes(source, codec), codec + ": " + bytes(target, codec));
                 assertEquals(limit(source, "large-" + codec), limit(target, "large-" + codec));
             }
-            mirror.switchOver("--topic=full,narrow,huge", "--execute").ok();
+            assertFalse(RegisteredSchemas.isValidated(target), "The mirror has copied the validation");
+            String report = mirror.switchOver(
+                            "--topic=full,narrow,huge,_schemas," + RegisteredSchemas.TOPIC, "--execute")
+                    .ok();
             assertEquals("50072", limit(target, "full"));
+            assertTrue(report.contains(RegisteredSchemas.VALIDATION), report);
+            RegisteredSchemas.enableValidation(target);
+            RegisteredSchemas.assertKept(target);
+            assertEquals(RegisteredSchemas.ID + 1, schemas.registry(1).register("new-value", "AVRO", "\"long\""));
         }
     }
 

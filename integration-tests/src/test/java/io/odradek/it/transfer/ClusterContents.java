@@ -139,8 +139,9 @@ record ClusterContents(SortedSet<String> lines) {
             Await.until("all records are consumed", TransferSteps.TIMEOUT, () -> {
                 for (var record : consumer.poll(Duration.ofMillis(200))) {
                     String at = record.topic() + "-" + record.partition();
+                    boolean compacted = at.startsWith("compacted") || at.startsWith("_schemas");
                     records.put(
-                            at + " " + (at.startsWith("compacted") ? record.key() : record.offset()),
+                            at + " " + (compacted ? record.key() : record.offset()),
                             "%s@%d %d %s=%s %s"
                                     .formatted(
                                             at,

@@ -14,6 +14,7 @@ import io.odradek.it.cluster.NodeProcess;
 import io.odradek.it.cluster.ProcessCluster;
 import io.odradek.it.migrate.ApacheKafka;
 import io.odradek.it.migrate.MigrationDataSet;
+import io.odradek.it.schemas.RegisteredSchemas;
 import io.odradek.log.io.NioDisk;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,6 +48,7 @@ final class ImportIT {
                         TransferSteps.spec("round-last", 1).with(ClusterSpec.Quorum.INITIAL))) {
             ClusterContents.addAccess(first.admin(), true);
             MigrationDataSet.SMALL.populate(first);
+            RegisteredSchemas.populate(first);
             ClusterContents before = ClusterContents.of(first, true);
             assertTrue(TransferSteps.step("export", first, between.node(1), "--survey")
                     .err()
@@ -57,6 +59,9 @@ final class ImportIT {
             TransferSteps.transfer("import", between, last);
             TransferSteps.start(last);
             before.assertSameIn(last, true);
+            assertFalse(RegisteredSchemas.isValidated(last), "Apache Kafka has no such config");
+            RegisteredSchemas.enableValidation(last);
+            RegisteredSchemas.assertKept(last);
             writeMore(last, MigrationDataSet.SMALL);
             assertEquals(files, TransferSteps.files(first));
         }

@@ -129,6 +129,14 @@ final class ClientCutover implements SwitchOperation {
                 outcome.findings().stream()
                         .filter(f -> f.kind() == FindingKind.SETTING || f.kind() == FindingKind.ACL)
                         .toList());
+        // Among them is schema validation, which a broker lists only for the topics that have it.
+        VerificationReport.section(
+                out,
+                "Not copied; set those that you need once the mirror has finished the topic",
+                outcome.topics().stream()
+                        .flatMap(topic -> topic.topicFindings().stream())
+                        .filter(f -> f.kind() == FindingKind.LEFT_OUT)
+                        .toList());
         VerificationReport.section(
                 out,
                 "Left unchanged",
