@@ -23,6 +23,11 @@ public interface SchemaLog {
      */
     CompletableFuture<Chunk> read(long offset);
 
+    /** False while this node has not joined its cluster; calls are then expected to fail. */
+    default boolean isNodeInService() {
+        return true;
+    }
+
     /** The known outcome of an append. */
     sealed interface AppendResult {
         /** The records are committed, with consecutive offsets from the expected end on. */

@@ -240,8 +240,20 @@ final class LogFollower {
         if (first && loaded) {
             warn();
         } else if (first) {
-            calls.after(STARTUP_GRACE_MS, this::warn);
+            warnAfterGrace();
         }
+    }
+
+    /** The registry starts before its node has joined the cluster, which may take any time. */
+    private void warnAfterGrace() {
+        boolean inService = log.isNodeInService();
+        calls.after(STARTUP_GRACE_MS, () -> {
+            if (inService) {
+                warn();
+            } else if (problem != null) {
+                warnAfterGrace();
+            }
+        });
     }
 
     private void warn() {
