@@ -19,7 +19,7 @@ public final class TieredStorageKeys {
             ConfigKey.ofBoolean(
                     "remote.log.storage.default.enable",
                     false,
-                    "Whether new topics get remote.storage.enable=true unless they set it. Existing and internal topics are not affected. Set it on the controllers, or cluster-wide with kafka-configs.sh."));
+                    "Whether new topics get remote.storage.enable=true unless they set it. Existing topics, internal topics and _schemas are not affected. Set it on the controllers, or cluster-wide with kafka-configs.sh."));
 
     public static final ConfigKey<Long> LOCAL_RETENTION_MS = ConfigKey.ofLong(
                     "log.local.retention.ms",

@@ -8,6 +8,7 @@ import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.ConfigResource;
 import io.odradek.controller.image.FeatureLevels;
 import io.odradek.controller.image.PartitionImage;
+import io.odradek.controller.image.SchemasTopic;
 import io.odradek.controller.image.TieringRecords;
 import io.odradek.controller.image.TopicImage;
 import io.odradek.controller.record.MetadataRecords;
@@ -29,9 +30,13 @@ final class TieredTopicRules {
         return TopicKeys.REMOTE_STORAGE.key().in(image.configsOf(ConfigResource.topic(topic)));
     }
 
-    /** Whether a new topic is tiered unless it says otherwise. The default is copied, so it never switches a topic later. */
+    /**
+     * Whether a new topic is tiered unless it says otherwise. The default is copied, so it never switches a topic later.
+     * The schema registry must load while the store is down, also from a topic that a mirror has created.
+     */
     static boolean isTieredByDefault(ClusterImage image, ControllerSettings settings, String topic) {
         return !topic.startsWith(INTERNAL_PREFIX)
+                && !topic.equals(SchemasTopic.NAME)
                 && TopicConfigs.ofController(settings.staticConfigs())
                         .ofThisBroker(image, TieredStorageKeys.DEFAULT_ENABLE);
     }

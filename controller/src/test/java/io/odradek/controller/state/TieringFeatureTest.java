@@ -11,6 +11,7 @@ import io.odradek.controller.image.ConfigResource;
 import io.odradek.controller.image.CoordinatorTopics;
 import io.odradek.controller.image.FeatureLevels;
 import io.odradek.controller.image.PurgeTask;
+import io.odradek.controller.image.SchemasTopic;
 import io.odradek.controller.image.TieringImage;
 import io.odradek.controller.image.TieringRecords;
 import io.odradek.controller.record.MetadataRecords;
@@ -140,7 +141,8 @@ final class TieringFeatureTest {
         cluster.create("new", Map.of("cleanup.policy", "compact"));
         cluster.create("local", Map.of(ENABLE, "false"));
         cluster.create(CoordinatorTopics.GROUPS, Map.of());
-        assertEquals(4, controller.image().topics().size());
+        cluster.create(SchemasTopic.NAME, Map.of("cleanup.policy", "compact"));
+        assertEquals(5, controller.image().topics().size());
         assertEquals(
                 List.of("new"),
                 controller.image().topicIds().keySet().stream()

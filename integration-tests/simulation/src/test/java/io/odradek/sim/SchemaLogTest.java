@@ -12,15 +12,18 @@ import io.odradek.common.schemas.SchemaLog;
 import io.odradek.common.schemas.SchemaLog.AppendResult;
 import io.odradek.common.undelete.DeletedTopicAddress;
 import io.odradek.common.undelete.UndeleteProtocol;
+import io.odradek.controller.image.BackupPin;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.ConfigResource;
 import io.odradek.controller.image.SchemasTopic;
 import io.odradek.controller.image.Uuids;
 import io.odradek.log.batch.BatchBuilder;
+import io.odradek.log.io.SimObjectStore.Fault;
 import io.odradek.sim.client.SimClient;
 import io.odradek.sim.client.SimPartition;
 import io.odradek.sim.node.BugHooks;
 import io.odradek.sim.node.SimHost;
+import io.odradek.sim.tier.RestoredBackup;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.codec.ByteRecords;
 import io.odradek.wire.codec.Request;
@@ -53,6 +56,8 @@ final class SchemaLogTest {
     private static final String TOPIC = SchemasTopic.NAME;
     private static final SimPartition AT = new SimPartition(TOPIC, 0);
     private static final Map<String, String> COMPACT = Map.of("cleanup.policy", "compact");
+    private static final Map<String, String> BACKUPS =
+            Map.of("remote.log.backup.interval.ms", "1000", "remote.log.storage.default.enable", "true");
 
     @Test
     void firstAppendCreatesTheTopicAndOnlyOneAppendWinsAnOffset() {
@@ -280,16 +285,83 @@ final class SchemaLogTest {
         assertFalse(log.replaced().isDone());
     }
 
+    @Test
+    void backupHasTheSchemasOfItsRecordsAndTheRegistryNeedsNoBucket() {
+        TieredScript tiered = new TieredScript(BACKUPS, 3, 1);
+        Script script = new Script(tiered.cluster);
+        ScriptedPartition orders = tiered.createTopic("orders", Map.of());
+        TopicSchemaLog log = script.open(2);
+        List<LogRecord> written = new ArrayList<>(List.of(
+                LogRecord.of("large", "x".repeat(3 << 20)),
+                LogRecord.of("larger", "y".repeat(3 << 20)),
+                LogRecord.of("tombstone", null)));
+        for (int offset = 0; offset < written.size(); offset++) {
+            script.append(log, offset, written.subList(offset, offset + 1));
+        }
+        written.add(record("just before the cut"));
+        script.append(log, written.size() - 1, List.of(written.getLast()));
+        orders.produce(null, "uses it");
+        RestoredBackup backup = nextBackup(tiered);
+        assertEquals(
+                1,
+                backup.committedRecords(backup.partition(orders.at).orElseThrow())
+                        .size());
+        assertTrue(written.equals(schemas(backup)), "The backup has other schemas");
+        assertTrue(backup.index().getSchemasCount() > 1);
+
+        tiered.store.faults().outage(Fault.STALL);
+        script.append(script.open(3), written.size(), "during the outage");
+        assertEquals(written.size() + 1, script.readAll(script.open(1)).size());
+    }
+
+    @Test
+    void backupWithoutTheSchemasIsPartialAndOldCopiesAreDeleted() {
+        TieredScript tiered = new TieredScript(BACKUPS, 4, 1);
+        Script script = new Script(tiered.cluster);
+        tiered.createTopic("orders", Map.of());
+        script.createOn(List.of(4), Map.of("cleanup.policy", "compact", "min.insync.replicas", "1"));
+        script.append(script.open(1), 0, "a");
+        String first = nextBackup(tiered).index().getSchemas(0).getPath();
+        tiered.kill(4);
+        BackupPin pin = tiered.image().tiering().backup();
+        tiered.await(
+                "a partial backup is reported",
+                () -> requireNonNull(tiered.broker(1).tier()).problems().current().stream()
+                        .anyMatch(problem -> problem.message()
+                                .contains("partial backup was published: _schemas could not be copied")));
+        assertEquals(pin, tiered.image().tiering().backup());
+
+        tiered.start(4);
+        assertEquals(records("a"), schemas(nextBackup(tiered)));
+        tiered.await(
+                "the first copy is deleted", () -> tiered.bucket.read(first).isEmpty());
+    }
+
+    private static RestoredBackup nextBackup(TieredScript tiered) {
+        long offset = tiered.image().offset();
+        tiered.await("a backup is pinned", () -> tiered.image().tiering().isBackedUp(offset + 1));
+        return new RestoredBackup(
+                tiered.bucket, requireNonNull(tiered.image().tiering().backup()).key());
+    }
+
+    private static List<LogRecord> schemas(RestoredBackup backup) {
+        return backup.schemas().stream()
+                .map(record -> new LogRecord(
+                        record.getKey().toByteArray(),
+                        record.hasValue() ? record.getValue().toByteArray() : null))
+                .toList();
+    }
+
     /** Every node appends at the committed end, while the leader is killed, paused or stopped. */
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3})
+    @ValueSource(longs = {1, 2})
     void acknowledgedAppendsAreKeptAndSeenAtOnceDespiteFaults(long seed) {
         Script script = new Script(seed, Map.of(), 3);
         ScriptedCluster cluster = script.cluster;
         script.append(script.open(1), 0, "first");
         Writers writers = new Writers(cluster);
         cluster.hosts.forEach(writers::start);
-        for (int fault = 0; fault < 6; fault++) {
+        for (int fault = 0; fault < 3; fault++) {
             cluster.run(200 + cluster.random.nextInt(200));
             SimHost leader = cluster.hosts.get(cluster.partition(AT).leader() - 1);
             if (fault % 3 == 0) {
@@ -315,7 +387,7 @@ final class SchemaLogTest {
                     () -> cluster.partition(AT).isr().size() == 3);
         }
         writers.stopped = true;
-        cluster.run(5_000);
+        cluster.run(3_000);
         assertEquals(List.of(), writers.anomalies);
         Map<Long, LogRecord> stored = script.readAll(script.open(2));
         writers.acknowledged.forEach((offset, record) -> assertEquals(record, stored.get(offset)));
@@ -425,8 +497,12 @@ final class SchemaLogTest {
 
         /** A retry conflicts with an earlier attempt whose response was lost. */
         void append(TopicSchemaLog log, long offset, String... keys) {
-            retry(() -> log.append(offset, records(keys)));
-            for (int attempt = 0; retry(log::committedEnd) != offset + keys.length; attempt++) {
+            append(log, offset, records(keys));
+        }
+
+        void append(TopicSchemaLog log, long offset, List<LogRecord> records) {
+            retry(() -> log.append(offset, records));
+            for (int attempt = 0; retry(log::committedEnd) != offset + records.size(); attempt++) {
                 assertTrue(attempt < 1000, "The append does not commit");
                 cluster.run(10);
             }

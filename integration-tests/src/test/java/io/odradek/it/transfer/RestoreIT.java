@@ -11,6 +11,7 @@ import io.odradek.it.cluster.ClusterSpec;
 import io.odradek.it.cluster.Command;
 import io.odradek.it.cluster.ProcessCluster;
 import io.odradek.it.oracle.TopicReader;
+import io.odradek.it.schemas.RegisteredSchemas;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -96,6 +97,7 @@ final class RestoreIT {
                     cluster.node(1),
                     variables + manual.commands("Nodes on several machines").getFirst());
             assertTrue(first.contains("the records of untiered: it was not tiered, and comes back empty"), first);
+            assertTrue(first.contains("records of _schemas: " + RegisteredSchemas.RECORDS), first);
             manual.commands("Nodes on one machine").forEach(command -> manual.run(variables + command));
             TransferSteps.start(cluster);
 
@@ -140,6 +142,7 @@ final class RestoreIT {
             assertEquals(INPUTS, committed(cluster, "transformers", INPUT));
             assertOutput(cluster, INPUTS);
             checkContent(cluster);
+            RegisteredSchemas.assertKept(cluster);
 
             assertFalse(files("restored-once").isEmpty());
             List<String> inherited = files(source.clusterId());
@@ -157,6 +160,7 @@ final class RestoreIT {
         cluster.createTopic(INPUT.topic(), 1, 3, TIERED);
         cluster.createTopic("output", 2, 3, TIERED);
         cluster.createTopic(UNTIERED.topic(), 1, 3, Map.of());
+        RegisteredSchemas.populate(cluster);
         admin.createAcls(List.of(ACL)).all().get();
         var scram = new ScramCredentialInfo(ScramMechanism.SCRAM_SHA_256, 4096);
         admin.alterUserScramCredentials(List.of(new UserScramCredentialUpsertion("anna", scram, "secret")))

@@ -19,10 +19,16 @@ public record BackupKey(String directory, long id, String name) {
     public static final String PARTIAL = "partial";
 
     private static final int DIGITS = 20;
-    private static final Pattern KEY = Pattern.compile("(.+/backups/)(00\\d{18})/(complete|partial|part-\\d{1,10})");
+    private static final Pattern KEY =
+            Pattern.compile("(.+/backups/)(00\\d{18})/(complete|partial|(?:part|schemas)-\\d{1,10})");
 
     public static BackupKey part(String directory, long id, int brokerId) {
         return new BackupKey(directory, id, "part-" + brokerId);
+    }
+
+    /** @param index counts the objects of the backup's copy of {@code _schemas} */
+    public static BackupKey schemas(String directory, long id, int index) {
+        return new BackupKey(directory, id, "schemas-" + index);
     }
 
     /** Returns empty for any key that this class does not produce. */

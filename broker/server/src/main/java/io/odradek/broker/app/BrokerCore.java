@@ -127,7 +127,7 @@ public final class BrokerCore {
     private final ApiHandlerFactory.ControllerClients controllers;
     private final HandlerRegistry handlers;
     private volatile Supplier<SchemaServiceStatus> schemaStatus = () -> SchemaServiceStatus.IDLE;
-    private @Nullable BrokerSession session;
+    private volatile @Nullable BrokerSession session;
 
     /**
      * The identity stored in the formatted directories: the cluster id, and the directory ids in configuration order.
@@ -270,7 +270,7 @@ public final class BrokerCore {
     }
 
     private BrokerBackups openBackups(TierServices services) {
-        var sources = new BackupSources(replicas, transactions, groups, shareCoordinators);
+        var sources = new BackupSources(replicas, transactions, groups, shareCoordinators, this::openSchemaLog);
         var opened = new BrokerBackups(services, sources, incarnationId, config.get(TieredStorageKeys.BACKUP_SECRET));
         view.addListener(opened);
         return opened;
@@ -348,7 +348,7 @@ public final class BrokerCore {
                 .asInternal();
     }
 
-    /** Opens {@code _schemas} for a schema registry. Does not block; any thread may call it, also before {@link #start}. */
+    /** Opens {@code _schemas} for a schema registry or a backup. Does not block; any thread may call it, also before {@link #start}. */
     public TopicSchemaLog openSchemaLog() {
         var creator = new SchemasTopicCreator(
                 internalContext(),
@@ -366,7 +366,8 @@ public final class BrokerCore {
                 config.suspectTimeoutMs(),
                 env.limits().heapBytes(),
                 creator::create,
-                creator::controllerOffset));
+                creator::controllerOffset,
+                () -> session != null && isInService()));
     }
 
     private SharePartitionManager openSharePartitions(ApiHandlerFactory.ControllerClients controllerClients) {

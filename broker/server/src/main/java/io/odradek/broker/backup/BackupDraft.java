@@ -10,6 +10,7 @@ import io.odradek.controller.image.ImageDelta;
 import io.odradek.controller.image.PartitionImage;
 import io.odradek.controller.image.RemoteLogHead;
 import io.odradek.controller.image.RemoteLogId;
+import io.odradek.controller.image.SchemasTopic;
 import io.odradek.controller.image.TopicImage;
 import io.odradek.controller.image.Uuids;
 import io.odradek.wire.backup.BackupFormat;
@@ -32,7 +33,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Collects the content of one backup: the metadata at the cut, the brokers' parts, and for each tiered partition the
+ * Collects the content of one backup: the metadata at the cut, the brokers' parts, the schemas, and for each tiered partition the
  * first head that reaches its cut. A partition that does not get there is backed up as far as it was uploaded. Pure.
  */
 final class BackupDraft {
@@ -64,6 +65,7 @@ final class BackupDraft {
 
     private final ClusterImage image;
     private final List<BackupPartRef> parts = new ArrayList<>();
+    private final List<BackupPartRef> schemas = new ArrayList<>();
     private final Set<String> coordinators = new HashSet<>();
     private final Map<RemoteLogId, PartitionCut> cuts = new HashMap<>();
     private final Set<RemoteLogId> waiting = new LinkedHashSet<>();
@@ -90,6 +92,10 @@ final class BackupDraft {
         }
         for (UUID id : new TreeMap<>(image.topicIds()).values()) {
             TopicImage topic = image.topic(id).orElseThrow();
+            if (topic.name().equals(SchemasTopic.NAME)) {
+                // It is copied even if it is tiered, because its own cut may precede those of other partitions.
+                continue;
+            }
             boolean hasOffsets = topic.name().equals(CoordinatorTopics.GROUPS)
                     || topic.name().equals(CoordinatorTopics.SHARES);
             boolean uploads = uploads(image, id);
@@ -106,6 +112,15 @@ final class BackupDraft {
                 }
             }
         }
+    }
+
+    void addSchemas(List<BackupPartRef> objects) {
+        schemas.addAll(objects);
+    }
+
+    /** After a restore without the schemas, their ids would be assigned again. */
+    void onSchemasFailed(String reason) {
+        addObstacle(SchemasTopic.NAME + " could not be copied: " + reason, true);
     }
 
     /** Whether the topic's new records get into the bucket. If not, they are outside of the cut by the operator's choice. */
@@ -222,7 +237,7 @@ final class BackupDraft {
         return !waiting.isEmpty();
     }
 
-    /** Whether it has all group offsets, and no transaction can be half visible. */
+    /** Whether it has all group offsets and schemas, and no transaction can be half visible. */
     boolean isComplete() {
         return complete;
     }
@@ -234,6 +249,10 @@ final class BackupDraft {
 
     List<BackupPartRef> parts() {
         return parts;
+    }
+
+    List<BackupPartRef> schemas() {
+        return schemas;
     }
 
     List<BackupPartition> partitions() {

@@ -47,6 +47,7 @@ final class BackupIndexBuilder {
                 .addAllBrokers(new TreeSet<>(image.brokers().keySet()))
                 .addAllPartitions(draft.partitions())
                 .addAllParts(draft.parts())
+                .addAllSchemas(draft.schemas())
                 .addAllDefects(draft.isComplete() ? List.of() : draft.obstacles())
                 .addAllAdoptedDirectories(adoptedDirectories(image, root));
         image.deletedTopics().allRetained().forEach(topic -> index.addDeletedTopics(topic.name()));

@@ -7,10 +7,13 @@ import io.odradek.controller.image.BackupPin;
 import io.odradek.controller.image.BrokerImage;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.ImageDelta;
+import io.odradek.controller.image.SchemasTopic;
+import io.odradek.controller.image.TopicImage;
 import io.odradek.log.shard.Shard;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.backup.BackupFormat;
 import io.odradek.wire.backup.BackupKey;
+import io.odradek.wire.control.backup.BackupPartRef;
 import io.odradek.wire.control.tiering.BackupAttempt;
 import io.odradek.wire.control.tiering.BackupPhase;
 import io.odradek.wire.control.tiering.BeginBackup;
@@ -21,7 +24,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -29,8 +34,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The housekeeper's work for one backup: it begins the attempt, follows the participants through the cut, waits for the
- * uploads, and publishes the index. Confined to the control event loop.
+ * The housekeeper's work for one backup: it begins the attempt, follows the participants through the cut, copies the
+ * schemas, waits for the uploads, and publishes the index. Confined to the control event loop.
  */
 final class BackupRun {
 
@@ -49,6 +54,7 @@ final class BackupRun {
     record Limits(int holdMs, long uploadWaitMs, boolean bestEffort) {}
 
     private final TierServices services;
+    private final BackupSources sources;
     private final BackupIndexBuilder indexes;
     private final Limits limits;
     private final Consumer<String> onEnd;
@@ -59,14 +65,21 @@ final class BackupRun {
     private BackupAttempt attempt = BackupAttempt.getDefaultInstance();
 
     private @Nullable BackupDraft draft;
+    private @Nullable CompletableFuture<List<BackupPartRef>> schemas;
     private Shard.@Nullable Timer deadline;
     private boolean awaitingUploads;
     private boolean published;
     private boolean ended;
 
     /** @param onEnd receives what the backup lacks or why it was abandoned; empty on success */
-    BackupRun(TierServices services, BackupIndexBuilder indexes, Limits limits, Consumer<String> onEnd) {
+    BackupRun(
+            TierServices services,
+            BackupSources sources,
+            BackupIndexBuilder indexes,
+            Limits limits,
+            Consumer<String> onEnd) {
         this.services = services;
+        this.sources = sources;
         this.indexes = indexes;
         this.limits = limits;
         this.onEnd = onEnd;
@@ -136,10 +149,7 @@ final class BackupRun {
         BackupDraft current = Objects.requireNonNull(draft);
         if (index == attempt.getParticipantsCount()) {
             current.onPartsRead(attempt.getProblem());
-            awaitingUploads = true;
-            setDeadline(limits.uploadWaitMs, this::onUploadTimeout);
-            current.update(services.view().current());
-            checkUploads();
+            copySchemas(current);
             return;
         }
         String key = BackupKey.part(current.directory(), attempt.getId(), attempt.getParticipants(index))
@@ -155,6 +165,43 @@ final class BackupRun {
             read.ifPresent(current::add);
             readPart(index + 1);
         });
+    }
+
+    private void copySchemas(BackupDraft current) {
+        Optional<UUID> topic = schemasTopic(services.view().current());
+        if (!topic.equals(schemasTopic(current.image()))) {
+            current.onSchemasFailed("it was created or deleted during the cut");
+        } else if (topic.isPresent()) {
+            setDeadline(STORE_TIMEOUT_MS, () -> end("copying _schemas timed out"));
+            schemas = SchemasBackup.start(services, sources.schemaLog().get(), current.directory(), attempt.getId());
+            // The copy completes on the control event loop.
+            then(schemas.handle((objects, failure) -> onSchemas(current, objects, failure)), this::awaitUploads);
+            return;
+        }
+        awaitUploads(current);
+    }
+
+    private static BackupDraft onSchemas(
+            BackupDraft current, List<BackupPartRef> objects, @Nullable Throwable failure) {
+        if (failure == null) {
+            current.addSchemas(objects);
+        } else {
+            Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+            current.onSchemasFailed(
+                    String.valueOf(Objects.requireNonNullElse(cause, failure).getMessage()));
+        }
+        return current;
+    }
+
+    private static Optional<UUID> schemasTopic(ClusterImage image) {
+        return image.topic(SchemasTopic.NAME).map(TopicImage::id);
+    }
+
+    private void awaitUploads(BackupDraft current) {
+        awaitingUploads = true;
+        setDeadline(limits.uploadWaitMs, this::onUploadTimeout);
+        current.update(services.view().current());
+        checkUploads();
     }
 
     private void checkUploads() {
@@ -252,6 +299,9 @@ final class BackupRun {
     void cancel() {
         ended = true;
         calls.forEach(TieringCommitClient.Call::cancel);
+        if (schemas != null) {
+            schemas.cancel(false);
+        }
         if (deadline != null) {
             deadline.cancel();
         }

@@ -38,6 +38,7 @@ final class BackupScheduler {
     private static final long UPLOAD_WAIT_MAX_MS = TimeUnit.MINUTES.toMillis(16);
 
     private final TierServices services;
+    private final BackupSources sources;
     private final BackupIndexBuilder indexes;
 
     private @Nullable BackupRun run;
@@ -49,8 +50,9 @@ final class BackupScheduler {
     private long intervalMs;
 
     /** @param secret {@code remote.log.backup.secret}; blank if there is none */
-    BackupScheduler(TierServices services, String secret) {
+    BackupScheduler(TierServices services, BackupSources sources, String secret) {
         this.services = services;
+        this.sources = sources;
         this.indexes = new BackupIndexBuilder(secret, services.random());
     }
 
@@ -90,7 +92,7 @@ final class BackupScheduler {
                 (int) doubled(HOLD_FIRST_MS, failures, HOLD_MAX_MS),
                 Math.max(intervalMs, doubled(UPLOAD_WAIT_MIN_MS, failures - TRANSIENT_FAILURES, UPLOAD_WAIT_MAX_MS)),
                 failures >= TRANSIENT_FAILURES);
-        BackupRun begun = new BackupRun(services, indexes, limits, this::onEnd);
+        BackupRun begun = new BackupRun(services, sources, indexes, limits, this::onEnd);
         run = begun;
         begun.start();
     }

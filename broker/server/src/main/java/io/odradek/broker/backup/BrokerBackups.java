@@ -20,7 +20,7 @@ public final class BrokerBackups implements MetadataListener {
     public BrokerBackups(TierServices services, BackupSources sources, UUID incarnationId, String secret) {
         this.services = services;
         this.participant = new BackupParticipant(services, sources, incarnationId);
-        this.scheduler = new BackupScheduler(services, secret);
+        this.scheduler = new BackupScheduler(services, sources, secret);
     }
 
     @Override

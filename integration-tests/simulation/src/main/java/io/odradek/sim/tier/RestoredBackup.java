@@ -21,6 +21,7 @@ import io.odradek.wire.backup.BackupFormat;
 import io.odradek.wire.control.backup.BackupIndex;
 import io.odradek.wire.control.backup.BackupPart;
 import io.odradek.wire.control.backup.BackupPartition;
+import io.odradek.wire.control.backup.SchemaRecords;
 import io.odradek.wire.control.metadata.MetadataRecord;
 import io.odradek.wire.coordinator.CoordinatorRecord;
 import io.odradek.wire.coordinator.OffsetCommitKey;
@@ -69,10 +70,19 @@ public final class RestoredBackup {
                 .findFirst();
     }
 
+    /** Its copy of {@code _schemas}. */
+    public List<SchemaRecords.Record> schemas() {
+        return index.getSchemasList().stream()
+                .flatMap(ref ->
+                        BackupFormat.decode(read(ref.getPath()), SchemaRecords.parser()).getRecordsList().stream())
+                .toList();
+    }
+
     /** The keys of its parts, manifests and objects. */
     public Set<String> keys() {
         Set<String> keys = new HashSet<>();
         index.getPartsList().forEach(part -> keys.add(part.getPath()));
+        index.getSchemasList().forEach(object -> keys.add(object.getPath()));
         index.getPartitionsList().forEach(entry -> keys.addAll(keys(entry)));
         keys.forEach(this::read);
         return keys;

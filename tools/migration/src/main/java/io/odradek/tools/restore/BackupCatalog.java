@@ -10,6 +10,7 @@ import io.odradek.wire.control.backup.BackupIndex;
 import io.odradek.wire.control.backup.BackupPart;
 import io.odradek.wire.control.backup.BackupPartRef;
 import io.odradek.wire.control.backup.CoordinatorSnapshot;
+import io.odradek.wire.control.backup.SchemaRecords;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -110,13 +111,24 @@ record BackupCatalog(ObjectStore store) {
     List<CoordinatorSnapshot> coordinators(BackupIndex index) {
         List<CoordinatorSnapshot> snapshots = new ArrayList<>();
         for (BackupPartRef ref : index.getPartsList()) {
-            ByteBuffer bytes = get(ref.getPath());
-            snapshots.addAll(decode(ref.getPath(), bytes, BackupPart.parser()).getCoordinatorsList());
-            if (BackupFormat.checksum(bytes) != ref.getChecksum()) {
-                throw corrupt(ref.getPath(), "it belongs to another backup");
-            }
+            snapshots.addAll(read(ref, BackupPart.parser()).getCoordinatorsList());
         }
         return snapshots;
+    }
+
+    List<SchemaRecords.Record> schemas(BackupIndex index) {
+        return index.getSchemasList().stream()
+                .flatMap(ref -> read(ref, SchemaRecords.parser()).getRecordsList().stream())
+                .toList();
+    }
+
+    private <M> M read(BackupPartRef ref, Parser<M> parser) {
+        ByteBuffer bytes = get(ref.getPath());
+        M message = decode(ref.getPath(), bytes, parser);
+        if (BackupFormat.checksum(bytes) != ref.getChecksum()) {
+            throw corrupt(ref.getPath(), "it belongs to another backup");
+        }
+        return message;
     }
 
     /** Whether any key under the prefix matches. */

@@ -240,7 +240,7 @@ public final class ClusterRestore implements AutoCloseable {
             }
         }
         for (NodeRestore node : unfilled) {
-            node.writeCoordinatorLogs(plan, groups);
+            node.writeLocalLogs(plan, groups);
             node.format(plan);
         }
     }

@@ -15,17 +15,16 @@ import io.odradek.log.partition.PartitionLog;
 import io.odradek.tools.cli.CommandException;
 import io.odradek.tools.transfer.NodeFiles;
 import io.odradek.wire.backup.BackupKey;
-import io.odradek.wire.coordinator.CoordinatorRecord;
 import io.odradek.wire.offline.OfflineQuorum;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Consumer;
 
 /**
  * Fills one node's directories, in an order that is safe to interrupt at any point. Each directory first gets
@@ -144,12 +143,13 @@ record NodeRestore(Disk disk, TargetNode node) {
         }
     }
 
-    void writeCoordinatorLogs(RestorePlan plan, RestoredGroups groups) throws IOException {
+    /** Writes this node's replicas of the coordinators' topics and of {@code _schemas}. */
+    void writeLocalLogs(RestorePlan plan, RestoredGroups groups) throws IOException {
         List<Path> logDirs = node.storage().dataDirectories();
         int written = 0;
         for (RestorePlan.Topic topic : plan.topics().values()) {
             for (int partition = 0; partition < topic.replicas().size(); partition++) {
-                Collection<CoordinatorRecord> records = groups.recordsOf(topic.name(), partition);
+                List<Consumer<BatchBuilder>> records = records(plan, groups, topic.name(), partition);
                 if (!records.isEmpty() && topic.replicas().get(partition).contains(node.id())) {
                     Path directory = logDirs.get(written++ % logDirs.size()).resolve(topic.name() + "-" + partition);
                     writeLog(directory, topic.id(), records, plan);
@@ -158,8 +158,26 @@ record NodeRestore(Disk disk, TargetNode node) {
         }
     }
 
+    /** Each element adds one record to a batch. */
+    private static List<Consumer<BatchBuilder>> records(
+            RestorePlan plan, RestoredGroups groups, String topic, int partition) {
+        long timeMs = plan.backup().index().getTimeMs();
+        if (plan.backup().hasCopyOf(topic)) {
+            return plan.backup().schemas().stream()
+                    .<Consumer<BatchBuilder>>map(record -> batch -> batch.add(
+                            timeMs,
+                            record.getKey().asReadOnlyByteBuffer(),
+                            record.hasValue() ? record.getValue().asReadOnlyByteBuffer() : null))
+                    .toList();
+        }
+        return groups.recordsOf(topic, partition).stream()
+                .<Consumer<BatchBuilder>>map(
+                        record -> batch -> batch.add(timeMs, record.keyBytes(), record.valueBytes()))
+                .toList();
+    }
+
     /** All replicas get the same bytes. */
-    private void writeLog(Path directory, UUID topicId, Collection<CoordinatorRecord> records, RestorePlan plan)
+    private void writeLog(Path directory, UUID topicId, List<Consumer<BatchBuilder>> records, RestorePlan plan)
             throws IOException {
         long timeMs = plan.backup().index().getTimeMs();
         PartitionLog log = PartitionLog.create(disk, directory, topicId, LogConfig.DEFAULT, OpenInfo.UNKNOWN, timeMs);
@@ -167,8 +185,7 @@ record NodeRestore(Disk disk, TargetNode node) {
             for (var remaining = records.iterator(); remaining.hasNext(); ) {
                 var batch = new BatchBuilder().baseOffset(log.logEndOffset()).leaderEpoch(plan.leaderEpoch());
                 while (remaining.hasNext() && batch.sizeInBytes() < BATCH_BYTES) {
-                    CoordinatorRecord record = remaining.next();
-                    batch.add(timeMs, record.keyBytes(), record.valueBytes());
+                    remaining.next().accept(batch);
                 }
                 if (log.appendAsFollower(batch.build(), timeMs) instanceof AppendOutcome.Rejected rejected) {
                     throw new CommandException("Failed to write %s: %s".formatted(directory, rejected.message()));

@@ -60,7 +60,7 @@ record RestoreReport(PrintWriter out, RestorePlan plan, RestoredGroups groups, b
         section("Restored", restored(index));
         section("Not restored", notRestored(index));
         section(
-                "The backup is partial: transactions may be half visible, and group offsets missing",
+                "The backup is partial: transactions may be half visible, and group offsets or schemas missing",
                 index.getDefectsList());
         section(
                 "Notes",
@@ -89,7 +89,7 @@ record RestoreReport(PrintWriter out, RestorePlan plan, RestoredGroups groups, b
     private List<String> restored(BackupIndex index) {
         List<RemoteLogRestore.Survey> surveys =
                 plan.backup().logs().stream().map(VerifiedBackup.Log::survey).toList();
-        return List.of(
+        List<String> lines = new ArrayList<>(List.of(
                 "topics: %d, tiered partitions: %d, objects: %d, bytes: %d"
                         .formatted(
                                 userTopics().count(),
@@ -110,7 +110,11 @@ record RestoreReport(PrintWriter out, RestorePlan plan, RestoredGroups groups, b
                                 index.getRecordsList().stream()
                                         .filter(MetadataRecord::hasClientQuota)
                                         .count(),
-                                hasSecrets ? index.getSecretDescriptionsCount() : 0));
+                                hasSecrets ? index.getSecretDescriptionsCount() : 0)));
+        if (plan.backup().hasCopyOf(VerifiedBackup.SCHEMAS_TOPIC)) {
+            lines.add("records of _schemas: " + plan.backup().schemas().size());
+        }
+        return lines;
     }
 
     private Stream<RestorePlan.Topic> userTopics() {
@@ -119,7 +123,9 @@ record RestoreReport(PrintWriter out, RestorePlan plan, RestoredGroups groups, b
 
     private List<String> notRestored(BackupIndex index) {
         List<String> lines = new ArrayList<>();
-        userTopics().forEach(topic -> addMissingRecords(topic, lines));
+        userTopics()
+                .filter(topic -> !plan.backup().hasCopyOf(topic.name()))
+                .forEach(topic -> addMissingRecords(topic, lines));
         index.getDeletedTopicsList()
                 .forEach(name -> lines.add("the deleted topic " + name + ": it cannot be undeleted"));
         if (!hasSecrets) {
@@ -162,8 +168,9 @@ record RestoreReport(PrintWriter out, RestorePlan plan, RestoredGroups groups, b
             notes.add("the number of brokers differs, so replicas are assigned in turn, without regard to racks");
         }
         if (userTopics()
-                .anyMatch(
-                        topic -> topic.name().equals("_schemas") && topic.logs().isEmpty())) {
+                .anyMatch(topic -> topic.name().equals(VerifiedBackup.SCHEMAS_TOPIC)
+                        && topic.logs().isEmpty()
+                        && !plan.backup().hasCopyOf(topic.name()))) {
             notes.add("_schemas comes back empty: import the schemas with their ids before any client registers one,"
                     + " or the ids in the restored records will name other schemas");
         }

@@ -12,6 +12,7 @@ import io.odradek.wire.backup.BackupKey;
 import io.odradek.wire.control.backup.BackupIndex;
 import io.odradek.wire.control.backup.BackupPartition;
 import io.odradek.wire.control.backup.CoordinatorSnapshot;
+import io.odradek.wire.control.backup.SchemaRecords;
 import io.odradek.wire.control.metadata.MetadataBatch;
 import io.odradek.wire.control.metadata.MetadataRecord;
 import java.time.Instant;
@@ -28,9 +29,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * A backup whose index, parts and manifests are readable, and whose objects all exist.
  *
+ * @param schemas the records of {@code _schemas}
  * @param logs in the order of the index's partitions
  */
-record VerifiedBackup(BackupIndex index, List<CoordinatorSnapshot> coordinators, List<Log> logs) {
+record VerifiedBackup(
+        BackupIndex index, List<CoordinatorSnapshot> coordinators, List<SchemaRecords.Record> schemas, List<Log> logs) {
+
+    static final String SCHEMAS_TOPIC = "_schemas";
 
     /** Partitions that are read or written at a time. */
     private static final int CONCURRENCY = 8;
@@ -87,7 +92,8 @@ record VerifiedBackup(BackupIndex index, List<CoordinatorSnapshot> coordinators,
 
     private static VerifiedBackup verify(BackupCatalog catalog, BackupIndex index) {
         List<CoordinatorSnapshot> coordinators = catalog.coordinators(index);
-        return new VerifiedBackup(index, coordinators, inParallel(index.getPartitionsList(), partition -> {
+        List<SchemaRecords.Record> schemas = catalog.schemas(index);
+        return new VerifiedBackup(index, coordinators, schemas, inParallel(index.getPartitionsList(), partition -> {
             var restore = new RemoteLogRestore(
                     catalog.store(),
                     new RemotePartition(MetadataRecordFactory.id(partition.getTopicId()), partition.getPartition()),
@@ -96,6 +102,11 @@ record VerifiedBackup(BackupIndex index, List<CoordinatorSnapshot> coordinators,
                     partition.getEndOffset());
             return new Log(partition, restore, restore.verify());
         }));
+    }
+
+    /** Whether the backup has its own copy of that topic, which is restored to the brokers' disks. */
+    boolean hasCopyOf(String topic) {
+        return topic.equals(SCHEMAS_TOPIC) && index.getSchemasCount() > 0;
     }
 
     /** Keeps the order, and stops at the first failure. */

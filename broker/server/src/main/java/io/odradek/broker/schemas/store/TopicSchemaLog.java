@@ -28,6 +28,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -49,6 +50,7 @@ public final class TopicSchemaLog implements SchemaLog, AutoCloseable {
      * @param leaseMs the duration of a broker's controller lease
      * @param createTopic starts creating the topic, and returns why the previous attempt failed, or an empty string
      * @param controllerOffset requests the active controller's metadata offset
+     * @param inService whether the broker has joined its cluster
      */
     public record Context(
             Shard loop,
@@ -60,7 +62,8 @@ public final class TopicSchemaLog implements SchemaLog, AutoCloseable {
             long leaseMs,
             long heapBytes,
             Supplier<String> createTopic,
-            Supplier<CompletableFuture<Long>> controllerOffset) {}
+            Supplier<CompletableFuture<Long>> controllerOffset,
+            BooleanSupplier inService) {}
 
     private final Context context;
     private final Shard loop;
@@ -120,6 +123,11 @@ public final class TopicSchemaLog implements SchemaLog, AutoCloseable {
                                         "the topic was deleted. Restore it from a backup, or create it with --partitions 1"
                                                 + " --config cleanup.policy=compact to start without schemas")
                                 : Optional.empty());
+    }
+
+    @Override
+    public boolean isNodeInService() {
+        return context.inService().getAsBoolean();
     }
 
     @Override
