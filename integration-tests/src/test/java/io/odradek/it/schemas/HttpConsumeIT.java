@@ -19,6 +19,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.gson.JsonObject;
 import io.odradek.it.LogTails;
 import io.odradek.it.SideBySide;
+import io.odradek.it.Soak;
 import io.odradek.it.cluster.Await;
 import io.odradek.it.cluster.ClusterSpec;
 import io.odradek.it.cluster.Command;
@@ -34,6 +35,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.NewPartitions;
@@ -88,9 +92,6 @@ final class HttpConsumeIT {
                 1,
                 Map.of("remote.storage.enable", "true", "local.retention.ms", "0", "segment.ms", "1000"));
         write("tiered", 1, 0, 3);
-        RestClient idle = instance(proxy, "idle", "'name':'one'," + AUTOMATIC);
-        post(idle, "/subscription", "{'topics':['tiered']}");
-        assertEquals(numbers(0, 3), poll(idle, 3));
     }
 
     @AfterAll
@@ -380,8 +381,13 @@ final class HttpConsumeIT {
     }
 
     @Test
-    @Order(Integer.MAX_VALUE - 1)
-    void idleInstanceExpiresAndTieredRecordsAreRead() throws Exception {
+    @Soak // automaticCommitsCoverOnlyReturnedRecords closes an instance without waiting for the timeout.
+    void idleInstanceExpires() throws Exception {
+        cluster.createTopic("brief", 1, 1, Map.of());
+        write("brief", 1, 0, 3);
+        RestClient idle = instance(proxy, "idle", "'name':'one'," + AUTOMATIC);
+        post(idle, "/subscription", "{'topics':['brief']}");
+        assertEquals(numbers(0, 3), poll(idle, 3));
         Await.until(
                 "the idle instance has left its group",
                 WAIT,
@@ -389,7 +395,24 @@ final class HttpConsumeIT {
                         .allMatch(group -> group.members().isEmpty()));
         assertError(40403, "20000 ms", proxy.get("/consumers/idle/instances/one/records"));
         assertEquals(Map.of(0, 3L), committed("idle"));
+    }
 
+    @Test
+    void aPollWaitsForFetchMinBytes() throws Exception {
+        cluster.createTopic("trickle", 1, 1, Map.of());
+        write("trickle", 1, 0, 2);
+        RestClient consumer = instance(proxy, "trickle", "'fetch.min.bytes':3," + MANUAL);
+        post(consumer, "/assignments", "{'partitions':[{'topic':'trickle','partition':0}]}");
+        var poll = CompletableFuture.supplyAsync(() -> consumer.get("/records?timeout=50000"));
+        assertThrows(TimeoutException.class, () -> poll.get(1, TimeUnit.SECONDS));
+        write("trickle", 1, 2, 3);
+        assertEquals(numbers(0, 3), recordValues(poll.get().ok()));
+        assertEquals(204, consumer.delete("").status());
+    }
+
+    @Test
+    @Order(Integer.MAX_VALUE - 1)
+    void tieredRecordsAreRead() throws Exception {
         write("tiered", 1, 3, 4);
         TopicPartition partition = new TopicPartition("tiered", 0);
         Await.until(
@@ -402,10 +425,16 @@ final class HttpConsumeIT {
                                 .offset()
                         >= 3);
         assertEquals("[0, 1, 2, 3] 4", page(proxy.get("/topics/tiered/partitions/0/records?format=string")));
+        try (var tail = new TailClient(proxy, "/topics/tiered/tail?offset=earliest", "")) {
+            for (int i = 0; i < 4; i++) {
+                assertEquals(i, tail.next("message").get("offset").getAsInt());
+            }
+        }
     }
 
     @Test
     @Order(Integer.MAX_VALUE)
+    @Soak // tailFollowsNewPartitionsAndEndsWithItsTopic covers tails without a failover.
     void tailResumesOnAnotherNodeAcrossAFailover() throws Exception {
         cluster.createTopic("wide", 24, 3, Map.of());
         write("wide", 24, 0, 600);
