@@ -51,6 +51,8 @@ final class HttpProduceIT {
     private final SchemaCluster cluster = SchemaCluster.start(ClusterSpec.combined("http-produce", 1)
             .with("offsets.topic.replication.factor", "1")
             .with("auto.create.topics.enable", "true")
+            .with("group.initial.rebalance.delay.ms", "0")
+            .with("offsets.topic.num.partitions", "1")
             .with("num.partitions", "2"));
     private final RestClient proxy = cluster.proxy(1);
     private final String v3 = "/v3/clusters/" + cluster.cluster().clusterId();
@@ -367,6 +369,48 @@ final class HttpProduceIT {
                 response);
         assertError(400, "Two entries", proxy.post(path, "{\"entries\":[{\"id\":\"a\"},{\"id\":\"a\"}]}"));
         assertJson("{'beginning_offset':0,'end_offset':1}", proxy.get("/topics/batched/partitions/0/offsets"));
+    }
+
+    /** The requests of a client that was written for Confluent's proxy, with its headers. */
+    @Test
+    void everyFormatRoundTripsThroughAConsumerInstance() throws Exception {
+        record Case(String format, String schemas, String key, String value) {}
+        String proto = new JsonPrimitive("syntax=\"proto3\"; message Note { string text = 1; }").toString();
+        String v2 = "application/vnd.kafka.v2+json";
+        RestClient control = proxy.header("Content-Type", v2).header("Accept", v2);
+        for (Case each : List.of(
+                new Case("binary", "", "null", "'S2Fma2E='"),
+                new Case("json", "", "'k'", "{'a':[1]}"),
+                new Case(
+                        "avro",
+                        "'key_schema':" + quoted("{'name':'id','type':'int'}") + ",'value_schema':" + ORDER + ",",
+                        "1",
+                        "{'id':7}"),
+                new Case("protobuf", "'value_schema':" + proto + ",", "null", "{'text':'x'}"),
+                new Case(
+                        "jsonschema",
+                        "'value_schema':" + quoted("{'type':'object','properties':{'a':{'type':'string'}}}") + ",",
+                        "null",
+                        "{'a':'x'}"))) {
+            String topic = "trip-" + each.format();
+            String type = "application/vnd.kafka." + each.format() + ".v2+json";
+            String fields = "'key':" + each.key() + ",'value':" + each.value() + ",'partition':0";
+            proxy.header("Content-Type", type)
+                    .header("Accept", v2 + ", application/vnd.kafka+json, application/json")
+                    .post(
+                            "/topics/" + topic,
+                            ConsumerCalls.json("{" + each.schemas() + "'records':[{" + fields + "}]}"))
+                    .ok();
+            String options = "{'name':'one','format':'" + each.format() + "','auto.offset.reset':'earliest'}";
+            control.post("/consumers/" + topic, ConsumerCalls.json(options)).ok();
+            String instance = "/consumers/" + topic + "/instances/one";
+            ConsumerCalls.post(control, instance + "/subscription", "{'topics':['" + topic + "']}");
+            Response records = proxy.header("Accept", type).get(instance + "/records?timeout=30000&max_bytes=300000");
+            assertJson("[{'topic':'" + topic + "'," + fields + ",'offset':0}]", records);
+            assertEquals(type, records.headers().firstValue("Content-Type").orElseThrow());
+            control.send("POST", instance + "/offsets", null).ok();
+            assertEquals(204, control.delete(instance).status());
+        }
     }
 
     private void create(String topic, int partitions) throws Exception {

@@ -48,7 +48,7 @@ final class OpenApiDocumentTest {
                 _ -> {
                     throw new AssertionError("No client is needed");
                 },
-                new ProxySettings("cluster", 1, 1 << 30, 512, false, "", Duration.ofMinutes(5)))) {
+                new ProxySettings("cluster", 1, 1 << 30, 512, 256, false, "", Duration.ofMinutes(5)))) {
             for (Route route : proxy.routes()) {
                 String key = route.method() + " " + route.path();
                 boolean noContent = document.path("paths")

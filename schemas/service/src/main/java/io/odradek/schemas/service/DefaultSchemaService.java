@@ -72,6 +72,7 @@ public final class DefaultSchemaService implements SchemaService {
                         settings.nodeId(),
                         settings.heapBytes(),
                         requests.maxRequests(),
+                        requests.maxStreams(),
                         settings.autoCreateTopics(),
                         settings.proxyUrl(),
                         Duration.ofMillis(settings.consumerIdleMs())));

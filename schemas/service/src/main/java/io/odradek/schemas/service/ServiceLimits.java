@@ -48,8 +48,11 @@ record ServiceLimits(long heapBytes) {
         return requests(128);
     }
 
+    /** A produce request waits for a producer, and has a memory budget of its own, so every connection may have one. */
     HttpLimits proxyRequests() {
-        return requests(32);
+        HttpLimits limits = requests(32);
+        int connections = limits.maxConnections();
+        return limits.withConcurrency(connections, connections, connections / 2);
     }
 
     private HttpLimits requests(int bodyMemoryDivisor) {

@@ -36,18 +36,17 @@ public final class ProduceApi implements AutoCloseable {
         void read(BodyReader in) throws IOException;
     }
 
-    /** One topic may have half of the server's requests, so that a stalled one leaves some for the others. */
-    private final FairBudget requests;
-
+    private final ProduceAdmission admission;
     private final ProxyContext context;
     private final ProducerPool producers;
     private final FairBudget memoryBudget;
 
     public ProduceApi(ProxyContext context) {
         this.context = context;
-        this.requests = new FairBudget(context.settings().maxRequests());
         this.producers = new ProducerPool(context.settings().heapBytes());
-        this.memoryBudget = new FairBudget(context.settings().heapBytes() / HEAP_DIVISOR);
+        long memoryBytes = context.settings().heapBytes() / HEAP_DIVISOR;
+        this.memoryBudget = new FairBudget(memoryBytes);
+        this.admission = new ProduceAdmission(context.settings(), memoryBytes);
     }
 
     public List<Route> routes() {
@@ -77,7 +76,7 @@ public final class ProduceApi implements AutoCloseable {
     }
 
     private Reply produceV2(Exchange exchange) throws IOException, InterruptedException {
-        admit(exchange);
+        admission.admit(exchange);
         TopicWriter writer = new TopicWriter(context, producers, exchange);
         writer.requireTopic();
         RequestMemory memory = memory(exchange);
@@ -99,7 +98,7 @@ public final class ProduceApi implements AutoCloseable {
     }
 
     private Reply produceBatch(Exchange exchange) throws IOException, InterruptedException {
-        admit(exchange);
+        admission.admit(exchange);
         TopicWriter writer = v3Writer(exchange);
         RequestMemory memory = memory(exchange);
         V3Batch batch = new V3Batch(memory);
@@ -111,6 +110,7 @@ public final class ProduceApi implements AutoCloseable {
     }
 
     private Reply produceStream(Exchange exchange) throws IOException, InterruptedException {
+        admission.admitStream(exchange);
         TopicWriter writer = v3Writer(exchange);
         V3Stream stream = new V3Stream(
                 new ObjectSplitter(exchange.body().utf8Stream(), exchange.body()::isReady, memory(exchange)),
@@ -130,14 +130,6 @@ public final class ProduceApi implements AutoCloseable {
             throw V3Report.code(e) == e.code() ? e : new HttpError(V3Report.code(e), String.valueOf(e.getMessage()));
         }
         return writer;
-    }
-
-    private void admit(Exchange exchange) throws InterruptedException {
-        String topic = exchange.path("topic");
-        if (!requests.acquire(topic, 1, Duration.ZERO)) {
-            throw KafkaErrors.busy("requests in progress for this topic");
-        }
-        exchange.onCompletion(() -> requests.release(topic, 1));
     }
 
     /** The records are in use until their reports have been written. */

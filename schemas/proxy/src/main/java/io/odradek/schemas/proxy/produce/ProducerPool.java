@@ -27,7 +27,7 @@ final class ProducerPool implements AutoCloseable {
     private static final int HEAP_DIVISOR = 32;
     private static final int MIN_PRODUCERS = 4;
     private static final int MAX_PRODUCERS = 64;
-    private static final Duration LEASE_TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration LEASE_TIMEOUT = Duration.ofSeconds(20);
 
     private record Key(String identity, int batchBytes) {}
 

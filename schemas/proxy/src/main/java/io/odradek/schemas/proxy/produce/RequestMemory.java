@@ -7,6 +7,7 @@ import java.time.Duration;
 
 /** The heap that one produce request has reserved. Confined to its request. */
 final class RequestMemory implements AutoCloseable {
+    private static final int SMALL_REQUEST_BYTES = 16 << 10;
     private static final int GRANULE_BYTES = 64 << 10;
     private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
@@ -33,7 +34,9 @@ final class RequestMemory implements AutoCloseable {
         if (needed <= reservedBytes) {
             return;
         }
-        long rounded = Math.ceilDiv(needed, GRANULE_BYTES) * GRANULE_BYTES;
+        long rounded = needed <= SMALL_REQUEST_BYTES
+                ? SMALL_REQUEST_BYTES
+                : Math.ceilDiv(needed, GRANULE_BYTES) * GRANULE_BYTES;
         if (rounded > budget.shareMax()) {
             throw new HttpError(
                     413,

@@ -11,7 +11,7 @@ public record ConsumeLimits(long fetchBytes, int instances, int reads, int tails
     /** Enough for a batch of the default {@code message.max.bytes}. */
     private static final long MIN_FETCH_BYTES = 16 << 20;
 
-    /** Tails leave some of the HTTP server's 256 streams to producers and consumer instances. */
+    /** Tails leave some of the HTTP server's streams to producers and consumer instances. */
     private static final int MAX_TAILS = 160;
 
     public static ConsumeLimits forHeap(long heapBytes) {
