@@ -63,12 +63,11 @@ public final class SchemaKeys {
             .critical();
 
     public static final ConfigKey<Boolean> MODE_MUTABILITY = key(
-                    "schema.registry.mode.mutability",
-                    ConfigType.BOOLEAN,
-                    "true",
-                    ValueRule.bool(),
-                    "whether clients may change the schema registry's modes through /mode.")
-            .critical();
+            "schema.registry.mode.mutability",
+            ConfigType.BOOLEAN,
+            "true",
+            ValueRule.bool(),
+            "whether clients may change the schema registry's modes through /mode.");
 
     public static final ConfigKey<String> PROXY_CLIENT = key(
             "rest.proxy.client.config",
