@@ -10,7 +10,7 @@
         <include>docs/**</include>
         <include>*/README.md</include>
         <include>log-storage/s3/README.md</include>
-        <include>schemas/*/README.md</include>
+        <include>schemas/*/*.md</include>
         <include>benchmarks/results/*.md</include>
         <include>integration-tests/*/README.md</include>
       </includes>
