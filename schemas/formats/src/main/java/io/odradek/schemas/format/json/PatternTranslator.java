@@ -2,6 +2,8 @@ package io.odradek.schemas.format.json;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -23,16 +25,19 @@ final class PatternTranslator {
     private static final String NON_SPACES = "\\x00-\\x08\\x0e-\\x1f!-\\x{9f}\\x{a1}-\\x{167f}\\x{1681}-\\x{1fff}"
             + "\\x{200b}-\\x{2027}\\x{202a}-\\x{202e}\\x{2030}-\\x{205e}\\x{2060}-\\x{2fff}\\x{3001}-\\x{fefe}"
             + "\\x{ff00}-\\x{10ffff}";
-    private static final Pattern GROUP = Pattern.compile("\\((?:\\?(?:[:=!>]|<[=!]|<\\w+>|[imsu-]+[:)]))?");
+    private static final Pattern GROUP = Pattern.compile("\\((?:\\?(?:[:=!>]|<[=!]|P?<(\\w+)>|[imsu-]+[:)]))?");
     private static final Pattern QUANTIFIER = Pattern.compile("(?:[*+?]|\\{(\\d{1,9})(,(\\d{1,9})?)?})[?+]?");
     private static final Pattern ESCAPE = Pattern.compile(
             "\\\\(?:u[dD][89abAB]\\p{XDigit}{2}\\\\u[dD][c-fC-F]\\p{XDigit}{2}|u\\p{XDigit}{4}|x\\p{XDigit}{2}"
                     + "|[uxpP]\\{[\\w=]+}|[pP][A-Z]|c[A-Za-z]|k<\\w+>|[1-9]\\d*|[^QEuxpPckN])");
 
+    private static final Pattern DASH_BEFORE_SET = Pattern.compile("-\\\\[dDsSwWpP]");
+
     private final String source;
     private final StringBuilder plain = new StringBuilder();
     private final StringBuilder probed = new StringBuilder();
     private final Deque<Long> sizesBeforeGroups = new ArrayDeque<>();
+    private final Map<String, String> groupNames = new HashMap<>();
     private int position;
     private long size;
     /** The size of what a quantifier at this position would repeat; 0 if there is nothing to repeat. */
@@ -125,8 +130,9 @@ final class PatternTranslator {
     private void openGroup(long sizeBefore) {
         Matcher group = at(GROUP);
         String opening = group.lookingAt() ? group.group() : "(";
-        hasFlags |= opening.length() > 3 && opening.charAt(2) != '<';
-        replace(opening.length(), opening);
+        String name = group.hasMatch() ? group.group(1) : null;
+        hasFlags |= name == null && opening.length() > 3 && opening.charAt(2) != '<';
+        replace(opening.length(), name == null ? opening : "(?<" + javaGroupName(name) + ">");
         if (!opening.endsWith(")")) {
             sizesBeforeGroups.push(sizeBefore);
             probed.append(PROBE);
@@ -134,6 +140,11 @@ final class PatternTranslator {
         if (sizesBeforeGroups.size() > DEPTH_MAX) {
             throw new IllegalArgumentException("its groups are nested deeper than the limit of " + DEPTH_MAX);
         }
+    }
+
+    /** Java allows only letters and digits in a group's name. */
+    private String javaGroupName(String name) {
+        return groupNames.computeIfAbsent(name, _ -> "g" + groupNames.size());
     }
 
     private void characterClass() {
@@ -153,6 +164,8 @@ final class PatternTranslator {
             int c = source.codePointAt(position);
             if (c == '\\') {
                 escape(true);
+            } else if (c == '-' && at(DASH_BEFORE_SET).lookingAt()) {
+                replace(1, "\\-");
             } else {
                 replace(Character.charCount(c), (c == '[' || c == '&' ? "\\" : "") + Character.toString(c));
             }
@@ -169,8 +182,10 @@ final class PatternTranslator {
         String escape = matcher.group();
         char kind = escape.charAt(1);
         if (!inClass && (kind == 'k' || (kind >= '1' && kind <= '9'))) {
-            plain.append(escape);
-            probed.append("(?:").append(PROBE).append(escape).append(')');
+            String reference =
+                    kind == 'k' ? "\\k<" + javaGroupName(escape.substring(3, escape.length() - 1)) + ">" : escape;
+            plain.append(reference);
+            probed.append("(?:").append(PROBE).append(reference).append(')');
             position += escape.length();
             return true;
         }
@@ -191,9 +206,13 @@ final class PatternTranslator {
             case 'v' -> "\\x0b";
             case '0' -> "\\x00";
             case 'u' -> escape.charAt(2) == '{' ? "\\x" + escape.substring(2) : utf16Escape(escape);
-            case 'p', 'P' -> escape.replace("{Letter}", "{L}").replace("{Number}", "{N}");
+            case 'p', 'P' -> escape.charAt(2) == '{' ? propertyEscape(escape) : escape;
             default -> escape;
         };
+    }
+
+    private static String propertyEscape(String escape) {
+        return escape.substring(0, 3) + UnicodeProperties.javaName(escape.substring(3, escape.length() - 1)) + "}";
     }
 
     private static String utf16Escape(String escape) {

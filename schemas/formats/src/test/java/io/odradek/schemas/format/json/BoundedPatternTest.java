@@ -32,6 +32,12 @@ class BoundedPatternTest {
             ^(?=.*\\d)(?!b).+(?<!c)$ a1 b1
             ^(?<x>[ab])\\1\\k<x>$ aaa aab
             (?i)^abc$ ABC abd
+            ^(\\p{Extended_Pictographic}|\\p{Emoji_Component})+$ 😀 a
+            ^[\\p{Alphabetic}\\p{Mark}]\\P{White_Space}$ é- 1-
+            ^\\p{Uppercase_Letter}\\p{General_Category=Letter}\\p{gc=Nd}\\p{Script=Greek}$ Éé1α éé1α
+            ^(?<first_part>[ab])(?P<x>c)\\k<first_part>$ aca acb
+            ^(?P<year>\\d{4})$ 2026 `2026\\n`
+            ^[a-z_-\\s][+-\\d][.-\\w]$ --- -,-
             """)
     void matchesAsEcmaScriptDoesOnBothEngines(String pattern, String matching, String other) {
         for (String text : List.of(pattern, "(?:" + pattern + "){1}")) {
