@@ -6,6 +6,7 @@ import java.nio.ByteBuffer;
 import java.util.HexFormat;
 import org.apache.avro.LogicalType;
 import org.apache.avro.LogicalTypes;
+import org.apache.avro.Schema;
 
 /**
  * Checks the logical types that allow fewer values than their underlying type: times of day, UUID strings and decimals.
@@ -14,6 +15,7 @@ import org.apache.avro.LogicalTypes;
 final class LogicalValueCheck {
     private static final long MILLIS_PER_DAY = 86_400_000;
     private static final int UUID_CHARS = 36;
+    private static final int CONNECT_PRECISION = 64;
     private static final double DIGITS_PER_BYTE = Math.log10(256);
     /** Counting digits takes more than linear time, so longer decimals are judged by their bytes alone. */
     private static final int COUNTED_BYTES_MAX = 512;
@@ -33,15 +35,22 @@ final class LogicalValueCheck {
         }
     }
 
-    static void checkBytes(LogicalType type, ByteBuffer bytes, int start, int length) throws ValueException {
-        if (type instanceof LogicalTypes.Decimal decimal) {
+    static void checkBytes(Schema type, ByteBuffer bytes, int start, int length) throws ValueException {
+        if (type.getLogicalType() instanceof LogicalTypes.Decimal decimal) {
             if (length == 0) {
                 throw new ValueException("the decimal has no bytes");
             }
-            if (!fitsPrecision(bytes, start, start + length, decimal.getPrecision())) {
+            if (!fitsPrecision(bytes, start, start + length, decimal.getPrecision())
+                    && !hasPlaceholderPrecision(type, decimal)) {
                 throw new ValueException("the decimal has more than " + decimal.getPrecision() + " digits");
             }
         }
+    }
+
+    /** Kafka Connect's decimals need no precision. Its Avro converter then declares 64, and writes longer values too. */
+    private static boolean hasPlaceholderPrecision(Schema type, LogicalTypes.Decimal decimal) {
+        return decimal.getPrecision() == CONNECT_PRECISION
+                && "org.apache.kafka.connect.data.Decimal".equals(type.getProp("connect.name"));
     }
 
     private static boolean isUuid(ByteBuffer bytes, int start, int length) {

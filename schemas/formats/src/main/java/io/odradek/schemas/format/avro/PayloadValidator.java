@@ -136,10 +136,7 @@ final class PayloadValidator {
 
     private void bytes(Schema type, int length) throws ValueException {
         int start = in.skip(length);
-        LogicalType logical = type.getLogicalType();
-        if (logical != null) {
-            LogicalValueCheck.checkBytes(logical, payload, start, length);
-        }
+        LogicalValueCheck.checkBytes(type, payload, start, length);
     }
 
     private int deeper(int depth) throws ValueException {

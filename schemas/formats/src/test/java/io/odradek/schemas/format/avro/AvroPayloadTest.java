@@ -86,6 +86,16 @@ class AvroPayloadTest {
     }
 
     @Test
+    void connectsDecimalMayExceedThePrecisionThatItsConverterMadeUp() throws Exception {
+        String plain = "{'type':'bytes','logicalType':'decimal','scale':60,'precision':64}";
+        String connect = plain.replace("}", ",'connect.name':'org.apache.kafka.connect.data.Decimal'}");
+        String thirtyBytes = "3c" + "11".repeat(30);
+        assertEquals("", errorOf("[" + connect + "]", "00" + thirtyBytes));
+        assertContains("digits", errorOf("[" + plain + "]", "00" + thirtyBytes));
+        assertContains("digits", errorOf("[" + connect.replace(":64", ":65") + "]", "00" + thirtyBytes));
+    }
+
+    @Test
     void aDecimalMayHaveExactlyItsPrecision() throws Exception {
         for (int precision = 1; precision <= 38; precision++) {
             String type = "{'type':'fixed','name':'D','size':16,'logicalType':'decimal','precision':" + precision + "}";
