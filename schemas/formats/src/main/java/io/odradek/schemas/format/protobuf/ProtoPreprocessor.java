@@ -7,6 +7,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Set;
 
 /**
  * Prepares untrusted text for Wire's parser, and keeps its line numbers. Confined to one parse.
@@ -17,6 +18,9 @@ import java.util.List;
  */
 final class ProtoPreprocessor {
     static final int TOP_LEVEL_DECLARATIONS_MAX = 5000;
+
+    /** The words with which a group's declaration can start. */
+    private static final Set<String> GROUP_KEYWORDS = Set.of("group", "optional", "required", "repeated");
 
     private record Block(String keyword, int nameChars) {}
 
@@ -123,6 +127,9 @@ final class ProtoPreprocessor {
         }
         if (isInside("extend")) {
             throw token.error("a group is not supported as an extension");
+        }
+        if (!blocks.isEmpty() && GROUP_KEYWORDS.contains(blocks.element().keyword())) {
+            throw token.error("a group may contain only fields; use a nested message instead");
         }
         int nameChars = blocks.isEmpty() ? 0 : blocks.element().nameChars();
         if (keyword.equals("message")) {

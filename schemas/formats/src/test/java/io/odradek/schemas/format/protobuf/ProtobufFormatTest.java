@@ -307,6 +307,7 @@ class ProtobufFormatTest {
             3 | enum E { A = 0; B = 0; }                           | allow_alias
             2 | message A { optional int32 a = 1 [default = x]; }  | default value
             2 | message A { extensions 1; } extend A { optional group G = 1 {} } | group is not supported
+            2 | message A { optional group G = 1 { optional group H = 2 {} } } | a group may contain only fields
             """)
     void anInvalidSchemaIsRefusedWithItsCause(int syntax, String text, String cause) {
         assertRefused(cause, (syntax == 2 ? PROTO2 : PROTO3) + text);
