@@ -43,6 +43,7 @@ final class NodeSummaries {
                 }
             }
         }
+        nodes.forEach(NodeSummaries::chooseDiscriminator);
         return nodes.stream().filter(waitingFor::containsKey).findFirst();
     }
 
@@ -103,6 +104,17 @@ final class NodeSummaries {
         if (addsNothing && node.inPlace.size() == 1 && node.allOf.size() == 1) {
             node.target = node.allOf.getFirst().target;
             node.hasDefault |= node.allOf.getFirst().hasDefault;
+        }
+    }
+
+    private static void chooseDiscriminator(SchemaNode node) {
+        int fewest = Integer.MAX_VALUE;
+        for (Map.Entry<String, SchemaNode> property : node.properties.entrySet()) {
+            Map<String, JsonNode> values = property.getValue().target.values;
+            if (values != null && values.size() < fewest) {
+                fewest = values.size();
+                node.discriminator = property.getKey();
+            }
         }
     }
 

@@ -108,6 +108,9 @@ final class SchemaNode {
     SchemaNode target = this;
     /** The number of names and subschemas that one visit of this node may iterate over. */
     int weight = 1;
+    /** The declared property that lists the fewest values. It may tell the alternatives of a union apart. */
+    @Nullable
+    String discriminator;
     /** The cache of {@link LibrarySchemas}. */
     volatile @Nullable Schema compiled;
 

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.util.BitSet;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -62,7 +63,8 @@ final class StreamingCheck {
     private boolean acceptsCombined(SchemaNode node, int type) throws IOException {
         CombinedObjectCheck combined = type == JsonTypes.OBJECT ? CombinedObjectCheck.of(this, limits, node) : null;
         if (combined == null) {
-            return accepts(node, readValue());
+            JsonNode value = readValue();
+            return accepts(discriminate(node, type, value), value);
         }
         jsonText.checkDepth(parser);
         limits.enterSubschema();
@@ -99,12 +101,7 @@ final class StreamingCheck {
     private SchemaNode narrow(SchemaNode schema, int type) {
         SchemaNode node = schema.target;
         while (!node.inPlace.isEmpty()) {
-            List<SchemaNode> union = node.oneOf.isEmpty() ? node.anyOf : node.oneOf;
-            boolean onlyUnion = union.size() == node.inPlace.size()
-                    && (node.types & type) == type
-                    && (node.constrainedTypes & type) == 0
-                    && node.values == null;
-            SchemaNode only = onlyUnion ? onlyAlternative(union, type) : null;
+            SchemaNode only = onlyAlternative(plainUnion(node, type), each -> (each.possibleTypes & type) != 0);
             if (only == null) {
                 break;
             }
@@ -113,11 +110,37 @@ final class StreamingCheck {
         return node;
     }
 
-    private @Nullable SchemaNode onlyAlternative(List<SchemaNode> union, int type) {
-        limits.steps.spend(union.size());
+    /** Replaces a union of objects by the only alternative that its discriminator does not rule out. */
+    private SchemaNode discriminate(SchemaNode node, int type, JsonNode value) {
+        SchemaNode only = onlyAlternative(
+                plainUnion(node, type),
+                each -> (each.possibleTypes & type) != 0 && fitsDiscriminator(each.target, value));
+        return only == null ? node : only;
+    }
+
+    private boolean fitsDiscriminator(SchemaNode alternative, JsonNode value) {
+        String name = alternative.discriminator;
+        JsonNode member = name == null ? null : value.get(name);
+        return member == null
+                || member.isContainerNode()
+                || ValueRule.isListed(orAnything(alternative.properties.get(name)).target, member, limits);
+    }
+
+    /** The node's alternatives, if it demands nothing else of a value of this type; otherwise none. */
+    private static List<SchemaNode> plainUnion(SchemaNode node, int type) {
+        List<SchemaNode> union = node.oneOf.isEmpty() ? node.anyOf : node.oneOf;
+        boolean plain = union.size() == node.inPlace.size()
+                && (node.types & type) == type
+                && (node.constrainedTypes & type) == 0
+                && node.values == null;
+        return plain ? union : List.of();
+    }
+
+    private @Nullable SchemaNode onlyAlternative(List<SchemaNode> union, Predicate<SchemaNode> isPossible) {
         SchemaNode only = null;
         for (SchemaNode alternative : union) {
-            if ((alternative.possibleTypes & type) != 0) {
+            limits.steps.spend(1);
+            if (isPossible.test(alternative)) {
                 if (only != null) {
                     return null;
                 }

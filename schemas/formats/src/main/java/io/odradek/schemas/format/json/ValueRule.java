@@ -31,7 +31,7 @@ enum ValueRule {
         if ((node.types & type) == 0) {
             return TYPE;
         }
-        if (node.values != null && !node.values.containsKey(key(value, limits))) {
+        if (!isListed(node, value, limits)) {
             return ENUM;
         }
         if ((node.constrainedTypes & type) == 0 || type == JsonTypes.OBJECT) {
@@ -43,6 +43,11 @@ enum ValueRule {
         return type == JsonTypes.STRING
                 ? ofString(node, value.textValue(), limits)
                 : ofNumber(node, value.decimalValue(), limits);
+    }
+
+    /** Whether {@code enum} and {@code const} allow the value. */
+    static boolean isListed(SchemaNode node, JsonNode value, ValidationLimits limits) {
+        return node.values == null || node.values.containsKey(key(value, limits));
     }
 
     /** The reason, which quotes the schema but not the value. */

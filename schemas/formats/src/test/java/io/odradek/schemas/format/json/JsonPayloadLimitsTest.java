@@ -17,6 +17,16 @@ class JsonPayloadLimitsTest {
     private static final String INTEGER = "{'type':'integer'}";
 
     @Test
+    void wideDiscriminatedUnionFitsTheBudget() throws Exception {
+        String events = joined(400, i -> "{'properties':{'kind':{'const':'e" + i + "'},'id':{'type':'integer'}}}");
+        ParsedJsonSchema schema = JsonSchemas.parse("{'items':{'oneOf':[" + events + "]}}");
+        assertEquals(VALID, verdict(schema, "[" + joined(2000, i -> "{'kind':'e" + i % 400 + "','id':1}") + "]"));
+        assertContains("[0].id", verdict(schema, "[{'kind':'e7','id':'x'}]"));
+        assertContains("no alternative", verdict(schema, "[{'kind':'other'}]"));
+        assertContains("more than one", verdict(schema, "[{'id':1}]"));
+    }
+
+    @Test
     void payloadMayNestToTheLimitButNoDeeper() throws Exception {
         for (String text : List.of(
                 "true",
