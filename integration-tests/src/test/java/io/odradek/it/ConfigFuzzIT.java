@@ -24,7 +24,9 @@ import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.AlterConfigOp.OpType;
+import org.apache.kafka.clients.admin.AlterConfigsOptions;
 import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.CreateTopicsOptions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -62,6 +64,9 @@ final class ConfigFuzzIT {
             "cleanup.policy", "delete",
             "retention.ms", "-1",
             "retention.bytes", "-1");
+
+    /** Thousands of changes are submitted at once, and the last one waits for all the others. */
+    private static final int CHANGE_TIMEOUT_MS = 240_000;
 
     private final long seed = Long.getLong("configured.seed", Long.getLong("odradek.firstSeed", 1));
     private final SplittableRandom random = new SplittableRandom(seed);
@@ -129,7 +134,8 @@ final class ConfigFuzzIT {
 
     private KafkaFuture<Void> set(ConfigResource resource, ConfigEntry entry, OpType opType) {
         var operation = new AlterConfigOp(new ConfigEntry(entry.name(), randomValue(entry)), opType);
-        return admin.incrementalAlterConfigs(Map.of(resource, List.of(operation)))
+        return admin.incrementalAlterConfigs(
+                        Map.of(resource, List.of(operation)), new AlterConfigsOptions().timeoutMs(CHANGE_TIMEOUT_MS))
                 .all();
     }
 
@@ -178,7 +184,8 @@ final class ConfigFuzzIT {
         for (int round = 0; round < 4; round++) {
             for (ConfigEntry entry : keysOf(topic("target"))) {
                 var configs = Map.of(entry.name(), randomValue(entry));
-                futures.add(admin.createTopics(List.of(new NewTopic("born" + created++, 1, (short) 3).configs(configs)))
+                var born = new NewTopic("born" + created++, 1, (short) 3).configs(configs);
+                futures.add(admin.createTopics(List.of(born), new CreateTopicsOptions().timeoutMs(CHANGE_TIMEOUT_MS))
                         .all());
                 futures.add(set(topic("target"), entry, OpType.SET));
                 futures.add(set(topic("target"), entry, OpType.APPEND));
