@@ -80,7 +80,9 @@ final class RegistryFixture implements AutoCloseable {
         registry.updateConfig(subject, ModelJson.readConfigUpdate(json(body)));
     }
 
+    /** Catches up first, because a lookup of a live id does not wait for what {@link #append} has written. */
     String textOf(int id, @Nullable String subject) {
+        registry.index().catchUp().join();
         return registry.schemaById(id, subject, ANY).content().text();
     }
 
