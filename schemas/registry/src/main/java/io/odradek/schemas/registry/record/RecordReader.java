@@ -1,5 +1,8 @@
 package io.odradek.schemas.registry.record;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.odradek.schemas.registry.model.JsonFields;
 import io.odradek.schemas.registry.model.ModelJson;
@@ -10,20 +13,29 @@ import io.odradek.schemas.registry.model.RegistryException;
 import io.odradek.schemas.registry.model.SchemaContent;
 import io.odradek.schemas.registry.model.SubjectVersion;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 
 /**
  * Reads the records of Confluent's registry, Karapace, Redpanda and this one. Unknown fields are ignored. Anything else
  * that does not fit causes a {@link RegistryException}.
  */
 public final class RecordReader {
-    private static final ObjectMapper JSON = new ObjectMapper();
+    /** Jackson's table of canonical names would keep the property names of deleted versions, outside any limit. */
+    private static final ObjectMapper JSON = new ObjectMapper(JsonFactory.builder()
+            .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
+            .build());
 
     private RecordReader() {}
 
     /** Parses a key or a value; {@code what} says which. */
     public static JsonFields parse(byte[] json, String what) {
         try {
-            return JsonFields.of(JSON.readTree(json), what, RegistryError.STORE_ERROR);
+            // Without that table, Jackson would replace malformed UTF-8 instead of reporting it.
+            String text = UTF_8.newDecoder().decode(ByteBuffer.wrap(json)).toString();
+            return JsonFields.of(
+                    JSON.readTree(text.startsWith("\uFEFF") ? text.substring(1) : text),
+                    what,
+                    RegistryError.STORE_ERROR);
         } catch (IOException e) {
             // Jackson's message would quote the record.
             throw new RegistryException(RegistryError.STORE_ERROR, "Invalid JSON in " + what);

@@ -18,6 +18,7 @@ public final class VersionIndex<K> {
     /** The versions of a key. Most keys have one, which is stored without a map, to save memory and cache misses. */
     sealed interface Entry permits StoredVersion, Several {}
 
+    /** Has at least two versions, because {@link HeapEstimate} does not allow for a map per version. */
     private record Several(NavigableMap<SubjectVersion, StoredVersion> sorted) implements Entry {}
 
     private final Map<K, Entry> entries = new ConcurrentHashMap<>();
@@ -84,8 +85,8 @@ public final class VersionIndex<K> {
     void remove(K key, StoredVersion version) {
         if (!(entries.get(key) instanceof Several(var sorted))) {
             entries.remove(key, version);
-        } else if (sorted.remove(address(version), version) && sorted.isEmpty()) {
-            entries.remove(key);
+        } else if (sorted.remove(address(version), version) && sorted.size() == 1) {
+            entries.put(key, sorted.firstEntry().getValue());
         }
     }
 
