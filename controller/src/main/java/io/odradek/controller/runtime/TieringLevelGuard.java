@@ -69,9 +69,10 @@ public final class TieringLevelGuard {
     }
 
     void applied(ClusterImage image) {
-        required = FeatureLevels.hasTieredStorage(image)
-                ? TieringImage.FEATURE
-                : SchemaValidationLevel.isEnabled(image) ? SchemaValidationLevel.FEATURE : "";
+        // The newer feature comes first: a node that has it also has the older one.
+        required = SchemaValidationLevel.isEnabled(image)
+                ? SchemaValidationLevel.FEATURE
+                : FeatureLevels.hasTieredStorage(image) ? TieringImage.FEATURE : "";
     }
 
     void restored(List<MetadataRecord> snapshot) {

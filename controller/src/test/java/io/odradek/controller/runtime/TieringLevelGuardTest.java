@@ -46,6 +46,17 @@ final class TieringLevelGuardTest {
     }
 
     @Test
+    void aSnapshotOfATieredClusterAlsoRequiresSchemaValidation() {
+        guard.applied(ENABLED);
+        guard.restored(guard.onSnapshot());
+        guard.applied(ENABLED.apply(2, 1, List.of(ImageRecords.feature(SchemaValidationLevel.FEATURE, 1))));
+        assertTrue(guard.needsSnapshot());
+        assertEquals(
+                SchemaValidationLevel.FEATURE,
+                guard.onSnapshot().getFirst().getRequiredFeature().getName());
+    }
+
+    @Test
     void eachChangeOfTheLevelNeedsASnapshotAndOnlyThatOfLevel1StopsEarlierReleases() {
         assertFalse(guard.needsSnapshot());
         guard.applied(ENABLED);
