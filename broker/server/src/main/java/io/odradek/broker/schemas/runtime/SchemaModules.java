@@ -142,8 +142,8 @@ public final class SchemaModules {
         for (Bound bound : listeners) {
             try {
                 var _ = bind(bound.listener(), bound.port());
-            } catch (IOException e) {
-                listenerProblem = e.getMessage() + "; restart the node";
+            } catch (IOException | RuntimeException e) {
+                listenerProblem = SchemaInstance.reason(e) + "; restart the node";
                 LOG.error("Failed to reopen a listener: {}", listenerProblem);
             }
         }
