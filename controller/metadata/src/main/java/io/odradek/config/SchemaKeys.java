@@ -2,6 +2,7 @@ package io.odradek.config;
 
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -100,6 +101,27 @@ public final class SchemaKeys {
                     HttpSecurityKeys.ALL)
             .<ConfigKey<?>>flatMap(List::stream)
             .toList();
+
+    /**
+     * Refuses credentials in the URLs that DescribeConfigs shows. This is no {@link ValueRule}, whose errors quote the value.
+     *
+     * @throws ConfigException that names only the key
+     */
+    public static void requireNoCredentialsInUrls(Map<String, String> properties) {
+        // Any '@' counts: a password with '/', ',' or '#' in it is not user info to a URL parser.
+        if (properties.getOrDefault(ConsoleRegistryKeys.URL.name(), "").contains("@")) {
+            throw credentialsIn(
+                    ConsoleRegistryKeys.URL, "Set schema.registry.basic.auth.user.info in console.client.config.");
+        }
+        if (properties.getOrDefault(PROXY_URL.name(), "").contains("@")) {
+            throw credentialsIn(PROXY_URL, "Clients send their own credentials.");
+        }
+    }
+
+    private static ConfigException credentialsIn(ConfigKey<?> key, String advice) {
+        return new ConfigException(
+                key.name() + " must not contain a user or password (write an @ in its path as %40). " + advice);
+    }
 
     private static HttpListenerKeys listenerKeys(String prefix, String service, int usualPort) {
         return new HttpListenerKeys(

@@ -7,6 +7,7 @@ import io.odradek.config.ConfigKey;
 import io.odradek.config.ConfigKey.Trait;
 import io.odradek.config.NodeKeys;
 import io.odradek.config.PluginKeys;
+import io.odradek.config.SchemaKeys;
 import io.odradek.config.SecurityKeyRules;
 import io.odradek.config.UnknownConfigKeys;
 import io.odradek.wire.plugin.Plugins;
@@ -55,10 +56,11 @@ public final class BrokerConfig {
     /**
      * Parses every given key. An invalid value falls back to its default, with a warning.
      *
-     * @throws ConfigException for an invalid value that has no safe default, and for a security key that cannot
-     *     be enforced
+     * @throws ConfigException for an invalid value that has no safe default, for a security key that cannot
+     *     be enforced, and for a password in a URL
      */
     public static BrokerConfig of(Map<String, String> properties) {
+        SchemaKeys.requireNoCredentialsInUrls(properties);
         Map<String, Object> values = new HashMap<>();
         Set<String> unknownKeys = new TreeSet<>();
         Set<String> ignoredKeys = new TreeSet<>();

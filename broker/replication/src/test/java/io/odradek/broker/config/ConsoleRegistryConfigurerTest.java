@@ -1,10 +1,15 @@
 package io.odradek.broker.config;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.broker.config.ConsoleRegistryConfigurer.OwnListener;
+import io.odradek.config.ConfigException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -22,6 +27,26 @@ final class ConsoleRegistryConfigurerTest {
                         Map.of("schema.registry.url", "http://" + host + ":8081", "schema.registry.own", "true"),
                         new ConsoleRegistryConfigurer(DEFAULTS, boundTo(bound)).options()));
         assertEquals(Map.of(), new ConsoleRegistryConfigurer(DEFAULTS, null).options());
+    }
+
+    @Test
+    void aPasswordInAUrlStopsTheStartAndIsNotQuoted() {
+        for (String key : List.of("console.schema.registry.url", "rest.proxy.advertised.url")) {
+            for (String url : List.of(
+                    "https://bob:s3cret@a.test",
+                    "bob:s3cret@a.test:8081",
+                    "https://a.test, https://bob:s3cret@b.test",
+                    "https://bob:s3cret/#,@a.test")) {
+                String message =
+                        String.valueOf(assertThrows(ConfigException.class, () -> BrokerConfig.of(Map.of(key, url)))
+                                .getMessage());
+                assertTrue(message.startsWith(key + " must not contain a user or password"), message);
+                assertFalse(message.contains("s3cret"), message);
+            }
+            assertEquals(
+                    Map.of(key, "https://a.test/%40"),
+                    BrokerConfig.of(Map.of(key, "https://a.test/%40")).given());
+        }
     }
 
     @Test
