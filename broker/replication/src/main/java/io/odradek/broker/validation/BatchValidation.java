@@ -4,6 +4,7 @@ import io.odradek.broker.replica.partition.PartitionAppendResult;
 import io.odradek.broker.replica.stats.ValidationCounts;
 import io.odradek.broker.replica.stats.ValidationCounts.Obstacle;
 import io.odradek.common.schemas.validation.RecordValidator;
+import io.odradek.common.schemas.validation.RegistryBusyException;
 import io.odradek.common.schemas.validation.SchemaCheck;
 import io.odradek.common.schemas.validation.SchemaRule;
 import io.odradek.common.schemas.validation.Violation;
@@ -69,6 +70,9 @@ final class BatchValidation {
                 suspend();
             }
             return step;
+        } catch (RegistryBusyException e) {
+            giveUp(Obstacle.REGISTRY_UNAVAILABLE, "the schema registry is too busy to parse its schema");
+            return Step.DONE;
         } catch (RuntimeException | Error e) {
             // Catches everything, even linkage errors: the producer needs a response, and the queue must move on.
             walk.dropCopy();

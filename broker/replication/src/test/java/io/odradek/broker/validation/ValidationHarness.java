@@ -2,6 +2,7 @@ package io.odradek.broker.validation;
 
 import io.odradek.broker.replica.rules.PartitionKey;
 import io.odradek.common.schemas.validation.RecordValidator;
+import io.odradek.common.schemas.validation.RegistryBusyException;
 import io.odradek.common.schemas.validation.SchemaCheck;
 import io.odradek.common.schemas.validation.SchemaRule;
 import io.odradek.common.schemas.validation.Violation;
@@ -111,6 +112,9 @@ final class ValidationHarness implements Shard, RecordValidator {
         checked.add(text);
         retainedBytesPeak = Math.max(retainedBytesPeak, shared.retainedBytes());
         nowNanos += text.equals("slow") ? MS : 0;
+        if (text.equals("busy")) {
+            throw new RegistryBusyException(new IllegalStateException("busy"));
+        }
         if (text.equals("crash")) {
             throw new StackOverflowError("crash");
         }

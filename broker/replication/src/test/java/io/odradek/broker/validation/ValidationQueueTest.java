@@ -247,6 +247,15 @@ final class ValidationQueueTest {
     }
 
     @Test
+    void aBusyRegistryGivesARetriableError() {
+        var outcome = validate(ENFORCE, batch(Compression.LZ4, "a", "busy"));
+
+        assertEquals(
+                ErrorCode.NOT_ENOUGH_REPLICAS, requireNonNull(outcome.refusal()).error());
+        assertEquals(1, outcome.counts().unchecked(Obstacle.REGISTRY_UNAVAILABLE));
+    }
+
+    @Test
     void expensiveTopicsDelayAnotherByOneSliceEach() {
         validate(ENFORCE, batch(Compression.NONE, "a"));
         harness.checked.clear();

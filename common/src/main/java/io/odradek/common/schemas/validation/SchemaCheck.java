@@ -11,6 +11,7 @@ public interface SchemaCheck {
      *
      * @param headerLength the length of the value of the record's last schema id header; negative if there is none
      * @return null if it is valid
+     * @throws RegistryBusyException if its schema cannot be parsed at present
      */
     @Nullable
     Violation check(ByteBuffer records, int at, int length, int headerAt, int headerLength);

@@ -7,6 +7,7 @@ import io.odradek.schemas.registry.model.RegisteredSchema;
 import io.odradek.schemas.registry.rules.RegistryRules;
 import io.odradek.schemas.registry.rules.SchemaParser;
 import io.odradek.schemas.registry.rules.Scopes;
+import io.odradek.schemas.registry.runtime.ParsingBudget;
 import io.odradek.schemas.registry.state.RegistryState;
 import io.odradek.schemas.registry.state.StoredVersion;
 import io.odradek.schemas.registry.state.VersionTable;
@@ -26,8 +27,12 @@ public final class SchemaIndex {
     private final SchemaParser parser;
     private final Scopes scopes;
     private final SchemaStore store;
+    private final RegistryRules rules;
+    private final ParsingBudget budget;
 
-    SchemaIndex(RegistryState state, RegistryRules rules, SchemaStore store) {
+    SchemaIndex(RegistryState state, RegistryRules rules, SchemaStore store, ParsingBudget budget) {
+        this.rules = rules;
+        this.budget = budget;
         this.versions = state.versions();
         this.parser = rules.parser();
         this.scopes = rules.scopes();
@@ -77,12 +82,19 @@ public final class SchemaIndex {
     }
 
     /**
-     * The parsed schema. On a cache miss it is parsed on the caller's thread, so this is not for event loops.
+     * The parsed schema. On a cache miss it waits for the {@link ParsingBudget} and parses on the caller's thread, so
+     * this is not for event loops.
      *
-     * @throws RegistryException if an imported text does not parse, or one of its references is missing
+     * @throws RegistryException INVALID_SCHEMA if an imported text does not parse, or one of its references is missing;
+     *     an error with status 500, which is retriable, if the budget stays exhausted
      */
     public ParsedSchema parsed(RegisteredSchema schema) {
-        return parser.stored(schema);
+        ParsedSchema cached = parser.cached(schema);
+        return cached != null
+                ? cached
+                : budget.withMemory(
+                        rules.parsedChars(schema.subject(), schema.content()),
+                        () -> budget.withProcessor(() -> parser.stored(schema)));
     }
 
     private static @Nullable RegisteredSchema first(Collection<StoredVersion> candidates) {

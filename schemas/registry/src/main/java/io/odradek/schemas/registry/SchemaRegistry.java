@@ -17,6 +17,7 @@ import io.odradek.schemas.registry.model.RegistrySettings;
 import io.odradek.schemas.registry.model.RegistryStats;
 import io.odradek.schemas.registry.model.SchemaContent;
 import io.odradek.schemas.registry.model.SchemaRequest;
+import io.odradek.schemas.registry.model.Versions;
 import io.odradek.schemas.registry.rules.Decision;
 import io.odradek.schemas.registry.rules.IdQueries;
 import io.odradek.schemas.registry.rules.Operation;
@@ -71,8 +72,8 @@ public final class SchemaRegistry implements AutoCloseable {
         this.ids = new IdQueries(state);
         this.store = new SchemaStore(
                 log, state, thread, settings.timeoutMs(), settings.limits().loadBytesMax());
-        this.index = new SchemaIndex(state, rules, store);
         this.budget = new ParsingBudget(settings.parsedCacheCharsMax(), settings.timeoutMs());
+        this.index = new SchemaIndex(state, rules, store, budget);
     }
 
     /** Starts a thread that follows the log, and returns without waiting for it. */
@@ -180,7 +181,8 @@ public final class SchemaRegistry implements AutoCloseable {
         }
         return compute(
                 rules.parsedChars(schema.subject(), schema.content()),
-                () -> index.parsed(schema)
+                () -> rules.parser()
+                        .stored(schema)
                         .formattedText(format.strip().toLowerCase(Locale.ROOT))
                         .orElse(schema.content().text()));
     }
@@ -192,7 +194,7 @@ public final class SchemaRegistry implements AutoCloseable {
 
     /** {@code POST /subjects/S}. */
     public RegisteredSchema lookUp(String subject, SchemaRequest request, boolean normalize, boolean deleted) {
-        return readParsing(subject, request, name -> rules.lookUp(name, request, normalize, deleted));
+        return readParsing(subject, Versions.LATEST, request, name -> rules.lookUp(name, request, normalize, deleted));
     }
 
     /** {@code POST /subjects/S/versions}: the new version, or the existing one that has this schema. */
@@ -201,18 +203,29 @@ public final class SchemaRegistry implements AutoCloseable {
         Operation<RegisteredSchema> operation = rules.register(name, request, normalize);
         // The operation holds the parsed schema until it is stored.
         return budget.withMemory(
-                read(() -> rules.parsedChars(name, request.content())),
+                parsedChars(name, Versions.LATEST, request),
                 () -> commit(operation, budget.withProcessor(() -> operation.decide(thread.wallClockMs()))));
     }
 
     /** {@code POST /compatibility/subjects/S/versions}: the incompatibilities under the subject's level; empty if there are none. */
     public List<String> checkCompatibility(String subject, SchemaRequest request, boolean normalize) {
-        return readParsing(subject, request, name -> rules.checkCompatibility(name, request, normalize));
+        return readParsing(
+                subject, Versions.LATEST, request, name -> rules.checkCompatibility(name, request, normalize));
     }
 
     /** {@code POST /compatibility/subjects/S/versions/V}: the incompatibilities with that version; empty if compatible. */
     public List<String> checkCompatibility(String subject, int version, SchemaRequest request, boolean normalize) {
-        return readParsing(subject, request, name -> rules.checkCompatibility(name, version, request, normalize));
+        return readParsing(
+                subject, version, request, name -> rules.checkCompatibility(name, version, request, normalize));
+    }
+
+    /**
+     * The subjects that a request's schema refers to, directly or not. It does not wait for the log.
+     *
+     * @param withStored whether to add those that the subject's live versions refer to
+     */
+    public List<String> referencedSubjects(String subject, SchemaRequest request, boolean withStored) {
+        return subjects.referencedSubjects(QualifiedSubject.parse(subject), request.content(), withStored);
     }
 
     /** {@code DELETE /subjects/S/versions/V}: the deleted version's number. */
@@ -290,9 +303,15 @@ public final class SchemaRegistry implements AutoCloseable {
         return query.get();
     }
 
-    private <T> T readParsing(String subject, SchemaRequest request, Function<QualifiedSubject, T> query) {
+    private <T> T readParsing(
+            String subject, int comparedVersion, SchemaRequest request, Function<QualifiedSubject, T> query) {
         QualifiedSubject name = QualifiedSubject.parse(subject);
-        return compute(read(() -> rules.parsedChars(name, request.content())), () -> query.apply(name));
+        return compute(parsedChars(name, comparedVersion, request), () -> query.apply(name));
+    }
+
+    /** A short request also causes the parsing of the stored version that it is compared with. */
+    private long parsedChars(QualifiedSubject subject, int comparedVersion, SchemaRequest request) {
+        return read(() -> rules.parsedChars(subject, request.content()) + rules.parsedChars(subject, comparedVersion));
     }
 
     private <T> T compute(long parsedChars, Supplier<T> computation) {

@@ -37,7 +37,8 @@ record CompatibilityRoutes(SchemaRegistry registry, SubjectAuthorizer authorizer
         SchemaRequest request = authorizer.readRequest(exchange, subject);
         List<String> reasons;
         try {
-            reasons = reasons(exchange, subject.toString(), request);
+            reasons = new ReasonFilter(registry, exchange, subject.toString(), request)
+                    .incompatibilities(() -> reasons(exchange, subject.toString(), request));
         } catch (RegistryException e) {
             // Build plug-ins print the messages, and expect an invalid schema to be among them.
             if (!verbose || e.error() != RegistryError.INVALID_SCHEMA) {

@@ -17,6 +17,7 @@ import io.odradek.schemas.registry.SchemaRegistry;
 import io.odradek.schemas.registry.model.DeletedFilter;
 import io.odradek.schemas.registry.model.QualifiedSubject;
 import io.odradek.schemas.registry.model.RegisteredSchema;
+import io.odradek.schemas.registry.model.SchemaRequest;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
@@ -74,11 +75,10 @@ record SubjectRoutes(SchemaRegistry registry, SubjectAuthorizer authorizer, Sche
 
     private Reply lookUp(Exchange exchange, QualifiedSubject subject) throws IOException {
         QueryParameters query = exchange.query();
-        RegisteredSchema found = registry.lookUp(
-                subject.toString(),
-                authorizer.readRequest(exchange, subject),
-                query.flag("normalize"),
-                query.flag("deleted"));
+        SchemaRequest request = authorizer.readRequest(exchange, subject);
+        RegisteredSchema found = new ReasonFilter(registry, exchange, subject.toString(), request)
+                .call(() ->
+                        registry.lookUp(subject.toString(), request, query.flag("normalize"), query.flag("deleted")));
         return Reply.json(SchemaRenderer.version(exchange, renderer.formatted(exchange, found)));
     }
 

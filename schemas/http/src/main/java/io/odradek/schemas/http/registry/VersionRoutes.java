@@ -59,8 +59,9 @@ record VersionRoutes(SchemaRegistry registry, SubjectAuthorizer authorizer, Sche
             // The new version takes the latest one's text, and the response shows it.
             exchange.require(RegistryAccess.permission(READ, subject));
         }
-        RegisteredSchema registered =
-                registry.register(subject.toString(), request, exchange.query().flag("normalize"));
+        RegisteredSchema registered = new ReasonFilter(registry, exchange, subject.toString(), request)
+                .call(() -> registry.register(
+                        subject.toString(), request, exchange.query().flag("normalize")));
         RegistryAccess.audit(
                 exchange, subject, "registered version " + registered.version() + " with id " + registered.id());
         // Confluent's Python client caches the response for its deserializer, which can only read a descriptor.

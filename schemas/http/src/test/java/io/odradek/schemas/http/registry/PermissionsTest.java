@@ -21,6 +21,7 @@ import io.odradek.schemas.http.server.TestResponse;
 import io.odradek.schemas.registry.model.RegistryStats;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AutoClose;
@@ -168,6 +169,42 @@ class PermissionsTest {
                 body(avroRecord("M", "w:W"), "'references':[{'name':'W','subject':'whole','version':1}]"));
         assertFalse(indirect.text().contains("secret"));
         api.get("/subjects/mine/versions/1/schema?format=RESOLVED").assertError(40301, "'part'");
+    }
+
+    @Test
+    void reasonsDoNotQuoteADeniedReference() {
+        api.register("part", avroRecord("P", "secret:int"));
+        api.register("middle", avroRecord("M", "p:P"), TO_PART);
+        String inlined =
+                avroRecord("W", "m:M").replace("\"M\"", avroRecord("M", "p:P").replace("\"P\"", avroRecord("P")));
+        String toMiddle = "'references':[{'name':'M','subject':'middle','version':-1}]";
+        api.register("inlined", inlined);
+        api.register("referring", avroRecord("W", "m:M"), toMiddle);
+        api.put("/config", "{'compatibility':'FULL'}").assertOk();
+        // The denied schema is behind the request in one case, and behind the stored version in the other.
+        Map.of("inlined", body(avroRecord("W", "m:M"), toMiddle), "referring", body(inlined))
+                .forEach((subject, request) -> {
+                    String versions = "/subjects/" + subject + "/versions";
+                    for (String path : List.of(
+                            versions,
+                            "/compatibility" + versions + "?verbose=true",
+                            "/compatibility" + versions + "/1?verbose=true")) {
+                        api.security.acls = permission -> !permission.equals(Permission.onSubject(READ, "part"));
+                        TestResponse shown = api.post(path, request);
+                        assertTrue(shown.body().contains("secret"), path + shown);
+                        api.security.acls = permission -> !permission.name().equals("part");
+                        TestResponse withheld = api.post(path, request);
+                        assertEquals(shown.status(), withheld.status());
+                        assertTrue(
+                                withheld.body().contains("withheld")
+                                        && !withheld.body().contains("secret"),
+                                path + withheld);
+                    }
+                });
+        for (String path : List.of("/subjects/referring", "/subjects/referring/versions")) {
+            api.post(path, body(avroRecord("W", "m:Unknown"), toMiddle)).assertError(42201, "withheld");
+            api.post(path, body(avroRecord("W", "m:Unknown"))).assertError(42201, "Unknown");
+        }
     }
 
     @Test

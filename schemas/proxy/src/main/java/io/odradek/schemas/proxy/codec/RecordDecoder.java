@@ -122,11 +122,18 @@ public final class RecordDecoder {
         try {
             schema = codecs.registry().index().parsed(registered);
         } catch (RegistryException e) {
+            throwIfRetriable(e);
             throw new InvalidPayloadException("", "schema " + frame.id() + " cannot be used: " + e.getMessage());
         }
         Payload payload = frame.payload(schema.type());
         return codecs.convert(
                 () -> schema.toJson(payload.path(), payload.bytes()).getBytes(UTF_8));
+    }
+
+    private static void throwIfRetriable(RegistryException e) {
+        if (e.error().httpStatus() >= 500) {
+            throw new HttpError(KafkaErrors.RETRIABLE, "Failed to read the schema registry: " + e.getMessage());
+        }
     }
 
     /** As in the registry's API, READ on any subject that has the schema is enough. */
@@ -151,9 +158,7 @@ public final class RecordDecoder {
                     Permission.onSubject(Operation.READ, schema.subject().toString()));
             return Optional.of(schema);
         } catch (RegistryException e) {
-            if (e.error().httpStatus() >= 500) {
-                throw new HttpError(KafkaErrors.RETRIABLE, "Failed to read the schema registry: " + e.getMessage());
-            }
+            throwIfRetriable(e);
             String subject = hidden.get();
             if (subject != null && !exchange.authorize(Permission.onSubject(Operation.READ, subject))) {
                 throw new HttpError(

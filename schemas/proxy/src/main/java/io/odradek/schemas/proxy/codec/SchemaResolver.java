@@ -5,6 +5,7 @@ import io.odradek.common.schemas.access.Permission;
 import io.odradek.schemas.format.MessagePath;
 import io.odradek.schemas.format.ParsedSchema;
 import io.odradek.schemas.format.SchemaType;
+import io.odradek.schemas.http.registry.ReasonFilter;
 import io.odradek.schemas.http.server.Exchange;
 import io.odradek.schemas.http.server.HttpError;
 import io.odradek.schemas.proxy.client.KafkaErrors;
@@ -124,7 +125,8 @@ public final class SchemaResolver {
             exchange.require(Permission.onSubject(Operation.WRITE, named.toString()));
             exchange.require(Permission.onSubject(Operation.WRITE, subject));
         }
-        RegisteredSchema registered = registry.register(subject, request, false);
+        RegisteredSchema registered = new ReasonFilter(registry, exchange, subject, request)
+                .call(() -> registry.register(subject, request, false));
         exchange.audit(subject, "registered version " + registered.version() + " with id " + registered.id());
         return registered;
     }

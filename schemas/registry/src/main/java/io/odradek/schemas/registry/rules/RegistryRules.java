@@ -94,6 +94,13 @@ public final class RegistryRules {
         return new Submission(this, subject, content, false).parsedChars();
     }
 
+    /** The same for a stored version that a request is compared with; 0 if there is none. */
+    public long parsedChars(QualifiedSubject subject, int version) {
+        return subjects.find(subject, version, false)
+                .map(found -> parsedChars(subject, found.content()))
+                .orElse(0L);
+    }
+
     /** Parses a content without its references. */
     public ParsedSchema parse(SchemaContent content) {
         return parser.parse(content, List.of(), ParseMode.LOOKUP);

@@ -46,11 +46,22 @@ public final class SchemaParser {
 
     /** Throws INVALID_SCHEMA if the stored text does not parse, which an imported log can cause. */
     public ParsedSchema stored(RegisteredSchema schema) {
-        Key key = new Key(schema.contextId(), schema.guid());
-        Outcome outcome = cache.get(key);
-        if (outcome == null || !outcome.content().equals(schema.content()) || isOutdated(outcome)) {
-            outcome = load(key, schema);
-        }
+        Outcome outcome = current(schema);
+        return unwrap(schema, outcome != null ? outcome : load(new Key(schema.contextId(), schema.guid()), schema));
+    }
+
+    /** Like {@link #stored}, but null if the schema would have to be parsed. */
+    public @Nullable ParsedSchema cached(RegisteredSchema schema) {
+        Outcome outcome = current(schema);
+        return outcome == null ? null : unwrap(schema, outcome);
+    }
+
+    private @Nullable Outcome current(RegisteredSchema schema) {
+        Outcome outcome = cache.get(new Key(schema.contextId(), schema.guid()));
+        return outcome == null || !outcome.content().equals(schema.content()) || isOutdated(outcome) ? null : outcome;
+    }
+
+    private static ParsedSchema unwrap(RegisteredSchema schema, Outcome outcome) {
         if (outcome.parsed() == null) {
             throw new RegistryException(
                     RegistryError.INVALID_SCHEMA,

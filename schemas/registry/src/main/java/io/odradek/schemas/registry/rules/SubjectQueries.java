@@ -5,15 +5,21 @@ import io.odradek.schemas.registry.model.QualifiedSubject;
 import io.odradek.schemas.registry.model.RegisteredSchema;
 import io.odradek.schemas.registry.model.RegistryError;
 import io.odradek.schemas.registry.model.RegistryException;
+import io.odradek.schemas.registry.model.SchemaContent;
 import io.odradek.schemas.registry.model.SubjectVersion;
 import io.odradek.schemas.registry.model.Versions;
 import io.odradek.schemas.registry.state.RegistryState;
 import io.odradek.schemas.registry.state.StoredVersion;
 import io.odradek.schemas.registry.state.VersionTable;
+import java.util.ArrayDeque;
 import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -47,6 +53,33 @@ public final class SubjectQueries {
             checkExists(subject, deleted);
             return versionNotFound(subject, version);
         });
+    }
+
+    /** The subjects that the content, and optionally the subject's live versions, refer to, directly or not. */
+    public List<String> referencedSubjects(QualifiedSubject subject, SchemaContent content, boolean withStored) {
+        Set<SubjectVersion> seen = new HashSet<>();
+        Deque<SubjectVersion> pending = new ArrayDeque<>();
+        BiConsumer<QualifiedSubject, SchemaContent> follow = (owner, referrer) -> referrer.references().stream()
+                .map(reference -> reference.target(owner))
+                .filter(seen::add)
+                .forEach(pending::add);
+        follow.accept(subject, content);
+        if (withStored) {
+            versions.newestFirst(subject, DeletedFilter.LIVE)
+                    .forEach(stored -> follow.accept(subject, stored.content()));
+        }
+        while (!pending.isEmpty()) {
+            SubjectVersion target = pending.remove();
+            Optional<StoredVersion> found = target.version() == Versions.LATEST
+                    ? versions.latest(target.subject(), DeletedFilter.LIVE)
+                    : Optional.ofNullable(versions.get(target));
+            found.ifPresent(version -> follow.accept(target.subject(), version.content()));
+        }
+        return seen.stream()
+                .map(target -> target.subject().toString())
+                .distinct()
+                .sorted()
+                .toList();
     }
 
     public List<RegisteredSchema> referencedBy(QualifiedSubject subject, int version, DeletedFilter referrers) {

@@ -1,5 +1,6 @@
 package io.odradek.schemas.service.validation;
 
+import io.odradek.common.schemas.validation.RegistryBusyException;
 import io.odradek.common.schemas.validation.SchemaRule;
 import io.odradek.common.schemas.validation.Violation.Reason;
 import io.odradek.schemas.format.InvalidPayloadException;
@@ -82,6 +83,9 @@ final class FramingResolver {
                             "schema " + id
                                     + " has no record name for this record, which the subject name strategy needs");
         } catch (RegistryException e) {
+            if (e.error().httpStatus() >= 500) {
+                throw new RegistryBusyException(e);
+            }
             return Framing.refused(
                     idLength,
                     Reason.UNUSABLE_SCHEMA,
