@@ -1,6 +1,7 @@
 package io.odradek.controller.runtime;
 
 import io.odradek.controller.image.ClusterImage;
+import io.odradek.controller.image.ControllerLevel;
 import io.odradek.controller.image.FeatureLevels;
 import io.odradek.controller.image.SchemaValidationLevel;
 import io.odradek.controller.image.TieringImage;
@@ -27,7 +28,7 @@ public final class TieringLevelGuard {
 
     private static final int PEERS_MAX = 1024;
 
-    /** The highest supported level that each peer last advertised. */
+    /** The {@link ControllerLevel} that each peer last advertised. */
     private final Map<Integer, Integer> levels = new ConcurrentHashMap<>();
 
     /** A feature at level 1 that earlier releases lack; empty if there is none. */
@@ -44,7 +45,9 @@ public final class TieringLevelGuard {
             reported = false;
         }
         String feature = required;
-        if (feature.isEmpty() || level >= TieringImage.LEVEL) {
+        boolean tiering = feature.equals(TieringImage.FEATURE);
+        if (feature.isEmpty()
+                || level >= (tiering ? ControllerLevel.TIERED_STORAGE : ControllerLevel.SCHEMA_VALIDATION)) {
             return true;
         }
         if (!reported) {
@@ -52,7 +55,7 @@ public final class TieringLevelGuard {
             LOG.error(
                     "Ignoring controller {}: its release has no {}, and the cluster is at {}=1. Upgrade it.",
                     peer,
-                    feature.equals(TieringImage.FEATURE) ? "tiered storage" : "schema validation",
+                    tiering ? "tiered storage" : "schema validation",
                     feature);
         }
         return false;
@@ -62,7 +65,8 @@ public final class TieringLevelGuard {
     Map<Integer, OptionalInt> levelsOf(List<RaftStatus.Voter> voters, int self) {
         Map<Integer, OptionalInt> result = new TreeMap<>();
         for (RaftStatus.Voter voter : voters) {
-            @Nullable Integer level = voter.id() == self ? Integer.valueOf(TieringImage.LEVEL) : levels.get(voter.id());
+            @Nullable
+            Integer level = voter.id() == self ? Integer.valueOf(ControllerLevel.CURRENT) : levels.get(voter.id());
             result.put(voter.id(), level == null ? OptionalInt.empty() : OptionalInt.of(level));
         }
         return result;

@@ -2,7 +2,7 @@ package io.odradek.controller.server;
 
 import io.grpc.ChannelCredentials;
 import io.grpc.netty.shaded.io.netty.channel.EventLoopGroup;
-import io.odradek.controller.image.TieringImage;
+import io.odradek.controller.image.ControllerLevel;
 import io.odradek.controller.runtime.BrokerLivenessMonitor;
 import io.odradek.log.shard.Shard;
 import io.odradek.raft.RaftMessage;
@@ -163,7 +163,7 @@ public final class GrpcRaftTransport implements RaftTransport {
         } else if (link != null) {
             RaftEnvelope envelope = RaftMessageMapper.toProto(self.nodeId(), to, self.clusterId(), message).toBuilder()
                     .setHistoryId(livenessMonitor.history().id())
-                    .setTieredStorageVersion(TieringImage.LEVEL)
+                    .setTieredStorageVersion(ControllerLevel.CURRENT)
                     .build();
             if (link.send(envelope)) {
                 traffic.sent(message, envelope.getSerializedSize());

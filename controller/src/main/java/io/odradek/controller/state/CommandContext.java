@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param image includes all decisions so far, committed or not
  * @param nowMs monotonic time
  * @param nextOffset the log offset of this command's batch, if it has one
- * @param voterTieringLevels the highest {@code tiered.storage.version} of each voter; empty for one not yet heard from
+ * @param voterTieringLevels the {@code ControllerLevel} of each voter; empty for one not yet heard from
  */
 record CommandContext(
         ClusterImage image,

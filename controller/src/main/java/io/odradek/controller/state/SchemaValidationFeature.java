@@ -5,6 +5,7 @@ import io.odradek.config.TopicKeys;
 import io.odradek.controller.image.BrokerImage;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.ConfigResource;
+import io.odradek.controller.image.ControllerLevel;
 import io.odradek.controller.image.ImageRecords;
 import io.odradek.controller.image.SchemaValidationLevel;
 import io.odradek.wire.api.ErrorCode;
@@ -87,7 +88,7 @@ final class SchemaValidationFeature {
                     "Brokers %s run a release that would ignore it: upgrade them, or unregister those that are gone."
                             .formatted(brokers));
         }
-        List<Integer> controllers = TieringFeature.outdatedControllers(context);
+        List<Integer> controllers = TieringFeature.controllersBelow(context, ControllerLevel.SCHEMA_VALIDATION);
         return controllers.isEmpty()
                 ? Optional.empty()
                 : Optional.of("Controllers %s are unreachable, or run an earlier release: start them on this release."

@@ -3,6 +3,7 @@ package io.odradek.controller.state;
 import io.odradek.config.TieredStorageKeys;
 import io.odradek.controller.image.BrokerImage;
 import io.odradek.controller.image.ClusterImage;
+import io.odradek.controller.image.ControllerLevel;
 import io.odradek.controller.image.DeletedTopic;
 import io.odradek.controller.image.FeatureLevels;
 import io.odradek.controller.image.TieringImage;
@@ -47,7 +48,7 @@ final class TieringFeature {
                     "Brokers %s have no tiered storage: restart them on this release with %s=true, or unregister those that are gone."
                             .formatted(brokers, SYSTEM_ENABLE));
         }
-        List<Integer> controllers = outdatedControllers(context);
+        List<Integer> controllers = controllersBelow(context, ControllerLevel.TIERED_STORAGE);
         return controllers.isEmpty()
                 ? Optional.empty()
                 : Optional.of(
@@ -55,12 +56,12 @@ final class TieringFeature {
                                 .formatted(controllers));
     }
 
-    /** The voters that run, or may run, a release from before tiered storage and schema validation. */
-    static List<Integer> outdatedControllers(CommandContext context) {
+    /** The voters that are, or may be, below this {@link ControllerLevel}. */
+    static List<Integer> controllersBelow(CommandContext context, int level) {
         // A controller that has not been heard from is known by the registration of the broker in its process.
         return context.voterTieringLevels().get().entrySet().stream()
                 .filter(voter -> voter.getValue().isPresent()
-                        ? voter.getValue().getAsInt() < TieringImage.LEVEL
+                        ? voter.getValue().getAsInt() < level
                         : !context.image().brokers().containsKey(voter.getKey()))
                 .map(Map.Entry::getKey)
                 .sorted()

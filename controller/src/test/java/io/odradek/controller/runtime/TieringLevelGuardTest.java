@@ -29,7 +29,7 @@ final class TieringLevelGuardTest {
                 .map(id -> new RaftStatus.Voter(id, RaftStatus.Voter.NO_DIRECTORY, "h", 1))
                 .toList();
         assertEquals(
-                Map.of(1, OptionalInt.of(1), 2, OptionalInt.of(0), 3, OptionalInt.empty()), guard.levelsOf(voters, 1));
+                Map.of(1, OptionalInt.of(2), 2, OptionalInt.of(0), 3, OptionalInt.empty()), guard.levelsOf(voters, 1));
         guard.applied(ENABLED);
         assertFalse(guard.admits(2, 0));
         assertTrue(guard.admits(2, 1));
@@ -39,6 +39,8 @@ final class TieringLevelGuardTest {
     void schemaValidationAlsoStopsEarlierReleases() {
         guard.applied(ClusterImage.EMPTY.apply(1, 1, List.of(ImageRecords.feature(SchemaValidationLevel.FEATURE, 1))));
         assertFalse(guard.admits(2, 0));
+        assertFalse(guard.admits(2, 1));
+        assertTrue(guard.admits(2, 2));
         assertTrue(guard.needsSnapshot());
         assertEquals(
                 SchemaValidationLevel.FEATURE,

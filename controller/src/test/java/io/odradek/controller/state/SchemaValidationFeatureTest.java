@@ -46,8 +46,9 @@ final class SchemaValidationFeatureTest {
                 ErrorCode.INVALID_CONFIG, "Brokers [4]", create("u", Map.of("schema.validation.key.payload", "true")));
         assertError(ErrorCode.INVALID_UPDATE_VERSION, "Brokers [4]", setLevel(1));
         controller.run(ControllerState.unregisterBroker(new UnregisterBroker(4)));
-        controller.state.setVoterTieringLevels(() -> Map.of(7, OptionalInt.of(1), 8, OptionalInt.of(0)));
-        assertError(ErrorCode.INVALID_CONFIG, "Controllers [8]", set("t", VALUES, "true"));
+        controller.state.setVoterTieringLevels(
+                () -> Map.of(7, OptionalInt.of(2), 8, OptionalInt.of(1), 9, OptionalInt.of(0)));
+        assertError(ErrorCode.INVALID_CONFIG, "Controllers [8, 9]", set("t", VALUES, "true"));
         controller.state.setVoterTieringLevels(Map::of);
         assertFalse(SchemaValidationLevel.isEnabled(controller.image()));
 

@@ -14,7 +14,7 @@ import io.odradek.controller.ControllerConfig;
 import io.odradek.controller.ControllerCore;
 import io.odradek.controller.QuorumConfig;
 import io.odradek.controller.image.BrokerImage;
-import io.odradek.controller.image.TieringImage;
+import io.odradek.controller.image.ControllerLevel;
 import io.odradek.controller.runtime.BrokerLivenessMonitor;
 import io.odradek.controller.runtime.LivenessProbe;
 import io.odradek.controller.state.BrokerSessionTimeouts;
@@ -594,7 +594,7 @@ public final class SimHost {
             @Override
             public void received(int from, RaftMessage message) {
                 guard(() -> {
-                    if (livenessMonitor.tieringLevels().admits(from, TieringImage.LEVEL)) {
+                    if (livenessMonitor.tieringLevels().admits(from, ControllerLevel.CURRENT)) {
                         receiver.received(from, message);
                     }
                 });

@@ -1,0 +1,12 @@
+package io.odradek.controller.image;
+
+/** What a controller supports, as it declares in its Raft messages. Each level includes the lower ones. */
+public final class ControllerLevel {
+    public static final int TIERED_STORAGE = 1;
+    public static final int SCHEMA_VALIDATION = 2;
+
+    /** The level of this release. */
+    public static final int CURRENT = SCHEMA_VALIDATION;
+
+    private ControllerLevel() {}
+}
