@@ -31,6 +31,22 @@ final class BoundedPattern {
         if (text.length() > CHARS_MAX) {
             return defective(text, "it is longer than the limit of " + CHARS_MAX + " characters");
         }
+        BoundedPattern byCodePoint = translate(text, budget);
+        if (byCodePoint.defect != null || !CodeUnits.namesSurrogate(text)) {
+            return byCodePoint;
+        }
+        // Validators differ in whether they match by code unit, so either reading may accept the string.
+        BoundedPattern byUnit = translate(CodeUnits.ofPattern(text), budget);
+        return byUnit.defect != null
+                ? byCodePoint
+                : new BoundedPattern(
+                        text,
+                        null,
+                        (input, steps) -> byCodePoint.isFoundIn(input, steps)
+                                || (CodeUnits.hasPair(input) && byUnit.isFoundIn(CodeUnits.ofText(input), steps)));
+    }
+
+    private static BoundedPattern translate(String text, Budget budget) {
         try {
             PatternTranslator translation = new PatternTranslator(text);
             Pattern backtracking = Pattern.compile(translation.probed());

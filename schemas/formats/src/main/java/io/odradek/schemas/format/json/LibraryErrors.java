@@ -19,6 +19,9 @@ import org.jspecify.annotations.Nullable;
 /** Converts between {@link Violation}s and the library's errors, whose messages are not used: they quote values. */
 @SuppressWarnings("AvoidCommonTypeNames") // Error is the library's name.
 final class LibraryErrors {
+    static final Violation SEVERAL_ALTERNATIVES =
+            new OfStructure(() -> "the value matches more than one alternative of oneOf");
+
     private static final Violation NOT_ALLOWED = new OfStructure(() -> "the schema does not allow this property");
     private static final Violation MISSING = new OfStructure(() -> "the required property is missing");
 
@@ -48,7 +51,7 @@ final class LibraryErrors {
         Error first = errors.getFirst();
         String keyword = first.getKeyword();
         if ("oneOf.indexes".equals(first.getMessageKey())) {
-            return new OfStructure(() -> "the value matches more than one alternative of oneOf");
+            return SEVERAL_ALTERNATIVES;
         }
         if (keyword.equals("oneOf") || keyword.equals("anyOf")) {
             return explainUnion(errors, keyword);
@@ -86,9 +89,11 @@ final class LibraryErrors {
             candidates.removeIf(
                     candidate -> candidate instanceof InField field && breaks(field.inner(), ValueRule.ENUM));
         }
-        return candidates.size() == 1
-                ? candidates.getFirst()
-                : new OfStructure(() -> "the value matches no alternative of " + keyword);
+        return candidates.size() == 1 ? candidates.getFirst() : noAlternative(keyword);
+    }
+
+    static Violation noAlternative(String keyword) {
+        return new OfStructure(() -> "the value matches no alternative of " + keyword);
     }
 
     private static Violation explainDependency(SchemaNode node, JsonNode object) {

@@ -44,6 +44,7 @@ final class NodeSummaries {
             }
         }
         nodes.forEach(NodeSummaries::chooseDiscriminator);
+        nodes.forEach(node -> node.constants = ConstantIndex.of(node));
         return nodes.stream().filter(waitingFor::containsKey).findFirst();
     }
 

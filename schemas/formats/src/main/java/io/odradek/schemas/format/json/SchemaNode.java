@@ -111,6 +111,9 @@ final class SchemaNode {
     /** The declared property that lists the fewest values. It may tell the alternatives of a union apart. */
     @Nullable
     String discriminator;
+    /** Present if {@link #inPlace} is one union with many constants. */
+    @Nullable
+    ConstantIndex constants;
     /** The cache of {@link LibrarySchemas}. */
     volatile @Nullable Schema compiled;
 

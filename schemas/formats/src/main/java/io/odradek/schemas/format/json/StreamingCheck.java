@@ -1,6 +1,7 @@
 package io.odradek.schemas.format.json;
 
 import static io.odradek.schemas.format.json.SchemaNode.orAnything;
+import static java.util.Objects.requireNonNullElse;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
@@ -100,7 +101,8 @@ final class StreamingCheck {
     /** Replaces a union, such as that of a nullable field, by its only alternative for the type. */
     private SchemaNode narrow(SchemaNode schema, int type) {
         SchemaNode node = schema.target;
-        while (!node.inPlace.isEmpty()) {
+        boolean scalar = type != JsonTypes.OBJECT && type != JsonTypes.ARRAY;
+        while (!node.inPlace.isEmpty() && !(scalar && node.constants != null)) {
             SchemaNode only = onlyAlternative(plainUnion(node, type), each -> (each.possibleTypes & type) != 0);
             if (only == null) {
                 break;
@@ -212,9 +214,10 @@ final class StreamingCheck {
             return true;
         }
         limits.enterSubschema();
+        List<SchemaNode> candidates = node.constants == null ? null : node.constants.candidates(value, limits);
         boolean accepted = matches(node.allOf, value, node.allOf.size()) == node.allOf.size()
-                && (node.anyOf.isEmpty() || matches(node.anyOf, value, 1) == 1)
-                && (node.oneOf.isEmpty() || matches(node.oneOf, value, 2) == 1)
+                && (node.anyOf.isEmpty() || matches(requireNonNullElse(candidates, node.anyOf), value, 1) == 1)
+                && (node.oneOf.isEmpty() || matches(requireNonNullElse(candidates, node.oneOf), value, 2) == 1)
                 && (node.not == null || !acceptsScalar(node.not, value))
                 && (node.condition == null
                         || acceptsScalar(

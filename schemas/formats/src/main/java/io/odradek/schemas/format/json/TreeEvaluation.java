@@ -8,6 +8,7 @@ import io.odradek.schemas.format.json.LibrarySchemas.Link;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -116,6 +117,9 @@ final class TreeEvaluation {
         if (node.inPlace.isEmpty() && (!value.isContainerNode() || node.constrainedTypes == 0)) {
             return null;
         }
+        if (node.constants != null && !value.isContainerNode()) {
+            return applyUnion(node, node.constants.candidates(value, limits), value);
+        }
         Frame outer = frame;
         frame = new Frame(node, value, shared == null ? null : outer);
         charge(frame);
@@ -134,6 +138,22 @@ final class TreeEvaluation {
         limits.leaveSubschema();
         frame = outer;
         return violation;
+    }
+
+    /** A scalar has no annotations, so the library is not needed. */
+    private @Nullable Violation applyUnion(SchemaNode node, List<SchemaNode> candidates, JsonNode scalar) {
+        boolean anyOf = node.oneOf.isEmpty();
+        int matches = 0;
+        limits.enterSubschema();
+        for (int i = 0; i < candidates.size() && matches < (anyOf ? 1 : 2); i++) {
+            matches += apply(candidates.get(i), scalar, null, null) == null ? 1 : 0;
+        }
+        limits.leaveSubschema();
+        return switch (matches) {
+            case 0 -> LibraryErrors.noAlternative(anyOf ? "anyOf" : "oneOf");
+            case 1 -> null;
+            default -> LibraryErrors.SEVERAL_ALTERNATIVES;
+        };
     }
 
     private void charge(Frame started) {

@@ -112,7 +112,7 @@ enum ValueRule {
         return false;
     }
 
-    private static String key(JsonNode value, ValidationLimits limits) {
+    static String key(JsonNode value, ValidationLimits limits) {
         String key = JsonValues.key(value);
         limits.steps.spend(1 + (value.isTextual() ? key.length() / 8 : key.length()));
         return key;

@@ -24,6 +24,7 @@ final class MessageLayout {
     private final List<FieldLayout> withoutPresence = new ArrayList<>();
     private final Map<String, FieldLayout> byName = new HashMap<>();
     private final List<Descriptor> nestedWithoutEntries;
+    private final @Nullable FieldLayout entryMessage;
 
     MessageLayout(Descriptor descriptor, MessageIndex index) {
         this.descriptor = descriptor;
@@ -53,6 +54,7 @@ final class MessageLayout {
         nestedWithoutEntries = descriptor.getNestedTypes().stream()
                 .filter(type -> !MapFields.isEntry(type))
                 .toList();
+        entryMessage = MapFields.isEntry(descriptor) && sorted[1].isMessage() ? sorted[1] : null;
     }
 
     Descriptor descriptor() {
@@ -90,6 +92,12 @@ final class MessageLayout {
     /** The fields for which absence means the default value: repeated fields, and proto3's plain scalars. */
     List<FieldLayout> withoutPresence() {
         return withoutPresence;
+    }
+
+    /** The value field, if this is the entry of a map whose values are messages. */
+    @Nullable
+    FieldLayout entryMessage() {
+        return entryMessage;
     }
 
     List<Descriptor> nestedWithoutEntries() {

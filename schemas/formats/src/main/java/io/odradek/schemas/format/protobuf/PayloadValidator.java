@@ -41,6 +41,7 @@ final class PayloadValidator {
         int requiredCount = type.required().size();
         long seen = 0;
         BitSet seenBeyond64 = requiredCount > Long.SIZE ? new BitSet() : null;
+        FieldLayout omitted = type.entryMessage();
         while (in.position() < end || endTag != NO_END_TAG) {
             int tagStart = in.position();
             int tag = in.tag(end);
@@ -57,6 +58,9 @@ final class PayloadValidator {
             } catch (FieldException e) {
                 throw locate(e, field, start, tagStart, depth);
             }
+            if (omitted != null && omitted.number == field.number) {
+                omitted = null;
+            }
             if (field.requiredIndex >= Long.SIZE && seenBeyond64 != null) {
                 seenBeyond64.set(field.requiredIndex);
             } else if (field.requiredIndex >= 0) {
@@ -65,6 +69,10 @@ final class PayloadValidator {
         }
         if (Long.bitCount(seen) < requiredCount) {
             checkRequired(type.required(), seen, seenBeyond64);
+        }
+        // A map entry without a value has the empty message as its value.
+        if (omitted != null && !omitted.message().required().isEmpty()) {
+            throw missing(omitted.message().required().getFirst()).inField(omitted.descriptor.getName());
         }
     }
 
@@ -104,10 +112,13 @@ final class PayloadValidator {
         for (int i = 0; i < required.size(); i++) {
             boolean present = i < Long.SIZE ? (seen >>> i & 1) != 0 : seenBeyond64 != null && seenBeyond64.get(i);
             if (!present) {
-                throw new FieldException("the required field is missing")
-                        .inField(required.get(i).descriptor.getName());
+                throw missing(required.get(i));
             }
         }
+    }
+
+    private static FieldException missing(FieldLayout required) {
+        return new FieldException("the required field is missing").inField(required.descriptor.getName());
     }
 
     /** Adds the field to the error's path. Earlier items are counted only now, by reading the message again. */

@@ -43,6 +43,8 @@ final class ProtoRules {
             for (EnumDescriptor type : enums) {
                 checkEnum(type);
             }
+            checkValueNames(
+                    file.getEnumTypes(), List.of(file.getMessageTypes(), file.getServices(), file.getExtensions()));
         }
     }
 
@@ -105,6 +107,25 @@ final class ProtoRules {
         }
         for (OneofDescriptor oneof : message.getOneofs()) {
             require(oneof.getFieldCount() > 0, oneof, "a oneof needs at least one field");
+        }
+        checkValueNames(
+                message.getEnumTypes(),
+                List.of(message.getNestedTypes(), message.getFields(), message.getOneofs(), message.getExtensions()));
+    }
+
+    /** As in C++, an enum's values belong to the scope that declares the enum. */
+    private static void checkValueNames(List<EnumDescriptor> enums, List<List<? extends GenericDescriptor>> siblings)
+            throws InvalidSchemaException {
+        Set<String> names = new HashSet<>();
+        enums.forEach(type -> names.add(type.getName()));
+        siblings.forEach(declarations -> declarations.forEach(declaration -> names.add(declaration.getName())));
+        for (EnumDescriptor type : enums) {
+            for (EnumValueDescriptor value : type.getValues()) {
+                require(
+                        names.add(value.getName()),
+                        value,
+                        "the name of an enum value must be unique in the enclosing message or file, not just in its enum");
+            }
         }
     }
 

@@ -38,6 +38,14 @@ class BoundedPatternTest {
             ^(?<first_part>[ab])(?P<x>c)\\k<first_part>$ aca acb
             ^(?P<year>\\d{4})$ 2026 `2026\\n`
             ^[a-z_-\\s][+-\\d][.-\\w]$ --- -,-
+            ^\\p{Lower}\\p{Upper}\\p{Alpha}\\P{Lower}$ éÉßÉ éÉßé
+            ^\\p{digit}\\p{punct}\\p{ExtPict}$ ٣¿😀 ٣¿a
+            ^[\\ud800-\\udbff][\\udc00-\\udfff]$ 😀 ab
+            ^a\\ud83d[\\ude00-\\ude4f]$ a😀 a🚀
+            ^[a-z\\uD800-\\uDFFF]+$ a😀b a😀B
+            ^(?:[a-z]|\\ud83d(?:\\ude00|\\ude80))+🎉$ a😀🚀🎉 a😁🎉
+            ^[^\\ud800-\\udfff]$ 😀 ab
+            ^\\\\ud83d..$ `\\\\ud83dab` `\\\\ud83d😀`
             """)
     void matchesAsEcmaScriptDoesOnBothEngines(String pattern, String matching, String other) {
         for (String text : List.of(pattern, "(?:" + pattern + "){1}")) {

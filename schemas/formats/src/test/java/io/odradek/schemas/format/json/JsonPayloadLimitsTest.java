@@ -80,6 +80,28 @@ class JsonPayloadLimitsTest {
     }
 
     @Test
+    void unionOfManyConstantsFitsTheBudgetOfShortItems() throws Exception {
+        String alternatives = joined(250, i -> "{'title':'t','const':" + i + "}")
+                + ",{'type':'null'},{'type':'integer','minimum':249},{'type':'string','const':-2},{'const':[1]}";
+        String items = joined(5000, i -> String.valueOf(i % 10));
+        for (String keyword : List.of("oneOf", "anyOf")) {
+            // With contains, the array is not streamed.
+            for (String beside : List.of("", "'contains':{},")) {
+                String schema = "{" + beside + "'items':{'" + keyword + "':[" + alternatives + "]}}";
+                assertEquals(VALID, check(schema, "[" + items + ",1.0,null,250,[1]]"));
+                assertContains("[5000]: the value matches no alternative", check(schema, "[" + items + ",-1]"));
+                assertContains("no alternative of " + keyword, check(schema, "[-2]"));
+                if (keyword.equals("oneOf")) {
+                    assertContains("more than one", check(schema, "[249]"));
+                } else {
+                    assertEquals(VALID, check(schema, "[249]"));
+                }
+            }
+        }
+        assertContains("limit", check("{'oneOf':[" + alternatives + ",{'$ref':'#'}]}", "1"));
+    }
+
+    @Test
     void hugeNumbersAreRefusedWhateverTheSchema() throws Exception {
         for (String text : List.of("true", INTEGER, "{'multipleOf':0.7}", "{'enum':[1]}", "{'minimum':0}")) {
             assertContains("exponent", check(text, "1e999999999"));

@@ -305,12 +305,21 @@ class ProtobufFormatTest {
             3 | message A { int32 a = 1 [deprecated = 7]; }        | option deprecated of a is invalid
             3 | enum E { A = 1; }                                  | first value
             3 | enum E { A = 0; B = 0; }                           | allow_alias
+            3 | enum E { A = 0; } enum F { A = 0; }                | F.A: the name of an enum value must be unique
+            3 | message M { enum E { A = 0; } enum F { A = 0; } }  | M.F.A: the name of an enum value must be unique
+            3 | enum E { A = 0; } message A {}                     | E.A: the name of an enum value must be unique
             2 | message A { optional int32 a = 1 [default = x]; }  | default value
             2 | message A { extensions 1; } extend A { optional group G = 1 {} } | group is not supported
             2 | message A { optional group G = 1 { optional group H = 2 {} } } | a group may contain only fields
             """)
     void anInvalidSchemaIsRefusedWithItsCause(int syntax, String text, String cause) {
         assertRefused(cause, (syntax == 2 ? PROTO2 : PROTO3) + text);
+    }
+
+    @Test
+    void enumsInDifferentScopesMayShareAValueName() throws Exception {
+        String text = "enum E { X = 0; } message A { enum E { X = 0; } } message B { enum E { X = 0; } }";
+        assertEquals(List.of("A", "B"), parse(PROTO3 + text).recordNames());
     }
 
     @Test
@@ -331,8 +340,8 @@ class ProtobufFormatTest {
 
     @Test
     void aStoredSchemaKeepsItsTextAndIsCheckedLeniently() throws Exception {
-        String text =
-                PROTO3 + "// kept\nmessage A { int32 a = 1 [deprecated = 7]; reserved 1; } enum E { X = 0; Y = 0; }";
+        String text = PROTO3
+                + "// kept\nmessage A { int32 a = 1 [deprecated = 7]; reserved 1; } enum E { X = 0; Y = 0; } enum F { X = 0; }";
         assertEquals(text, FORMAT.parse(text, List.of(), ParseMode.STORED).text());
         assertTrue(
                 FORMAT.parse(text, List.of(), ParseMode.LOOKUP).text().contains("  int32 a = 1 [deprecated = 7];\n"));

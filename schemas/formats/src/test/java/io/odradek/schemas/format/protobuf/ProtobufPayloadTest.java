@@ -56,6 +56,9 @@ class ProtobufPayloadTest {
             12020a00 0801 12030a01ff     | field lines[1].sku: the string is not valid UTF-8
             3202 1200                    | field next.lines[0].sku: the required field is missing
             1a05 0a0161 1200             | field by_name[0].value.sku: the required field is missing
+            1a03 0a0161                  | field by_name[0].value.sku: the required field is missing
+            1a04 12020a00                | ``
+            6204 2a020a00                | ``
             1205 0a00                    | field lines[0]: the data is truncated
             1202 0a01 0801               | field lines[0].sku: the data is truncated
             2203 010000                  | field codes: the data is truncated
