@@ -43,6 +43,7 @@ record ConsoleConsumerLoop(
                     onProcessed.run();
                     print(record, records);
                     if (processed == recordsMax) {
+                        rewind(records, record, false);
                         break;
                     }
                 }
@@ -76,11 +77,9 @@ record ConsoleConsumerLoop(
         try {
             formatter.writeTo(record, output);
         } catch (RuntimeException e) {
-            if (SchemaFormatter.isRegistryFailure(e)) {
-                rewindTo(record, polled);
-                throw e;
-            }
-            if (!skipOnError) {
+            boolean registryFailed = SchemaFormatter.isRegistryFailure(e);
+            if (registryFailed || !skipOnError) {
+                rewind(polled, record, registryFailed);
                 throw e;
             }
             err.printf(
@@ -89,13 +88,20 @@ record ConsoleConsumerLoop(
         }
     }
 
-    /** Closing the consumer commits its positions, which must not be past records that were not printed. */
-    private void rewindTo(ConsumerRecord<byte[], byte[]> failed, ConsumerRecords<byte[], byte[]> polled) {
+    /**
+     * Closing the consumer commits its positions, which must not be past the polled records after {@code last}.
+     *
+     * @param inclusive whether {@code last} is to be read again too
+     */
+    private void rewind(
+            ConsumerRecords<byte[], byte[]> polled, ConsumerRecord<byte[], byte[]> last, boolean inclusive) {
         Map<TopicPartition, Long> unprinted = new HashMap<>();
+        boolean afterLast = false;
         for (ConsumerRecord<byte[], byte[]> record : polled) {
-            if (record.equals(failed) || !unprinted.isEmpty()) {
+            if (afterLast || (inclusive && record.equals(last))) {
                 unprinted.putIfAbsent(new TopicPartition(record.topic(), record.partition()), record.offset());
             }
+            afterLast |= record.equals(last);
         }
         unprinted.forEach(consumer::seek);
     }

@@ -20,6 +20,8 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 final class SchemaFormatterTest {
+    private static final TopicPartition PARTITION = new TopicPartition("t", 0);
+
     private final ByteArrayOutputStream printed = new ByteArrayOutputStream();
     private final PrintStream output = new PrintStream(printed, true, UTF_8);
 
@@ -57,14 +59,7 @@ final class SchemaFormatterTest {
 
     @Test
     void onlyTheRecordsOwnFailuresAreSkipped() {
-        var partition = new TopicPartition("t", 0);
-        var consumer = new MockConsumer<byte[], byte[]>("earliest");
-        consumer.assign(List.of(partition));
-        consumer.updateBeginningOffsets(Map.of(partition, 0L));
-        List<String> values = List.of("plain", "NOT_FOUND#v", "1#good", "UNAVAILABLE#v", "1#later");
-        for (int offset = 0; offset < values.size(); offset++) {
-            consumer.addRecord(record(offset, "k", values.get(offset)));
-        }
+        var consumer = consumerOf("plain", "NOT_FOUND#v", "1#good", "UNAVAILABLE#v", "1#later");
         var errors = new StringWriter();
         var loop = new ConsoleConsumerLoop(
                 consumer,
@@ -78,7 +73,30 @@ final class SchemaFormatterTest {
         assertEquals("Failed to decode the value at t-0 offset 3: failed", failure.getMessage());
         assertEquals("Offset:2\tgood\n", printed.toString(UTF_8));
         assertTrue(errors.toString().contains("offset 0: unknown magic byte"), errors::toString);
-        assertEquals(3, consumer.position(partition));
+        assertEquals(3, consumer.position(PARTITION));
+    }
+
+    @Test
+    void recordsThatWerePolledButNotReachedAreNotCommitted() {
+        var errors = new PrintWriter(new StringWriter());
+        var limited = consumerOf("1#a", "1#b", "1#c", "1#d");
+        new ConsoleConsumerLoop(limited, new RecordPrinter(), output, errors, 2, -1, false).run(() -> {});
+        assertEquals(2, limited.position(PARTITION));
+
+        var failing = consumerOf("1#a", "INVALID#b", "1#c", "1#d");
+        var loop = new ConsoleConsumerLoop(failing, formatter(true, Map.of()), output, errors, 4, -1, false);
+        assertThrows(SchemaClientException.class, () -> loop.run(() -> {}));
+        assertEquals(2, failing.position(PARTITION));
+    }
+
+    private static MockConsumer<byte[], byte[]> consumerOf(String... values) {
+        var consumer = new MockConsumer<byte[], byte[]>("earliest");
+        consumer.assign(List.of(PARTITION));
+        consumer.updateBeginningOffsets(Map.of(PARTITION, 0L));
+        for (int offset = 0; offset < values.length; offset++) {
+            consumer.addRecord(record(offset, "k", values[offset]));
+        }
+        return consumer;
     }
 
     @Test
