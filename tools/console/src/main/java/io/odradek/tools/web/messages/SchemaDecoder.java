@@ -24,6 +24,11 @@ final class SchemaDecoder {
 
     private static final long TOTAL_BUDGET_NANOS = TimeUnit.SECONDS.toNanos(30);
 
+    /** One batch can hold a million tiny records that each expand to megabytes of JSON. */
+    private static final long DECODING_BUDGET_NANOS = TimeUnit.SECONDS.toNanos(45);
+
+    private static final String OUT_OF_TIME = "no time was left to decode with schemas";
+
     private final String topic;
     private final Supplier<SchemaClient> clients;
     private final LongSupplier nanoClock;
@@ -51,6 +56,10 @@ final class SchemaDecoder {
             return Decoded.malformed(String.valueOf(setupFailure));
         }
         long startNanos = nanoClock.getAsLong();
+        if (startNanos - openedNanos > DECODING_BUDGET_NANOS) {
+            registryFailure = registryFailure == null ? OUT_OF_TIME : registryFailure;
+            return Decoded.malformed(OUT_OF_TIME);
+        }
         boolean cachedOnly = failedNanos > FAILURE_BUDGET_NANOS || startNanos - openedNanos > TOTAL_BUDGET_NANOS;
         try {
             return opened.decode(part.subject(topic), data, header, cachedOnly)

@@ -60,4 +60,19 @@ final class SchemaDecoderTest {
         }
         assertEquals(List.of(false, false, true), cachedOnly);
     }
+
+    @Test
+    void slowDecodingEndsWithinABatch() {
+        var slow = (SchemaClient)
+                Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {SchemaClient.class}, (_, _, _) -> {
+                    nowNanos += TimeUnit.SECONDS.toNanos(1);
+                    return Optional.empty();
+                });
+        var decoder = new SchemaDecoder("t", () -> slow, () -> nowNanos);
+        for (int i = 0; i < 100; i++) {
+            decoder.decode(SchemaPart.VALUE, record("\0framed"));
+        }
+        assertEquals(46, TimeUnit.NANOSECONDS.toSeconds(nowNanos));
+        assertEquals(Optional.of("no time was left to decode with schemas"), decoder.registryFailure());
+    }
 }
