@@ -40,8 +40,12 @@ final class RegistryJson {
     static Optional<String> error(byte[] body) {
         try {
             JsonNode json = MAPPER.readTree(body);
+            String message = json.path("message").asText("").strip().replaceFirst("\\.$", "");
             return json.has("error_code")
-                    ? Optional.of(json.path("message").asText().strip().replaceFirst("\\.$", ""))
+                    ? Optional.of(
+                            message.isEmpty()
+                                    ? "error code " + json.path("error_code").asInt()
+                                    : message)
                     : Optional.empty();
         } catch (IOException _) {
             return Optional.empty();

@@ -71,6 +71,12 @@ final class RestSchemaClientTest {
     }
 
     @Test
+    void anErrorWithoutAMessageIsReportedByItsCode() {
+        registry.on("/subjects?deleted=false", 404, "{\"error_code\":40401}");
+        assertFails(Kind.NOT_FOUND, "error code 40401", () -> client.subjects(false));
+    }
+
+    @Test
     void eachFormatIsFramedAsConfluentsSerializersDo() {
         record Case(String type, String text, String recordName, String json, String path, String payload) {}
         String proto = "syntax = \"proto3\"; message A {} message B { int32 id = 1; }";
