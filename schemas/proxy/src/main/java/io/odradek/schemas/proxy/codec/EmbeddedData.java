@@ -26,11 +26,15 @@ public final class EmbeddedData {
     private final int start;
     private final int end;
 
-    EmbeddedData(JsonCompactor compactor, byte[] bytes, int start, int end) {
+    /** Whether the value is a string without escapes. */
+    private final boolean plainString;
+
+    EmbeddedData(JsonCompactor compactor, byte[] bytes, int start, int end, boolean plainString) {
         this.compactor = compactor;
         this.bytes = bytes;
         this.start = start;
         this.end = end;
+        this.plainString = plainString;
     }
 
     /** The heap that {@link #encode} may need while it runs. */
@@ -96,7 +100,7 @@ public final class EmbeddedData {
             throw new InvalidPayloadException("", "it must be " + expected);
         }
         requireUtf8();
-        if (JsonSource.nextQuoteOrBackslash(bytes, start + 1, end) == end - 1) {
+        if (plainString) {
             return Arrays.copyOfRange(bytes, start + 1, end - 1);
         }
         try (JsonParser parser = compactor.parser(bytes, start, end - start)) {
@@ -110,7 +114,7 @@ public final class EmbeddedData {
 
     private byte[] base64() throws InvalidPayloadException {
         try {
-            if (bytes[start] == '"' && JsonSource.nextQuoteOrBackslash(bytes, start + 1, end) == end - 1) {
+            if (plainString) {
                 ByteBuffer decoded = Base64.getDecoder().decode(ByteBuffer.wrap(bytes, start + 1, end - start - 2));
                 byte[] array = decoded.array();
                 return array.length == decoded.limit() ? array : Arrays.copyOf(array, decoded.limit());

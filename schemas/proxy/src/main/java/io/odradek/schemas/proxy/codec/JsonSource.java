@@ -47,19 +47,21 @@ public final class JsonSource implements Closeable {
         }
         int start = tokenStart();
         if (token == JsonToken.VALUE_STRING) {
-            return new EmbeddedData(compactor, bytes, start, stringEnd(bytes, start, limit));
+            int plainEnd = nextQuoteOrBackslash(bytes, start + 1, limit);
+            int end = stringEnd(bytes, plainEnd, limit);
+            return new EmbeddedData(compactor, bytes, start, end, plainEnd == end - 1);
         }
         if (token.isStructStart()) {
             parser.skipChildren();
-            return new EmbeddedData(compactor, bytes, start, tokenStart() + 1);
+            return new EmbeddedData(compactor, bytes, start, tokenStart() + 1, false);
         }
-        return new EmbeddedData(compactor, bytes, start, start + parser.getTextLength());
+        return new EmbeddedData(compactor, bytes, start, start + parser.getTextLength(), false);
     }
 
     /** The size of the string at the current token, with its quotes and escapes. */
     public int stringBytes() {
         int start = tokenStart();
-        return stringEnd(bytes, start, limit) - start;
+        return stringEnd(bytes, start + 1, limit) - start;
     }
 
     @Override
@@ -85,9 +87,9 @@ public final class JsonSource implements Closeable {
         return Math.min(at, limit);
     }
 
-    /** The index after the closing quote of the string that opens at {@code start}, or {@code limit}. */
-    private static int stringEnd(byte[] bytes, int start, int limit) {
-        int at = nextQuoteOrBackslash(bytes, start + 1, limit);
+    /** The index after the closing quote of the string that continues at {@code from}, or {@code limit}. */
+    private static int stringEnd(byte[] bytes, int from, int limit) {
+        int at = nextQuoteOrBackslash(bytes, from, limit);
         while (at < limit && bytes[at] == '\\') {
             at = nextQuoteOrBackslash(bytes, at + 2, limit);
         }

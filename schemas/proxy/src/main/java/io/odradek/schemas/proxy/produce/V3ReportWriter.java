@@ -2,6 +2,7 @@ package io.odradek.schemas.proxy.produce;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.SerializableString;
+import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import com.fasterxml.jackson.core.io.SerializedString;
 import io.odradek.schemas.http.server.HttpError;
 import io.odradek.schemas.registry.model.RegisteredSchema;
@@ -12,26 +13,30 @@ import org.jspecify.annotations.Nullable;
 
 /** Writes the v3 delivery reports of one topic. What they repeat is encoded once. Confined to its request. */
 final class V3ReportWriter {
-    private static final SerializableString CLUSTER_ID = new SerializedString("cluster_id");
-    private static final SerializableString TOPIC_NAME = new SerializedString("topic_name");
+    private static final SerializableString ID = new SerializedString("id");
     private static final SerializableString PARTITION_ID = new SerializedString("partition_id");
-    private static final SerializableString TIMESTAMP = new SerializedString("timestamp");
+    private static final SerializableString OFFSET = new SerializedString("offset");
+    private static final SerializableString KEY = new SerializedString("key");
+    private static final SerializableString VALUE = new SerializedString("value");
+    private static final SerializableString TYPE = new SerializedString("type");
+    private static final SerializableString SIZE = new SerializedString("size");
 
     private final JsonGenerator json;
-    private final SerializableString clusterId;
-    private @Nullable SerializableString topic;
-    private @Nullable SerializableString time;
+    private final String clusterId;
+    private @Nullable SerializableString topicFields;
+    private @Nullable SerializableString timeField;
     private long timeMs;
 
     V3ReportWriter(JsonGenerator json, String clusterId) {
         this.json = json;
-        this.clusterId = new SerializedString(clusterId);
+        this.clusterId = clusterId;
     }
 
     void write(V3Report report) throws IOException {
         json.writeStartObject();
         if (report.id() != null) {
-            json.writeStringField("id", report.id());
+            json.writeFieldName(ID);
+            json.writeString(report.id());
         }
         HttpError error = report.record().error();
         if (error != null) {
@@ -42,44 +47,52 @@ final class V3ReportWriter {
                 json.writeNumberField("error_code", 200);
             }
             writePosition(report.record().metadata());
-            writeSummary("key", report.key());
-            writeSummary("value", report.value());
+            writeSummary(KEY, report.key());
+            writeSummary(VALUE, report.value());
         }
         json.writeEndObject();
     }
 
     private void writePosition(RecordMetadata metadata) throws IOException {
-        if (topic == null) {
-            topic = new SerializedString(metadata.topic());
+        if (topicFields == null) {
+            topicFields = new SerializedString(
+                    nextField("cluster_id", clusterId) + nextField("topic_name", metadata.topic()));
         }
-        if (time == null || timeMs != metadata.timestamp()) {
+        if (timeField == null || timeMs != metadata.timestamp()) {
             timeMs = metadata.timestamp();
-            time = new SerializedString(Instant.ofEpochMilli(timeMs).toString());
+            timeField = new SerializedString(
+                    nextField("timestamp", Instant.ofEpochMilli(timeMs).toString()));
         }
-        json.writeFieldName(CLUSTER_ID);
-        json.writeString(clusterId);
-        json.writeFieldName(TOPIC_NAME);
-        json.writeString(topic);
+        json.writeRaw(topicFields);
         json.writeFieldName(PARTITION_ID);
         json.writeNumber(metadata.partition());
-        json.writeNumberField("offset", metadata.offset());
-        json.writeFieldName(TIMESTAMP);
-        json.writeString(time);
+        json.writeFieldName(OFFSET);
+        json.writeNumber(metadata.offset());
+        json.writeRaw(timeField);
     }
 
-    private void writeSummary(String field, V3Part.@Nullable Summary summary) throws IOException {
+    private void writeSummary(SerializableString field, V3Part.@Nullable Summary summary) throws IOException {
         if (summary == null) {
             return;
         }
-        json.writeObjectFieldStart(field);
-        json.writeStringField("type", summary.type().name());
+        json.writeFieldName(field);
+        json.writeStartObject();
+        json.writeFieldName(TYPE);
+        json.writeString(summary.type().name());
         RegisteredSchema schema = summary.schema();
         if (schema != null) {
             json.writeStringField("subject", schema.subject().toString());
             json.writeNumberField("schema_id", schema.id());
             json.writeNumberField("schema_version", schema.version());
         }
-        json.writeNumberField("size", summary.size());
+        json.writeFieldName(SIZE);
+        json.writeNumber(summary.size());
         json.writeEndObject();
+    }
+
+    /** The JSON text of a string field that follows another field. */
+    private static String nextField(String name, String value) {
+        return ",\"" + name + "\":\""
+                + new String(JsonStringEncoder.getInstance().quoteAsString(value)) + "\"";
     }
 }
