@@ -81,7 +81,7 @@ class RequestGuardTest {
         try (RawConnection connection = tails.connect()) {
             connection.writeHead("GET /tail HTTP/1.1", ANNA);
             connection.readResponse().assertOk();
-            assertEquals(1, openTails.get());
+            TestServer.await("the stream to open", () -> openTails.get() == 1);
             revocation.run();
             TestServer.await("the stream to end", () -> openTails.get() == 0);
         }
