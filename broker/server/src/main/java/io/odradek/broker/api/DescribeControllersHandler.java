@@ -16,12 +16,15 @@ import java.util.function.Supplier;
 
 /**
  * Handles DescribeCluster on a controller listener, which is how an admin client with {@code bootstrap.controllers} finds
- * the active controller (KIP-919).
+ * the active controller (KIP-919). During an election the response waits for up to 2 s: once Apache's client has heard
+ * that no controller is active, calls such as DescribeQuorum time out without asking again.
  */
 public record DescribeControllersHandler(String clusterId, Supplier<CompletableFuture<Controllers>> controllers)
         implements ApiHandler<DescribeClusterRequest> {
     private static final byte BROKERS = 1;
     private static final byte CONTROLLERS = 2;
+    private static final int ELECTION_CHECKS = 40;
+    private static final long CHECK_INTERVAL_NANOS = 50_000_000;
 
     /** @param activeId -1 if unknown */
     public record Controllers(int activeId, List<DescribeClusterBroker> nodes) {}
@@ -44,13 +47,7 @@ public record DescribeControllersHandler(String clusterId, Supplier<CompletableF
     @Override
     public void handle(RequestContext context, DescribeClusterRequest request, Responder responder) {
         if (request.endpointType() == CONTROLLERS) {
-            var _ = controllers.get().whenComplete((known, failure) -> {
-                if (failure == null) {
-                    responder.reply(response(request, known));
-                } else {
-                    responder.close("the controller did not describe its quorum");
-                }
-            });
+            describe(context, request, responder, ELECTION_CHECKS);
         } else if (request.endpointType() == BROKERS) {
             // Version 0 has neither endpoint types nor their errors.
             responder.reply(error(
@@ -60,6 +57,25 @@ public record DescribeControllersHandler(String clusterId, Supplier<CompletableF
             responder.reply(
                     error(ErrorCode.UNSUPPORTED_ENDPOINT_TYPE, "Unsupported endpoint type " + request.endpointType()));
         }
+    }
+
+    private void describe(RequestContext context, DescribeClusterRequest request, Responder responder, int checksLeft) {
+        var _ = controllers
+                .get()
+                .whenCompleteAsync(
+                        (known, failure) -> {
+                            if (failure != null) {
+                                responder.close("the controller did not describe its quorum");
+                            } else if (known.activeId < 0 && checksLeft > 0) {
+                                var _ = context.shard()
+                                        .schedule(
+                                                () -> describe(context, request, responder, checksLeft - 1),
+                                                CHECK_INTERVAL_NANOS);
+                            } else {
+                                responder.reply(response(request, known));
+                            }
+                        },
+                        context.shard()::execute);
     }
 
     private DescribeClusterResponse response(DescribeClusterRequest request, Controllers known) {

@@ -152,6 +152,13 @@ final class ControllerAdminTest {
                         "process.roles=controller",
                         "listeners=CONTROLLER://127.0.0.1:" + cluster.controllerPort(id));
             }
+            RunningNode.await("a controller is active", () -> {
+                try (RawKafkaClient client = new RawKafkaClient(cluster.controllerPort())) {
+                    return client.call(DESCRIBE_CONTROLLERS, 1, DescribeClusterResponse.class)
+                                    .controllerId()
+                            > 0;
+                }
+            });
             Admin admin = admin(cluster.controllerPort(), Map.of());
             int first = leader(admin);
             int standby = first % 3 + 1;
