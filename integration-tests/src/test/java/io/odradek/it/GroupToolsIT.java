@@ -40,6 +40,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(LogTails.class)
 @TestInstance(Lifecycle.PER_CLASS)
 @SideBySide
+// GroupTextTest and GroupDryRunTest check the output, and TutorialCommandsIT runs the tool.
+@Soak
 final class GroupToolsIT {
     private static final Path JARS = Path.of(System.getProperty("it.kafkaTools", "kafka-tools/target/libs"));
     private static final Duration TIMEOUT = Duration.ofSeconds(60);

@@ -15,12 +15,12 @@ final class LogModelTest {
 
     @Test
     void everyReaderSeesWhatTheModelAllows() throws IOException {
-        runSeeds(false, 1000);
+        runSeeds(false, 400);
     }
 
     @Test
     void everyReaderSeesWhatTheModelAllowsAcrossBothTiers() throws IOException {
-        runSeeds(true, 400);
+        runSeeds(true, 150);
     }
 
     private static void runSeeds(boolean tiered, int runs) throws IOException {

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import io.odradek.it.SideBySide;
+import io.odradek.it.Soak;
 import io.odradek.it.cluster.Distribution;
 import io.odradek.it.differential.security.Prober.Access;
 import io.odradek.it.differential.security.Scenario.Listener;
@@ -27,6 +28,8 @@ import org.junit.jupiter.api.TestFactory;
  * examples and mistakes by name. The nodes' files stay in {@code target/clusters/security}.
  */
 @SideBySide
+// SecurityKeysIT, SaslIT, TlsIT and ApiAuthorizationIT check these settings in CI.
+@Soak
 final class SecurityDifferentialIT {
     private final Path work = Path.of(System.getProperty("it.work", "target/clusters"), "security")
             .toAbsolutePath();
