@@ -18,6 +18,7 @@
   </licenses>
 
   <modules>
+    <module>common/testing</module>
     <module>common</module>
     <module>log-storage</module>
     <module>log-storage/s3</module>
@@ -57,12 +58,12 @@
 
   <properties>
     <java.release>25</java.release>
-    <format.skip>false</format.skip>
-    <aot.skip>false</aot.skip>
-    <!-- The java that build steps run: the toolchain's. -->
-    <java.executable>java</java.executable>
-    <!-- Phases of the steps that only tests and checks need. The quick profile sets them to none. -->
-    <phase.formatter>validate</phase.formatter>
+    <!-- The java that build steps run. -->
+    <java.executable>${java.home}/bin/java</java.executable>
+    <!-- The archive profile turns these on. -->
+    <phase.archive>none</phase.archive>
+    <aot.skip>true</aot.skip>
+    <!-- Phases of the steps that only tests need. The quick profile sets them to none. -->
     <phase.test-tools>generate-test-resources</phase.test-tools>
     <phase.test-jar>package</phase.test-jar>
     <!-- With -am and -Dtest=X, upstream modules have no test X. -->
@@ -108,11 +109,14 @@
     <palantir-java-format.version>2.103.0</palantir-java-format.version>
     <jackson.version>2.23.0</jackson.version>
 
-    <surefire.jvm.args>-Xmx1g --enable-native-access=ALL-UNNAMED</surefire.jvm.args>
+    <!-- The options of a module's test JVMs, under Surefire, Failsafe and ./test. -->
+    <test.jvm.options>-Xmx1g -XX:+UseSerialGC --enable-native-access=ALL-UNNAMED ${test.jvm.more}</test.jvm.options>
+    <test.jvm.more/>
   </properties>
 
   <dependencyManagement>
     <dependencies>
+      <dependency><groupId>io.odradek</groupId><artifactId>odradek-testing</artifactId><version>${project.version}</version><scope>test</scope></dependency>
       <dependency><groupId>io.odradek</groupId><artifactId>odradek-log-storage</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.odradek</groupId><artifactId>odradek-log-storage</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.odradek</groupId><artifactId>odradek-wire-generator</artifactId><version>${project.version}</version></dependency>
@@ -196,28 +200,31 @@
       </modules>
     </profile>
     <profile>
-      <!-- deploy/build: only the unpacked distribution. No tests, static analysis, format check, SBOM, archive or AOT training.
-           Maven itself must run on JDK 25, so that one warm compiler serves all modules. -->
+      <!-- ./test with its lint or format option: Error Prone, NullAway and the formatter. -->
+      <id>lint</id>
+      <modules><module>integration-tests/lint</module></modules>
+    </profile>
+    <profile>
+      <!-- mvn -DskipTests package, or -Parchive: also the SBOMs, the .tar.gz and the AOT caches, which no test needs. -->
+      <id>archive</id>
+      <activation><property><name>skipTests</name></property></activation>
+      <properties>
+        <phase.archive>package</phase.archive>
+        <aot.skip>false</aot.skip>
+      </properties>
+    </profile>
+    <profile>
+      <!-- deploy/build: compiles no tests. -->
       <id>quick</id>
       <properties>
-        <java.executable>${java.home}/bin/java</java.executable>
-        <phase.formatter>none</phase.formatter>
         <phase.test-tools>none</phase.test-tools>
         <phase.test-jar>none</phase.test-jar>
       </properties>
       <build>
-        <!-- A later mvn verify would skip static analysis if it found these classes up to date. -->
-        <directory>${project.basedir}/target/quick</directory>
         <pluginManagement>
           <plugins>
             <plugin>
               <artifactId>maven-compiler-plugin</artifactId>
-              <configuration>
-                <fork>false</fork>
-                <proc>none</proc>
-                <compilerArgs combine.self="override"/>
-                <annotationProcessorPaths combine.self="override"/>
-              </configuration>
               <executions><execution><id>default-testCompile</id><phase>none</phase></execution></executions>
             </plugin>
             <plugin>
@@ -230,10 +237,71 @@
             </plugin>
           </plugins>
         </pluginManagement>
+      </build>
+    </profile>
+    <profile>
+      <!-- Our scripts run Maven on JDK 25, so that one warm compiler serves all modules. On another Java, Maven finds a JDK 25 and starts
+           its javac for each module, which is slower. -->
+      <id>other-java</id>
+      <activation><jdk>!25</jdk></activation>
+      <properties><java.executable>java</java.executable></properties>
+      <build>
         <plugins>
           <plugin>
             <artifactId>maven-toolchains-plugin</artifactId>
-            <executions><execution><id>default</id><phase>none</phase></execution></executions>
+            <version>3.3.0</version>
+            <executions>
+              <execution>
+                <goals><goal>select-jdk-toolchain</goal></goals>
+                <configuration><version>[25,26)</version><useJdk>Never</useJdk></configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <compilerArgs combine.children="append"><arg>-J-XX:TieredStopAtLevel=1</arg><arg>-J-XX:+UseSerialGC</arg></compilerArgs>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- Writes the class path and the options of the module's test JVMs to target, for ./test and the static analysis. -->
+      <id>java-module</id>
+      <activation><file><exists>${basedir}/src/main/java</exists></file></activation>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-dependency-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>test-class-path</id>
+                <phase>${phase.test-tools}</phase>
+                <goals><goal>build-classpath</goal></goals>
+                <configuration><outputFile>${project.build.directory}/test-class-path</outputFile></configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-resources-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>test-jvm-options</id>
+                <phase>${phase.test-tools}</phase>
+                <goals><goal>copy-resources</goal></goals>
+                <configuration>
+                  <outputDirectory>${project.build.directory}</outputDirectory>
+                  <resources>
+                    <resource>
+                      <directory>${maven.multiModuleProjectDirectory}/.mvn</directory>
+                      <includes><include>test-jvm-options</include></includes>
+                      <filtering>true</filtering>
+                    </resource>
+                  </resources>
+                </configuration>
+              </execution>
+            </executions>
           </plugin>
         </plugins>
       </build>
@@ -259,7 +327,6 @@
           <configuration>
             <release>${java.release}</release>
             <parameters>true</parameters>
-            <fork>true</fork>
             <showWarnings>true</showWarnings>
             <compilerArgs>
               <arg>-Xlint:all</arg>
@@ -267,42 +334,21 @@
                    complaints about other people's jars. 'serial': we do not use Java serialization. -->
               <arg>-Xlint:-processing,-classfile,-serial,-options</arg>
               <arg>-Werror</arg>
-              <arg>-XDcompilePolicy=simple</arg>
-              <arg>--should-stop=ifError=FLOW</arg>
-              <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-              <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-.*  -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=false -XepOpt:NullAway:HandleTestAssertionLibraries=true -Xep:MissingSummary:OFF -Xep:StringSplitter:OFF -Xep:EqualsGetClass:OFF</arg>
-              <!-- The compiler runs for seconds: optimizing it takes longer than it saves. -->
-              <arg>-J-XX:TieredStopAtLevel=1</arg>
-              <arg>-J-XX:+UseSerialGC</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
-              <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
-              <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
-              <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
             </compilerArgs>
-            <annotationProcessorPaths>
-              <path><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${errorprone.version}</version></path>
-              <path><groupId>com.uber.nullaway</groupId><artifactId>nullaway</artifactId><version>${nullaway.version}</version></path>
-            </annotationProcessorPaths>
           </configuration>
         </plugin>
         <plugin>
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.6.1</version>
           <configuration>
-            <argLine>${surefire.jvm.args}</argLine>
+            <argLine>${test.jvm.options}</argLine>
             <trimStackTrace>false</trimStackTrace>
           </configuration>
         </plugin>
         <plugin>
           <artifactId>maven-failsafe-plugin</artifactId>
           <version>3.6.1</version>
-          <configuration><argLine>${surefire.jvm.args}</argLine></configuration>
+          <configuration><argLine>${test.jvm.options}</argLine></configuration>
           <executions>
             <execution><goals><goal>integration-test</goal><goal>verify</goal></goals></execution>
           </executions>
@@ -312,77 +358,27 @@
 
     <plugins>
       <plugin>
-        <!-- Finds a JDK 25, whichever Java runs Maven. Never selects the running JDK implicitly: build steps would then use the java on the PATH, which
-             may be older. -->
-        <artifactId>maven-toolchains-plugin</artifactId>
-        <version>3.3.0</version>
+        <!-- Jars that were built before the version changed would otherwise stay on the class paths. -->
+        <artifactId>maven-clean-plugin</artifactId>
         <executions>
           <execution>
-            <goals><goal>select-jdk-toolchain</goal></goals>
-            <configuration><version>[25,26)</version><useJdk>Never</useJdk></configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <!-- palantir-java-format parses with the javac of the JVM it runs in, so inside Maven under an older Java it
-             (and Spotless, which runs it there) cannot read Java 25. These steps run it in the toolchain's JDK. -->
-        <artifactId>maven-dependency-plugin</artifactId>
-        <inherited>false</inherited>
-        <executions>
-          <execution>
-            <id>fetch-formatter</id>
-            <phase>${phase.formatter}</phase>
-            <goals><goal>copy</goal></goals>
+            <id>other-versions</id>
+            <phase>initialize</phase>
+            <goals><goal>clean</goal></goals>
             <configuration>
-              <outputDirectory>${project.build.directory}/palantir-java-format</outputDirectory>
-              <artifactItems>
-                <artifactItem><groupId>com.palantir.javaformat</groupId><artifactId>palantir-java-format</artifactId><version>${palantir-java-format.version}</version></artifactItem>
-                <artifactItem><groupId>com.palantir.javaformat</groupId><artifactId>palantir-java-format-spi</artifactId><version>${palantir-java-format.version}</version></artifactItem>
-                <artifactItem><groupId>com.google.guava</groupId><artifactId>guava</artifactId><version>33.7.2-jre</version></artifactItem>
-                <artifactItem><groupId>com.google.guava</groupId><artifactId>failureaccess</artifactId><version>1.0.3</version></artifactItem>
-                <artifactItem><groupId>org.functionaljava</groupId><artifactId>functionaljava</artifactId><version>5.0</version></artifactItem>
-              </artifactItems>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>exec-maven-plugin</artifactId>
-        <inherited>false</inherited>
-        <configuration>
-          <executable>java</executable>
-          <workingDirectory>${project.basedir}</workingDirectory>
-        </configuration>
-        <executions>
-          <execution>
-            <id>format-check</id>
-            <phase>verify</phase>
-            <goals><goal>exec</goal></goals>
-            <configuration>
-              <skip>${format.skip}</skip>
-              <arguments>
-                <argument>@.mvn/formatter.args</argument>
-                <argument>-cp</argument>
-                <argument>target/palantir-java-format/*</argument>
-                <argument>.mvn/Format.java</argument>
-                <argument>check</argument>
-              </arguments>
-            </configuration>
-          </execution>
-          <execution>
-            <!-- mvn -N validate exec:exec@format -->
-            <id>format</id>
-            <phase>none</phase>
-            <goals><goal>exec</goal></goals>
-            <configuration>
-              <arguments>
-                <argument>@.mvn/formatter.args</argument>
-                <argument>-cp</argument>
-                <argument>target/palantir-java-format/*</argument>
-                <argument>.mvn/Format.java</argument>
-                <argument>apply</argument>
-              </arguments>
+              <excludeDefaultDirectories>true</excludeDefaultDirectories>
+              <filesets>
+                <fileset>
+                  <directory>${project.build.directory}</directory>
+                  <includes>
+                    <include>odradek-*.*.jar</include>
+                    <include>libs/odradek-*.*.jar</include>
+                    <include>odradek/libs/**/odradek-*.*.jar</include>
+                    <include>classes/META-INF/**/odradek-*.*.jar</include>
+                  </includes>
+                  <excludes><exclude>**/*-${project.version}.jar</exclude><exclude>**/*-${project.version}-tests.jar</exclude></excludes>
+                </fileset>
+              </filesets>
             </configuration>
           </execution>
         </executions>

@@ -5,22 +5,6 @@
   <artifactId>odradek-deploy</artifactId>
   <name>Odradek :: deploy</name>
   <packaging>pom</packaging>
-  <properties>
-    <phase.sbom>prepare-package</phase.sbom>
-    <phase.archive>package</phase.archive>
-  </properties>
-  <profiles>
-    <profile>
-      <!-- See the root pom.xml. -->
-      <id>quick</id>
-      <properties>
-        <phase.sbom>none</phase.sbom>
-        <phase.archive>none</phase.archive>
-        <aot.skip>true</aot.skip>
-      </properties>
-      <build><directory>${project.basedir}/target</directory></build>
-    </profile>
-  </profiles>
   <dependencyManagement>
     <!-- gRPC and Guava bring these compile-time annotations and an empty jar. The distribution leaves them out. -->
     <dependencies>
@@ -67,7 +51,7 @@
         <executions>
           <execution>
             <id>sbom</id>
-            <phase>${phase.sbom}</phase>
+            <phase>${phase.archive}</phase>
             <goals><goal>makeBom</goal></goals>
             <configuration>
               <projectType>application</projectType>

@@ -1,4 +1,5 @@
 # Sourced in the root of the repository by commands here and in benchmarks. Sets build to no if --no-build is among the options, and args to the others.
+. deploy/maven.sh
 build=yes
 args=()
 for arg in "$@"; do
@@ -19,13 +20,13 @@ need_built() {
 build_module() {
     echo "Building $1 ..." >&2
     # Even a quiet Maven writes to the terminal; standard output is the command's own.
-    mvn -q -B -ntp -DskipTests -Dformat.skip=true "${@:2}" -pl "$1" -am package >&2
+    maven -q -ntp -DskipTests '-P!archive' "${@:2}" -pl "$1" -am package >&2
 }
 
 # Builds what the commands in benchmarks run, both servers included.
 build_benchmarks() {
     if [ $build = yes ]; then
-        build_module benchmarks -Pbenchmarks
+        build_module benchmarks -Pbenchmarks -Daot.skip=false
     else
         need_built '-Pbenchmarks -pl benchmarks -am' benchmarks/target/{classes/io,libs} {deploy/target/odradek,benchmarks/apache-kafka/target}/libs
     fi

@@ -5,14 +5,16 @@
   <artifactId>odradek-integration-tests</artifactId>
   <name>Odradek :: integration-tests</name>
   <properties>
-    <!-- The distribution under test. benchmarks/apache-kafka has the same layout, so the tests can also run on Apache Kafka. -->
-    <it.dist>${project.basedir}/../deploy/target/odradek</it.dist>
     <!-- Which cluster tests run, as a JUnit tag expression. See "Tests" in CONTRIBUTING.md. -->
     <it.tags>smoke</it.tags>
     <it.forks>2</it.forks>
-    <!-- The clusters' files, and the temporary files of cluster tests. .ci/run puts both in memory. -->
-    <it.work>${project.build.directory}/clusters</it.work>
-    <it.tmpdir>${java.io.tmpdir}</it.tmpdir>
+    <test.jvm.more>
+      -XX:TieredStopAtLevel=1 -Dit.networkThreads=2
+      "-Dit.kafkaTools=${project.basedir}/kafka-tools/target/libs"
+      "-Dit.kafkaStreams=${project.basedir}/kafka-streams/target/libs"
+      "-Dit.oldClients=${project.basedir}/old-clients/target/libs"
+      "-Dit.work=${project.build.directory}/clusters"
+    </test.jvm.more>
   </properties>
   <profiles>
     <profile>
@@ -83,6 +85,7 @@
     <dependency><groupId>org.testcontainers</groupId><artifactId>testcontainers-kafka</artifactId><version>${testcontainers.version}</version><scope>test</scope></dependency>
     <!-- Drives the web console in the system's Chromium. -->
     <dependency><groupId>com.microsoft.playwright</groupId><artifactId>playwright</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.odradek</groupId><artifactId>odradek-testing</artifactId></dependency>
   </dependencies>
   <build>
     <plugins>
@@ -115,24 +118,10 @@
       <plugin>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
-          <systemPropertyVariables>
-            <it.dist>${it.dist}</it.dist>
-            <it.kafkaTools>${project.basedir}/kafka-tools/target/libs</it.kafkaTools>
-            <it.kafkaStreams>${project.basedir}/kafka-streams/target/libs</it.kafkaStreams>
-            <it.oldClients>${project.basedir}/old-clients/target/libs</it.oldClients>
-            <it.work>${it.work}</it.work>
-            <it.networkThreads>2</it.networkThreads>
-          </systemPropertyVariables>
           <environmentVariables>
-            <!-- Enables buffer leak detection, which kafka-server-start.sh leaves off. Nodes run for seconds, so the optimizing compiler would cost more
-                 time than it saves. -->
+            <!-- As in ./test. -->
             <KAFKA_OPTS>-Dio.netty.leakDetection.level=simple -XX:TieredStopAtLevel=1</KAFKA_OPTS>
-            <!-- See README, Containers. -->
-            <TESTCONTAINERS_RYUK_DISABLED>true</TESTCONTAINERS_RYUK_DISABLED>
-            <TESTCONTAINERS_HOST_OVERRIDE>localhost</TESTCONTAINERS_HOST_OVERRIDE>
-            <TESTCONTAINERS_PULL_TIMEOUT>3</TESTCONTAINERS_PULL_TIMEOUT>
           </environmentVariables>
-          <argLine>${surefire.jvm.args} -XX:TieredStopAtLevel=1 "-Djava.io.tmpdir=${it.tmpdir}"</argLine>
           <trimStackTrace>false</trimStackTrace>
         </configuration>
         <executions>
@@ -148,7 +137,7 @@
               <groups>(${it.tags}) &amp; side-by-side</groups>
               <forkCount>${it.forks}</forkCount>
               <!-- Without the leading 0, Maven evaluates the placeholder itself, to nothing. -->
-              <systemPropertyVariables><it.fork>0${surefire.forkNumber}</it.fork><it.forks>${it.forks}</it.forks></systemPropertyVariables>
+              <environmentVariables><ODRADEK_TEST_LANE>0${surefire.forkNumber}/${it.forks}</ODRADEK_TEST_LANE></environmentVariables>
             </configuration>
           </execution>
         </executions>

@@ -12,6 +12,7 @@
     <dependency><groupId>io.odradek</groupId><artifactId>odradek-wire-generator</artifactId><scope>provided</scope></dependency>
     <!-- Apache's own codec, to compare ours with. -->
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.odradek</groupId><artifactId>odradek-testing</artifactId></dependency>
   </dependencies>
   <build>
     <plugins>

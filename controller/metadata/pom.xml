@@ -9,5 +9,6 @@
     <dependency><groupId>io.odradek</groupId><artifactId>odradek-wire</artifactId></dependency>
     <!-- Persistent maps and vectors: successive metadata images share their unchanged parts. -->
     <dependency><groupId>org.pcollections</groupId><artifactId>pcollections</artifactId></dependency>
+    <dependency><groupId>io.odradek</groupId><artifactId>odradek-testing</artifactId></dependency>
   </dependencies>
 </project>

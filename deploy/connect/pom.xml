@@ -13,11 +13,15 @@
     <kafka.apps.version>4.3.1</kafka.apps.version>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-21T00:00:00Z</project.build.outputTimestamp>
-    <phase.sbom>prepare-package</phase.sbom>
+    <phase.archive>none</phase.archive>
   </properties>
   <profiles>
     <!-- See the root pom.xml. -->
-    <profile><id>quick</id><properties><phase.sbom>none</phase.sbom></properties></profile>
+    <profile>
+      <id>archive</id>
+      <activation><property><name>skipTests</name></property></activation>
+      <properties><phase.archive>package</phase.archive></properties>
+    </profile>
   </profiles>
   <dependencies>
     <dependency><groupId>org.apache.kafka</groupId><artifactId>connect-runtime</artifactId><version>${kafka.apps.version}</version></dependency>
@@ -42,7 +46,7 @@
         <executions>
           <execution>
             <id>sbom</id>
-            <phase>${phase.sbom}</phase>
+            <phase>${phase.archive}</phase>
             <goals><goal>makeBom</goal></goals>
             <configuration>
               <projectType>application</projectType>

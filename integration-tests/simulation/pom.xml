@@ -5,8 +5,8 @@
   <artifactId>odradek-simulation</artifactId>
   <name>Odradek :: integration-tests :: simulation</name>
   <properties>
-    <!-- .ci/run excludes the tag many-seeds, and runs those tests with .ci/simulator beside the cluster tests. -->
-    <sim.excludedTags/>
+    <!-- Identity hashes decide the order of some maps; here they must not differ from run to run. -->
+    <test.jvm.more>-Xmx2g -Xmn1500m -XX:+UnlockExperimentalVMOptions -XX:hashCode=2</test.jvm.more>
   </properties>
   <dependencies>
     <dependency><groupId>io.odradek</groupId><artifactId>odradek-log-storage</artifactId></dependency>
@@ -19,33 +19,13 @@
     <dependency><groupId>io.odradek</groupId><artifactId>odradek-raft</artifactId><version>${project.version}</version><type>test-jar</type><scope>compile</scope></dependency>
     <!-- The command's flags and help. -->
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
+    <dependency><groupId>io.odradek</groupId><artifactId>odradek-testing</artifactId></dependency>
   </dependencies>
   <build>
     <plugins>
       <plugin>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <!-- Identity hashes decide the order of some maps; here they must not differ from run to run. .ci/simulator repeats these options. -->
-          <argLine>-Xmx2g -Xmn1500m -XX:+UseSerialGC -XX:+UnlockExperimentalVMOptions -XX:hashCode=2</argLine>
-          <excludedGroups>${sim.excludedTags}</excludedGroups>
-        </configuration>
-      </plugin>
-      <plugin>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
-          <execution>
-            <!-- The test launcher of .ci/simulator. -->
-            <id>fetch-junit-console</id>
-            <phase>${phase.test-tools}</phase>
-            <goals><goal>copy</goal></goals>
-            <configuration>
-              <outputDirectory>${project.build.directory}/junit</outputDirectory>
-              <stripVersion>true</stripVersion>
-              <artifactItems>
-                <artifactItem><groupId>org.junit.platform</groupId><artifactId>junit-platform-console-standalone</artifactId><version>${junit.version}</version></artifactItem>
-              </artifactItems>
-            </configuration>
-          </execution>
           <execution>
             <!-- The class path of integration-tests/simulate. -->
             <phase>process-classes</phase>

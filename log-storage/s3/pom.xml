@@ -8,11 +8,10 @@
     <aws.version>2.59.7</aws.version>
     <!-- The SDK's own version. Unlike 2.x, it ignores the node's -Dslf4j.provider. -->
     <slf4j.version>1.7.36</slf4j.version>
-    <phase.sbom>prepare-package</phase.sbom>
   </properties>
   <profiles>
     <!-- See the root pom.xml. -->
-    <profile><id>quick</id><properties><phase.sbom>none</phase.sbom></properties></profile>
+    <profile><id>quick</id></profile>
     <profile>
       <!-- Off in a quick build, which makes no test jars: copy-dependencies would try to resolve this one. -->
       <id>with-tests</id>
@@ -44,6 +43,7 @@
     <!-- At level DEBUG, the SDK and its HTTP client would log session tokens and records. -->
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-nop</artifactId><version>${slf4j.version}</version><scope>runtime</scope></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
+    <dependency><groupId>io.odradek</groupId><artifactId>odradek-testing</artifactId></dependency>
   </dependencies>
   <build>
     <!-- target/libs and target/sbom.json become the distribution's libs/s3. -->
@@ -73,7 +73,7 @@
         <executions>
           <execution>
             <id>sbom</id>
-            <phase>${phase.sbom}</phase>
+            <phase>${phase.archive}</phase>
             <goals><goal>makeBom</goal></goals>
             <configuration>
               <outputFormat>json</outputFormat>

@@ -7,12 +7,7 @@
   <properties>
     <!-- The node's class path has these, and shares them with libs/schemas. -->
     <node.libraries>odradek-common,slf4j-api,jspecify,protobuf-java,zstd-jni,lz4-java,snappy-java</node.libraries>
-    <phase.sbom>prepare-package</phase.sbom>
   </properties>
-  <profiles>
-    <!-- See the root pom.xml. -->
-    <profile><id>quick</id><properties><phase.sbom>none</phase.sbom></properties></profile>
-  </profiles>
   <dependencies>
     <dependency><groupId>io.odradek</groupId><artifactId>odradek-common</artifactId></dependency>
     <dependency><groupId>io.odradek</groupId><artifactId>odradek-schemas-formats</artifactId></dependency>
@@ -23,6 +18,7 @@
     <dependency><groupId>io.odradek</groupId><artifactId>odradek-schemas-client</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-simple</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.odradek</groupId><artifactId>odradek-testing</artifactId></dependency>
   </dependencies>
   <build>
     <!-- target/libs becomes the distribution's libs/schemas, and is nested in the test kit, which finds this jar by its name. -->
@@ -68,7 +64,7 @@
         <executions>
           <execution>
             <id>sbom</id>
-            <phase>${phase.sbom}</phase>
+            <phase>${phase.archive}</phase>
             <goals><goal>makeBom</goal></goals>
             <configuration>
               <outputDirectory>${project.basedir}/target/libs</outputDirectory>

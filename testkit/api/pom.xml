@@ -11,8 +11,6 @@
     <spring.version>7.1.0</spring.version>
     <spring-kafka.version>4.2.0</spring-kafka.version>
     <nested.jars>${project.build.outputDirectory}/META-INF/odradek-testkit</nested.jars>
-    <!-- The tests run for seconds, so the optimizing compiler would cost more time than it saves. -->
-    <surefire.jvm.args>-Xmx1g --enable-native-access=ALL-UNNAMED -XX:TieredStopAtLevel=1</surefire.jvm.args>
   </properties>
   <!-- None of these may reach the kit's users: each is provided or test. -->
   <dependencies>
@@ -35,7 +33,7 @@
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><scope>provided</scope><optional>true</optional></dependency>
-    <dependency><groupId>org.junit.platform</groupId><artifactId>junit-platform-launcher</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.odradek</groupId><artifactId>odradek-testing</artifactId></dependency>
   </dependencies>
   <build>
     <plugins>

@@ -5,8 +5,8 @@
   <artifactId>odradek-testkit-node</artifactId>
   <name>Odradek :: testkit :: node</name>
   <properties>
-    <!-- The tests run for seconds, so the optimizing compiler would cost more time than it saves. -->
-    <surefire.jvm.args>-Xmx1g --enable-native-access=ALL-UNNAMED -XX:TieredStopAtLevel=1</surefire.jvm.args>
+    <!-- Compile-time annotations, and an empty jar. -->
+    <unused.libraries>jsr305,listenablefuture,j2objc-annotations,animal-sniffer-annotations,error_prone_annotations,annotations</unused.libraries>
   </properties>
   <dependencies>
     <dependency>
@@ -23,6 +23,7 @@
       </exclusions>
     </dependency>
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.odradek</groupId><artifactId>odradek-testing</artifactId></dependency>
   </dependencies>
   <build>
     <!-- testkit/api nests target/libs in its jar. -->
@@ -34,23 +35,24 @@
       </plugin>
       <plugin>
         <artifactId>maven-dependency-plugin</artifactId>
-        <configuration>
-          <includeScope>runtime</includeScope>
-          <!-- Compile-time annotations, and an empty jar. -->
-          <excludeArtifactIds>jsr305,listenablefuture,j2objc-annotations,animal-sniffer-annotations,error_prone_annotations,annotations</excludeArtifactIds>
-        </configuration>
         <executions>
           <execution>
             <id>collect-jars</id>
             <phase>package</phase>
             <goals><goal>copy-dependencies</goal></goals>
-            <configuration><outputDirectory>${project.build.directory}/libs</outputDirectory></configuration>
+            <configuration>
+              <includeScope>runtime</includeScope>
+              <excludeArtifactIds>${unused.libraries}</excludeArtifactIds>
+              <outputDirectory>${project.build.directory}/libs</outputDirectory>
+            </configuration>
           </execution>
           <execution>
             <id>list-jars</id>
             <phase>package</phase>
             <goals><goal>build-classpath</goal></goals>
             <configuration>
+              <includeScope>runtime</includeScope>
+              <excludeArtifactIds>${unused.libraries}</excludeArtifactIds>
               <outputFile>${project.build.directory}/libs/libraries.txt</outputFile>
               <!-- As ./NAME.jar: the goal cannot write bare names. -->
               <prefix>.</prefix>
@@ -67,7 +69,7 @@
         <executions>
           <execution>
             <id>sbom</id>
-            <phase>prepare-package</phase>
+            <phase>${phase.archive}</phase>
             <goals><goal>makeBom</goal></goals>
             <configuration>
               <outputDirectory>${project.build.directory}/libs</outputDirectory>

@@ -13,5 +13,6 @@
     <dependency><groupId>org.mvnpm</groupId><artifactId>htm</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>org.webjars.npm</groupId><artifactId>bootstrap</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>org.webjars.npm</groupId><artifactId>uplot</artifactId><scope>runtime</scope></dependency>
+    <dependency><groupId>io.odradek</groupId><artifactId>odradek-testing</artifactId></dependency>
   </dependencies>
 </project>

@@ -7,5 +7,6 @@
   <dependencies>
     <dependency><groupId>io.odradek</groupId><artifactId>odradek-tools</artifactId></dependency>
     <dependency><groupId>io.odradek</groupId><artifactId>odradek-tools</artifactId><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>io.odradek</groupId><artifactId>odradek-testing</artifactId></dependency>
   </dependencies>
 </project>

@@ -7,5 +7,6 @@
   <dependencies>
     <!-- Reads the message specifications: JSON with comments. Build time only. -->
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
+    <dependency><groupId>io.odradek</groupId><artifactId>odradek-testing</artifactId></dependency>
   </dependencies>
 </project>

@@ -1,0 +1,92 @@
+package io.odradek.testing.queue;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
+
+/** Prints each result as it arrives, and the summary. Thread-safe, by its monitor. */
+final class Report {
+    private static final int SLOWEST = 20;
+    private static final int TAIL_LINES = 120;
+    private static final Pattern FRAMEWORK_FRAME = Pattern.compile("\\s+at (org\\.junit\\.|java\\.base/).*");
+
+    private record Entry(Job job, Outcome outcome, Duration time) {
+        String line() {
+            String cpu = job instanceof Job.TestClass ? seconds(outcome.cpu()) + " CPU" : "";
+            String sharing = job.sharing().name().toLowerCase(Locale.ROOT);
+            return "%9s %13s  %-6s  %s".formatted(seconds(time), cpu, sharing, job.name());
+        }
+    }
+
+    private final PrintStream out;
+    private final List<Entry> entries = new ArrayList<>();
+
+    Report(PrintStream out) {
+        this.out = out;
+    }
+
+    synchronized void add(Job job, Outcome outcome, Duration time) throws IOException {
+        if (outcome.passed() + outcome.failed() + outcome.skipped().size() == 0) {
+            return;
+        }
+        var entry = new Entry(job, outcome, time);
+        entries.add(entry);
+        out.println((outcome.failed() > 0 ? "FAILED " : outcome.passed() > 0 ? "passed " : "skipped") + entry.line());
+        outcome.skipped().forEach(test -> out.println("    skipped " + test));
+        if (outcome.failed() > 0) {
+            List<String> lines = new String(Files.readAllBytes(job.log()), UTF_8)
+                    .lines()
+                    .filter(line -> !FRAMEWORK_FRAME.matcher(line).matches())
+                    .toList();
+            lines.subList(Math.max(0, lines.size() - TAIL_LINES), lines.size())
+                    .forEach(line -> out.println("    " + line));
+        }
+    }
+
+    /** Prints the closing lines, and returns the exit status: 1 if a test failed, and 2 if none ran. */
+    synchronized int summarize(Duration time) {
+        List<Entry> classes = entries.stream()
+                .filter(entry -> entry.job() instanceof Job.TestClass)
+                .sorted(Comparator.comparing(Entry::time).reversed())
+                .toList();
+        if (classes.size() > SLOWEST) {
+            out.println("\nThe " + SLOWEST + " slowest classes; spare jobs also wait for CPU time:");
+            classes.stream().limit(SLOWEST).forEach(entry -> out.println(entry.line()));
+        }
+        out.println();
+        int passed = 0;
+        int failed = 0;
+        int skipped = 0;
+        for (Entry entry : entries) {
+            passed += entry.outcome().passed();
+            failed += entry.outcome().failed();
+            skipped += entry.outcome().skipped().size();
+            if (entry.outcome().failed() > 0) {
+                out.println(
+                        "FAILED " + entry.job().name() + "; see " + entry.job().log());
+            } else if (entry.job() instanceof Job.Step) {
+                out.println("=== " + entry.job().name() + ": passed in " + seconds(entry.time()));
+            }
+        }
+        out.printf(
+                "Tests run: %d, Failures: %d, Errors: 0, Skipped: %d, in %s%n",
+                passed + failed + skipped, failed, skipped, seconds(time));
+        if (entries.isEmpty()) {
+            out.println("No test ran.");
+            return 2;
+        }
+        return failed > 0 ? 1 : 0;
+    }
+
+    private static String seconds(Duration time) {
+        return String.format(Locale.ROOT, "%.1f s", time.toMillis() / 1000.0);
+    }
+}
