@@ -4,7 +4,7 @@
   <parent><groupId>io.odradek</groupId><artifactId>odradek</artifactId><version>0.4.0-SNAPSHOT</version><relativePath>../../pom.xml</relativePath></parent>
   <artifactId>odradek-lint</artifactId>
   <name>Odradek :: integration-tests :: lint</name>
-  <properties><test.jvm.more>@javac-internals.options</test.jvm.more></properties>
+  <properties><test.jvm.more>-XX:VMOptionsFile=javac-internals.options</test.jvm.more></properties>
   <dependencies>
     <!-- On the class path, not on a processor path, which javac would load again for every module. -->
     <dependency><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${errorprone.version}</version><scope>runtime</scope></dependency>
