@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Assumptions;
  * {@code -Dodradek.prerequisites.required=true}, as in CI, it fails.
  */
 public final class Prerequisite {
-    static final String REQUIRED = "odradek.prerequisites.required";
+    private static final String REQUIRED = "odradek.prerequisites.required";
 
     private Prerequisite() {}
 
