@@ -2,7 +2,6 @@ package io.odradek.it;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.odradek.common.objectstore.ObjectStoreConfig;
 import io.odradek.common.objectstore.StoreProperties;
@@ -10,6 +9,7 @@ import io.odradek.common.objectstore.StoreSetting;
 import io.odradek.config.SchemaKeys;
 import io.odradek.it.cluster.Await;
 import io.odradek.it.cluster.Command;
+import io.odradek.testing.Prerequisite;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -71,10 +71,7 @@ final class ComposeIT {
     /** Starts no container, because the S3 server's image would have to be pulled. */
     @Test
     void theTieredProfileConfiguresTheBrokersForItsS3Server() throws IOException {
-        assumeTrue(Command.of("bash", "-c", "docker compose version || docker-compose version")
-                        .run()
-                        .status()
-                == 0);
+        requireCompose();
         Files.writeString(
                 directory.resolve("docker-compose.yml"),
                 Files.readString(ROOT.resolve("docker-compose.yml")).replace("context: .", "context: " + ROOT));
@@ -102,10 +99,7 @@ final class ComposeIT {
 
     @Test
     void theSchemasProfileEnablesBothListenersOnThePortsThatItPublishes() throws IOException {
-        assumeTrue(Command.of("bash", "-c", "docker compose version || docker-compose version")
-                        .run()
-                        .status()
-                == 0);
+        requireCompose();
         String file = Files.readString(ROOT.resolve("docker-compose.yml"));
         Files.writeString(directory.resolve("docker-compose.yml"), file.replace("context: .", "context: " + ROOT));
         Map<String, String> environment = new HashMap<>();
@@ -149,5 +143,11 @@ final class ComposeIT {
                 .within(Duration.ofMinutes(5))
                 .run()
                 .ok();
+    }
+
+    private static void requireCompose() {
+        var version = Command.of("bash", "-c", "docker compose version || docker-compose version")
+                .run();
+        Prerequisite.require(version.status() == 0, "Docker Compose is not installed");
     }
 }

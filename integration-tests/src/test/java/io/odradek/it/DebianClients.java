@@ -1,9 +1,9 @@
 package io.odradek.it;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assumptions.abort;
 
 import io.odradek.it.cluster.Command;
+import io.odradek.testing.Prerequisite;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
@@ -45,9 +45,7 @@ final class DebianClients {
     }
 
     private static void skip(String debianPackage) {
-        String message = "SKIPPED: " + debianPackage + " is not installed; run: apt-get install -y kcat python3-kafka";
-        System.out.println("\n*** " + message + " ***\n");
-        abort(message);
+        Prerequisite.missing(debianPackage + " is not installed; run: apt-get install -y kcat python3-kafka");
     }
 
     /**

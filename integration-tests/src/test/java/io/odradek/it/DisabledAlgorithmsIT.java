@@ -2,11 +2,11 @@ package io.odradek.it;
 
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.abort;
 
 import io.odradek.it.cluster.ClusterSpec;
 import io.odradek.it.cluster.Ports;
 import io.odradek.it.cluster.ProcessCluster;
+import io.odradek.testing.Prerequisite;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -92,7 +92,7 @@ final class DisabledAlgorithmsIT {
                     .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                     .start();
         } catch (IOException e) {
-            return abort("openssl is not installed");
+            return Prerequisite.missing("openssl is not installed");
         }
         client.getOutputStream().close();
         assertTrue(client.waitFor(30, TimeUnit.SECONDS));

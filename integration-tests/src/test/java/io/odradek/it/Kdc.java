@@ -1,10 +1,9 @@
 package io.odradek.it;
 
-import static org.junit.jupiter.api.Assumptions.abort;
-
 import io.odradek.it.cluster.Await;
 import io.odradek.it.cluster.Command;
 import io.odradek.it.cluster.Ports;
+import io.odradek.testing.Prerequisite;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,10 +24,7 @@ final class Kdc implements AutoCloseable {
 
     Kdc(Path directory) throws IOException {
         if (!Stream.of(SERVER, ADMIN, KINIT).map(Path::of).allMatch(Files::isExecutable)) {
-            String message =
-                    "SKIPPED: no KDC is installed; run: apt-get install -y krb5-kdc krb5-admin-server krb5-user";
-            System.out.println("\n*** " + message + " ***\n");
-            abort(message);
+            Prerequisite.missing("no KDC is installed; run: apt-get install -y krb5-kdc krb5-admin-server krb5-user");
         }
         this.directory = directory;
         String address = "127.0.0.1:" + Ports.free();

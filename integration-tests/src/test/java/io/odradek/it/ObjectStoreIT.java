@@ -3,7 +3,6 @@ package io.odradek.it;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.odradek.common.objectstore.ObjectStore;
 import io.odradek.common.objectstore.ObjectStoreConfig;
@@ -14,6 +13,7 @@ import io.odradek.it.cluster.DelayProxy;
 import io.odradek.it.cluster.Distribution;
 import io.odradek.it.cluster.MinioServer;
 import io.odradek.log.io.NioDisk;
+import io.odradek.testing.Prerequisite;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -39,7 +39,7 @@ final class ObjectStoreIT {
 
     @Test
     void readsRunInParallelOnReusedConnectionsAndResumeAfterAKill() {
-        assumeTrue(MinioServer.isInstalled());
+        Prerequisite.require(MinioServer.isInstalled(), MinioServer.NOT_INSTALLED);
         System.setProperty("aws.disableEc2Metadata", "true");
         new SplittableRandom(1).nextBytes(content);
         try (MinioServer minio = MinioServer.start(directory);

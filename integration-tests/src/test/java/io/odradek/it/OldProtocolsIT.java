@@ -1,11 +1,11 @@
 package io.odradek.it;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assumptions.abort;
 
 import io.odradek.it.cluster.ClusterSpec;
 import io.odradek.it.cluster.Command;
 import io.odradek.it.cluster.ProcessCluster;
+import io.odradek.testing.Prerequisite;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -216,7 +216,7 @@ final class OldProtocolsIT {
     private static void requirePythonCodec(String encoder) {
         String check = "import kafka.codec; kafka.codec." + encoder + "(b'x')";
         if (Command.of(DebianClients.PYTHON, "-c", check).run().status() != 0) {
-            abort("this Python lacks a library for " + encoder);
+            Prerequisite.missing("this Python lacks a library for " + encoder);
         }
     }
 

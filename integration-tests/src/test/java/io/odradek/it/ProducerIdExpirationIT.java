@@ -2,13 +2,13 @@ package io.odradek.it;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.odradek.it.cluster.Await;
 import io.odradek.it.cluster.ClusterSpec;
 import io.odradek.it.cluster.ProcessCluster;
 import io.odradek.it.cluster.RawConnection;
 import io.odradek.it.oracle.TopicReader;
+import io.odradek.testing.Prerequisite;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -107,7 +107,7 @@ final class ProducerIdExpirationIT {
 
     @Test
     void librdkafkaContinues() throws Exception {
-        assumeTrue(Files.isExecutable(KCAT), "kcat is not installed");
+        Prerequisite.require(Files.isExecutable(KCAT), "kcat is not installed");
         cluster.createTopic("kcat", 1, 3, Map.of());
         Process kcat = new ProcessBuilder(
                         KCAT.toString(),

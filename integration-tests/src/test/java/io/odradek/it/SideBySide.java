@@ -7,8 +7,8 @@ import java.lang.annotation.Target;
 import org.junit.jupiter.api.Tag;
 
 /**
- * Marks a test class that may run in parallel with another, in its own JVM: it asserts no latency or rate and uses no
- * fixed port. Classes without this annotation share the machine only with work of the lowest priority.
+ * Marks a cluster test that may run beside others, each in its own JVM: it asserts no latency or rate and uses no fixed
+ * port. Classes without this annotation share the machine only with work of the lowest priority.
  */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)

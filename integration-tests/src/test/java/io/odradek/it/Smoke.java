@@ -7,7 +7,7 @@ import java.lang.annotation.Target;
 import org.junit.jupiter.api.Tag;
 
 /**
- * Marks a cluster test that runs in {@code mvn verify}: it is short, does not need root, and needs nothing but the JDK.
+ * Marks a cluster test that runs in {@code ./test --all}: it is short, does not need root, and needs nothing but the JDK.
  */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)

@@ -1,8 +1,7 @@
 package io.odradek.it;
 
-import static org.junit.jupiter.api.Assumptions.abort;
-
 import io.odradek.it.cluster.Command;
+import io.odradek.testing.Prerequisite;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -21,17 +20,15 @@ public final class TestImage {
     private TestImage() {}
 
     /**
-     * Skips the test with a prominent message if no Docker engine has the image. Under {@code with-docker}, builds the
+     * Makes a Docker engine with the image a {@link Prerequisite} of the test. Under {@code with-docker}, builds the
      * image from the distribution if needed. Call this before Testcontainers, which would try to pull a missing image.
      */
     public static synchronized void require() {
         if (isAvailable()) {
             return;
         }
-        String message =
-                "SKIPPED: no docker engine with the image " + NAME + "; see integration-tests/README.md, Containers";
-        System.out.println("\n*** " + message + " ***\n");
-        abort(message);
+        Prerequisite.missing(
+                "no docker engine with the image " + NAME + "; see integration-tests/README.md, Containers");
     }
 
     /** Creates, but does not start, a container whose port 9092 is published as host port {@code port}. */

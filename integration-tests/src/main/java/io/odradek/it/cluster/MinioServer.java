@@ -17,6 +17,8 @@ import org.jspecify.annotations.Nullable;
 
 /** A MinIO process on a loopback port, with the bucket {@link #BUCKET}. {@code integration-tests/install-minio} installs it. */
 public final class MinioServer implements AutoCloseable {
+    public static final String NOT_INSTALLED = "MinIO is not installed; run: integration-tests/install-minio";
+
     public static final String BUCKET = "odradek";
     public static final String ACCESS_KEY = "testkey";
     public static final String SECRET_KEY = "testsecret";
@@ -35,11 +37,7 @@ public final class MinioServer implements AutoCloseable {
 
     /** Returns whether MinIO is installed, and prints a warning if not. */
     public static boolean isInstalled() {
-        boolean installed = Files.isExecutable(PROGRAM);
-        if (!installed) {
-            System.out.println("\n*** SKIPPED: MinIO is not installed; run: integration-tests/install-minio ***\n");
-        }
-        return installed;
+        return Files.isExecutable(PROGRAM);
     }
 
     /** Starts a server that keeps its data and logs in {@code directory}, and waits until it serves requests. */

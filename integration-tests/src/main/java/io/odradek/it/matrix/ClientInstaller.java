@@ -17,7 +17,8 @@ import java.util.concurrent.Executors;
  * script.
  */
 final class ClientInstaller {
-    private static final Duration DEADLINE = Duration.ofMinutes(10);
+    /** Long, because CI compiles the clients at idle priority. */
+    private static final Duration DEADLINE = Duration.ofMinutes(60);
 
     /** Two clients compile librdkafka, which would take twice as long in sequence. */
     private static final int PARALLEL_INSTALLS = 2;

@@ -42,6 +42,7 @@ final class ArchitectureTest {
         JavaClasses production = new ClassFileImporter()
                 .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
                 .withImportOption(location -> !location.contains("/odradek/it/"))
+                .withImportOption(location -> !location.contains("/odradek/testing/"))
                 .importLocations(productionLocations());
         assertTrue(production.contain("io.odradek.schemas.service.DefaultSchemaService"));
         return CHECKS.stream()

@@ -2,7 +2,6 @@ package io.odradek.it.console;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.BrowserType;
@@ -11,6 +10,7 @@ import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Playwright;
 import com.microsoft.playwright.assertions.PlaywrightAssertions;
 import com.microsoft.playwright.options.AriaRole;
+import io.odradek.testing.Prerequisite;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,12 +39,7 @@ final class Chromium implements AutoCloseable {
                         .map(name -> Path.of(dir, name)))
                 .filter(Files::isExecutable)
                 .findFirst();
-        String skipped = "SKIPPED: the console is not tested in a browser, because chromium is not on the PATH:"
-                + " apt-get install chromium.";
-        if (found.isEmpty()) {
-            System.err.println(skipped);
-        }
-        assumeTrue(found.isPresent(), skipped);
+        Prerequisite.require(found.isPresent(), "chromium is not on the PATH; run: apt-get install chromium");
         PlaywrightAssertions.setDefaultAssertionTimeout(DEADLINE_MS);
         playwright = Playwright.create(
                 new Playwright.CreateOptions().setEnv(Map.of("PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD", "1")));

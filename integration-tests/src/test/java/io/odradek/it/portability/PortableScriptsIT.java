@@ -3,7 +3,6 @@ package io.odradek.it.portability;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.abort;
 
 import io.odradek.it.SideBySide;
 import io.odradek.it.cluster.Await;
@@ -11,6 +10,7 @@ import io.odradek.it.cluster.Command;
 import io.odradek.it.cluster.Command.Result;
 import io.odradek.it.cluster.Distribution;
 import io.odradek.it.cluster.Ports;
+import io.odradek.testing.Prerequisite;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,9 +44,7 @@ final class PortableScriptsIT {
                         .run()
                         .status()
                 != 0) {
-            String message = "SKIPPED: the portability tests need root, and: apt-get install -y busybox procps";
-            System.out.println("\n*** " + message + " ***\n");
-            abort(message);
+            Prerequisite.missing("the portability tests need root, and: apt-get install -y busybox procps");
         }
     }
 

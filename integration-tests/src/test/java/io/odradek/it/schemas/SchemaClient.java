@@ -1,8 +1,7 @@
 package io.odradek.it.schemas;
 
-import static org.junit.jupiter.api.Assumptions.abort;
-
 import io.odradek.it.cluster.Command;
+import io.odradek.testing.Prerequisite;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,9 +40,7 @@ enum SchemaClient {
                 .within(Duration.ofMinutes(15))
                 .run();
         if (result.status() != 0) {
-            String message = "SKIPPED: the schema registry clients could not be installed: " + result;
-            System.out.println("\n*** " + message + " ***\n");
-            abort(message);
+            Prerequisite.missing("the schema registry clients could not be installed: " + result);
         }
     }
 

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.odradek.common.objectstore.StoreSetting;
 import io.odradek.it.SideBySide;
@@ -16,6 +15,7 @@ import io.odradek.it.cluster.MinioServer;
 import io.odradek.it.cluster.NodeProcess;
 import io.odradek.it.cluster.ProcessCluster;
 import io.odradek.it.explain.ExplainResult;
+import io.odradek.testing.Prerequisite;
 import io.odradek.tools.explain.facts.TieringStatus;
 import io.odradek.tools.explain.gather.DataIntegrity;
 import java.io.File;
@@ -65,7 +65,7 @@ final class TieredStorageIT {
     @Test
     @Timeout(value = 2, unit = TimeUnit.HOURS)
     void historySurvivesKillsAndTheLossOfAllDisks(@TempDir Path bucket) throws Exception {
-        assumeTrue(MinioServer.isInstalled());
+        Prerequisite.require(MinioServer.isInstalled(), MinioServer.NOT_INSTALLED);
         try (MinioServer minio = MinioServer.start(bucket);
                 ProcessCluster cluster = ProcessCluster.start(minio.configure(spec()))) {
             try {

@@ -263,9 +263,9 @@ final class TransferTest {
 
     @Test
     void anotherFileSystemNeedsACopy() throws IOException {
-        Path memory = Path.of("/dev/shm");
-        assumeTrue(Files.isWritable(memory) && !Files.getFileStore(memory).equals(Files.getFileStore(root)));
-        Path other = Files.createTempDirectory(memory, "import");
+        Path parent = root.startsWith("/dev/shm") ? Path.of("target").toAbsolutePath() : Path.of("/dev/shm");
+        assumeTrue(Files.isWritable(parent) && !Files.getFileStore(parent).equals(Files.getFileStore(root)));
+        Path other = Files.createTempDirectory(parent, "import");
         try {
             Files.createSymbolicLink(one.target(), other);
             one.append(T, 0, batch(0, 0, "a"));

@@ -3,12 +3,12 @@ package io.odradek.log.s3;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.abort;
 
 import io.odradek.common.objectstore.ObjectStore;
 import io.odradek.common.objectstore.ObjectStoreException.Kind;
 import io.odradek.common.objectstore.StoreSetting;
 import io.odradek.log.io.ObjectStoreConformance;
+import io.odradek.testing.Prerequisite;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -33,9 +33,7 @@ final class S3ConformanceTest extends ObjectStoreConformance {
     @BeforeAll
     static void startMinio(@TempDir Path directory) throws IOException, InterruptedException {
         if (!Files.isExecutable(MINIO)) {
-            String message = "SKIPPED: MinIO is not installed; run: integration-tests/install-minio";
-            System.out.println("\n*** " + message + " ***\n");
-            abort(message);
+            Prerequisite.missing("MinIO is not installed; run: integration-tests/install-minio");
         }
         try (var free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             endpoint = "http://127.0.0.1:" + free.getLocalPort();
