@@ -1,26 +1,17 @@
 package io.odradek.wire;
 
+import io.odradek.testing.Seeds;
 import java.util.random.RandomGenerator;
 import java.util.random.RandomGeneratorFactory;
 
 /** Chooses the random seed of a test run, and prints it so that a failure can be reproduced. */
 public final class TestSeeds {
-    private static final String PROPERTY = "odradek.seed";
-
     private TestSeeds() {}
 
     /** {@code -Dodradek.seed=...}, or the first seed of the run. */
     public static long choose(Class<?> test) {
-        long seed = Long.getLong(PROPERTY, Long.getLong("odradek.firstSeed", 1));
-        System.out.println(test.getSimpleName()
-                + ": seed "
-                + seed
-                + "; reproduce with: ./test wire "
-                + test.getSimpleName()
-                + " -D"
-                + PROPERTY
-                + "="
-                + seed);
+        long seed = Seeds.first();
+        System.out.printf("Replay with ./test wire %s -Dodradek.seed=%d%n", test.getSimpleName(), seed);
         return seed;
     }
 

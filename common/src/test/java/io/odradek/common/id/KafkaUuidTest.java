@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.odradek.testing.Seeds;
 import java.util.Random;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
@@ -25,7 +26,7 @@ class KafkaUuidTest {
 
     @Test
     void randomIdsNeverBeginWithADashAndReadBack() {
-        long seed = Long.getLong("odradek.firstSeed", 1);
+        long seed = Seeds.first();
         System.out.println("KafkaUuidTest seed " + seed);
         Random random = new Random(seed);
         for (int i = 0; i < 10_000; i++) {

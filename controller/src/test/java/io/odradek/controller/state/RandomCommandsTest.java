@@ -12,6 +12,8 @@ import io.odradek.controller.image.ImageRecords;
 import io.odradek.controller.image.PartitionImage;
 import io.odradek.controller.image.TopicImage;
 import io.odradek.controller.state.AlterConfigs.Kind;
+import io.odradek.testing.Seeds;
+import io.odradek.testing.VirtualTime;
 import io.odradek.wire.api.ErrorCode;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -30,26 +32,22 @@ import org.junit.jupiter.api.Test;
  *
  * <p>One seed: {@code ./test controller RandomCommandsTest -Dodradek.seed=SEED}.
  */
+@VirtualTime
 final class RandomCommandsTest {
-    private static final int RUNS = Integer.getInteger("odradek.lives", 150);
     private static final int COMMANDS = 150;
 
     @Test
     void randomCommandsKeepTheStateConsistent() {
-        Long fixedSeed = Long.getLong("odradek.seed");
-        long seed = fixedSeed != null ? fixedSeed : Long.getLong("odradek.firstSeed", 1);
-        int runs = fixedSeed != null ? 1 : RUNS;
-        int[] records = {0};
-        for (int i = 0; i < runs; i++) {
-            long runSeed = seed + i;
+        long[] seeds = Seeds.stream(150).toArray();
+        int records = 0;
+        for (long seed : seeds) {
             try {
-                records[0] += new RandomRun(runSeed).run();
+                records += new RandomRun(seed).run();
             } catch (RuntimeException | AssertionError e) {
-                throw new AssertionError(
-                        "replay with ./test controller RandomCommandsTest -Dodradek.seed=" + runSeed, e);
+                throw new AssertionError("replay with ./test controller RandomCommandsTest -Dodradek.seed=" + seed, e);
             }
         }
-        assertTrue(records[0] > runs * 10, "too few records were written: " + records[0]);
+        assertTrue(records > seeds.length * 10, "too few records were written: " + records);
     }
 
     private static final class RandomRun {

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.odradek.testing.Seeds;
 import io.odradek.wire.api.ErrorCode;
 import java.util.Collection;
 import java.util.HashMap;
@@ -18,7 +19,7 @@ final class ReplicaPlacementTest {
 
     @Test
     void everyPartitionSpreadsOverRacksAndEveryBrokerGetsItsShare() throws ItemRejectedException {
-        long seed = Long.getLong("odradek.firstSeed", 1);
+        long seed = Seeds.first();
         SplittableRandom random = new SplittableRandom(seed);
         for (int round = 0; round < 100; round++) {
             int racks = random.nextInt(1, 5);

@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.odradek.testing.Effort;
+import io.odradek.testing.Seeds;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
@@ -128,11 +130,10 @@ final class BatchValidatorTest {
     /** Replay one: {@code ./test log-storage BatchValidatorTest -Dodradek.seed=SEED}. */
     @Test
     void corruptBytesAreRejectedWithoutThrowing() {
-        Long one = Long.getLong("odradek.seed");
-        long seed = one == null ? Long.getLong("odradek.firstSeed", 1) : one;
+        long seed = Seeds.first();
         System.out.println("damaged batches from -Dodradek.seed=" + seed);
         SplittableRandom random = new SplittableRandom(seed);
-        for (int i = 0; i < 20_000; i++) {
+        for (int i = 0; i < Effort.scale(20_000); i++) {
             ByteBuffer batch = good();
             int at = 8 + random.nextInt(batch.limit() - 8);
             if (at >= BatchFormat.LEADER_EPOCH && at < BatchFormat.MAGIC) {

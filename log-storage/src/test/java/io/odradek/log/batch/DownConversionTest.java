@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.log.batch.LegacyMessageSets.TestRecord;
+import io.odradek.testing.Seeds;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,7 +20,7 @@ final class DownConversionTest {
 
     private static final int MAX_DECOMPRESSED = DownConversion.UNPACKED_BYTES_MAX;
 
-    private final long seed = Long.getLong("odradek.seed", Long.getLong("odradek.firstSeed", 1));
+    private final long seed = Seeds.first();
     private final SplittableRandom random = new SplittableRandom(seed);
 
     private static ByteBuffer batch(Compression codec, List<TestRecord> records) {

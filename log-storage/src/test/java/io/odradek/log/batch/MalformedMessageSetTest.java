@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.management.ThreadMXBean;
 import io.odradek.log.batch.LegacyMessageSets.TestRecord;
+import io.odradek.testing.Seeds;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.ByteBuffer;
@@ -20,7 +21,7 @@ final class MalformedMessageSetTest {
 
     private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
 
-    private final long seed = Long.getLong("odradek.seed", Long.getLong("odradek.firstSeed", 1));
+    private final long seed = Seeds.first();
     private final SplittableRandom random = new SplittableRandom(seed);
 
     private UpConversion.Outcome convert(ByteBuffer set) {

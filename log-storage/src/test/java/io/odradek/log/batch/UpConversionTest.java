@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.log.batch.LegacyMessageSets.TestRecord;
+import io.odradek.testing.Seeds;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -28,7 +29,7 @@ final class UpConversionTest {
 
     private static final BatchRules RULES = rules(10 << 20, TimestampType.CREATE_TIME, false);
 
-    private final long seed = Long.getLong("odradek.seed", Long.getLong("odradek.firstSeed", 1));
+    private final long seed = Seeds.first();
     private final SplittableRandom random = new SplittableRandom(seed);
 
     private static BatchRules rules(int max, TimestampType type, boolean keyRequired) {

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.odradek.testing.Seeds;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.Map;
@@ -18,7 +19,7 @@ final class OffsetMapTest {
 
     @Test
     void itRemembersTheLatestOffsetOfEveryKey() {
-        long seed = Long.getLong("odradek.firstSeed", 1);
+        long seed = Seeds.first();
         System.out.println("OffsetMapTest seed " + seed);
         SplittableRandom random = new SplittableRandom(seed);
         OffsetMap map = new OffsetMap(1 << 20, 0.9, 5000);

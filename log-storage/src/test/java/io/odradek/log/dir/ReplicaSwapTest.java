@@ -8,6 +8,8 @@ import io.odradek.log.io.Disk;
 import io.odradek.log.io.DiskFile;
 import io.odradek.log.io.SimDisk;
 import io.odradek.log.io.SimulatedCrash;
+import io.odradek.testing.Effort;
+import io.odradek.testing.Seeds;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -28,7 +30,7 @@ final class ReplicaSwapTest {
     private static final UUID ID = new UUID(3, 4);
     private static final byte[] ALL = {1, 2, 3};
 
-    private final long seed = Long.getLong("odradek.firstSeed", 1);
+    private final long seed = Seeds.first();
 
     private SimDisk prepared(int run) throws IOException {
         SimDisk disk = new SimDisk(new SplittableRandom(seed + run));
@@ -98,7 +100,7 @@ final class ReplicaSwapTest {
     void aCrashAtAnyPointLeavesOneCompleteLog(String name) throws Exception {
         replica = name;
         long first = prepared(0).operations();
-        for (int run = 0; run < 1_000; run++) {
+        for (int run = 0; run < Effort.scale(1_000); run++) {
             SimDisk disk = prepared(run);
             SplittableRandom random = new SplittableRandom(seed + run);
             crash(disk, first + 1 + random.nextInt(16), () -> swap(disk));

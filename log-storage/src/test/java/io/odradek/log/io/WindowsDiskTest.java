@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.odradek.testing.Seeds;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -23,7 +24,6 @@ import org.junit.jupiter.api.Test;
 /** The adapters for Windows, on a disk with its rules, must behave like a POSIX disk. */
 final class WindowsDiskTest extends DiskConformance {
     private static final Path ROOT = Path.of("/data");
-    private static final long FIRST_SEED = Long.getLong("odradek.firstSeed", 1);
     private static final List<String> DIRECTORIES = List.of("t-0", "T-0", "aux.x-0", "AUX.x-0", "t-0.id-delete");
     private static final List<String> FILES = List.of("a", "b", "c");
 
@@ -63,12 +63,15 @@ final class WindowsDiskTest extends DiskConformance {
 
     @Test
     void randomOperationsHaveTheSameResultsAsOnAPosixDisk() throws IOException {
-        for (long seed = FIRST_SEED; seed < FIRST_SEED + 40; seed++) {
+        for (long seed : Seeds.stream(40).toArray()) {
             SimDisk below = formatted();
             List<String> expected = run(seed, formatted(), UnaryOperator.identity());
             List<String> actual = run(seed, below, posix -> adapted(new WindowsRulesDisk(posix, violations::add)));
             for (int i = 0; i < expected.size(); i++) {
-                assertEquals(expected.get(i), actual.get(i), "step " + i + " of -Dodradek.firstSeed=" + seed);
+                assertEquals(
+                        expected.get(i),
+                        actual.get(i),
+                        "step " + i + " of ./test log-storage WindowsDiskTest -Dodradek.seed=" + seed);
             }
             assertEquals(0, below.openFiles());
             assertFalse(below.files().toString().contains("orphan"), below.files()::toString);

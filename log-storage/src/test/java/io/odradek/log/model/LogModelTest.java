@@ -2,6 +2,8 @@ package io.odradek.log.model;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.odradek.testing.Seeds;
+import io.odradek.testing.VirtualTime;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,38 +12,38 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /** Random operations on real logs, compared after each step with an in-memory model. */
+@VirtualTime
 final class LogModelTest {
     private static final int FAILURES_MAX = 100;
 
     @Test
     void everyReaderSeesWhatTheModelAllows() throws IOException {
-        runSeeds(false, 400);
+        runSeeds(false, 1000);
     }
 
     @Test
     void everyReaderSeesWhatTheModelAllowsAcrossBothTiers() throws IOException {
-        runSeeds(true, 150);
+        runSeeds(true, 400);
     }
 
     private static void runSeeds(boolean tiered, int runs) throws IOException {
-        Long replay = Long.getLong("odradek.seed");
-        if (replay != null) {
-            new ModelRun(replay, tiered, true).run();
+        if (Seeds.replayed().isPresent()) {
+            new ModelRun(Seeds.first(), tiered, true).run();
             return;
         }
-        long first = Long.getLong("odradek.firstSeed", 1);
-        long end = first + Integer.getInteger("odradek.runs", runs);
         Map<String, List<Long>> seedsByFailure = new TreeMap<>();
         int failures = 0;
-        for (long seed = first; seed < end && failures < FAILURES_MAX; seed++) {
+        for (long seed : Seeds.stream(runs).toArray()) {
             try {
                 new ModelRun(seed, tiered, false).run();
             } catch (IOException | RuntimeException | AssertionError e) {
-                failures++;
                 seedsByFailure
                         .computeIfAbsent(
                                 e.toString().replaceAll(" ==>.*", "").replaceAll("\\d+", "N"), _ -> new ArrayList<>())
                         .add(seed);
+                if (++failures == FAILURES_MAX) {
+                    break;
+                }
             }
         }
         seedsByFailure.forEach((failure, seeds) -> System.out.println("Seeds " + seeds + ": " + failure));

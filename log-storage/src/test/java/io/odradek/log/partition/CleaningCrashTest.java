@@ -5,12 +5,16 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.odradek.log.batch.Compression;
 import io.odradek.log.io.SimDisk;
 import io.odradek.log.io.SimulatedCrash;
+import io.odradek.testing.Effort;
+import io.odradek.testing.Seeds;
+import io.odradek.testing.VirtualTime;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
 /** Simulates a power loss at every operation of a compaction, and checks that every key keeps its latest value. */
+@VirtualTime
 final class CleaningCrashTest {
 
     private static final Path ROOT = Path.of("/data");
@@ -56,9 +60,11 @@ final class CleaningCrashTest {
         script(new CompactedLogModel(whole, ROOT));
         long operations = whole.operations();
         assertTrue(operations > 200, () -> "only " + operations + " operations");
+        // With less effort, successive operations take turns with the 6 seeds, which differ in what follows the crash.
+        int seeds = Effort.scale(6);
         for (long n = 3; n <= operations; n++) {
-            for (int seed = 0; seed < 6; seed++) {
-                crashAt(n, seed);
+            for (int i = 0; i < seeds; i++) {
+                crashAt(n, Math.floorMod(n + i, Math.max(6, seeds)));
             }
         }
     }
@@ -102,11 +108,7 @@ final class CleaningCrashTest {
     /** Replay one: {@code ./test log-storage CleaningCrashTest -Dodradek.seed=SEED}. */
     @Test
     void everyLastValueSurvivesRandomWorkAndRandomCrashes() throws IOException {
-        Long one = Long.getLong("odradek.seed");
-        long first = one == null ? Long.getLong("odradek.firstSeed", 1) : one;
-        int runs = one == null ? Integer.getInteger("odradek.runs", 200) : 1;
-        System.out.println("random crashes of compaction from -Dodradek.seed=" + first);
-        for (long seed = first; seed < first + runs; seed++) {
+        for (long seed : Seeds.stream(200).toArray()) {
             try {
                 randomRun(new SplittableRandom(seed));
             } catch (IOException | RuntimeException | AssertionError e) {

@@ -13,6 +13,8 @@ import io.odradek.log.clean.CleanPlan;
 import io.odradek.log.clean.CleanRules;
 import io.odradek.log.clean.OffsetMap;
 import io.odradek.log.io.SimDisk;
+import io.odradek.testing.Seeds;
+import io.odradek.testing.VirtualTime;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -22,6 +24,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Checks that compaction preserves the latest value of every key, the offsets and the producer state. */
+@VirtualTime
 final class CleaningTest {
 
     private static final String LONG = "x".repeat(900);
@@ -492,11 +495,7 @@ final class CleaningTest {
     /** Replay one: {@code ./test log-storage CleaningTest -Dodradek.seed=SEED}. */
     @Test
     void randomLogsKeepTheirLatestValuesAfterEveryCompaction() throws IOException {
-        Long one = Long.getLong("odradek.seed");
-        long first = one == null ? Long.getLong("odradek.firstSeed", 1) : one;
-        int runs = one == null ? Integer.getInteger("odradek.runs", 60) : 1;
-        System.out.println("random compactions from -Dodradek.seed=" + first);
-        for (long seed = first; seed < first + runs; seed++) {
+        for (long seed : Seeds.stream(60).toArray()) {
             try {
                 SplittableRandom random = new SplittableRandom(seed);
                 CompactionWorkload work = new CompactionWorkload(new SimDisk(random.split()), Path.of("/data"), random);

@@ -4,11 +4,15 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.log.io.SimDisk;
 import io.odradek.log.io.SimulatedCrash;
+import io.odradek.testing.Effort;
+import io.odradek.testing.Seeds;
+import io.odradek.testing.VirtualTime;
 import java.io.IOException;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
 /** Simulates a power loss at every disk operation, and checks that no flushed record is lost. */
+@VirtualTime
 final class CrashTest {
 
     /** The minimum size: each part of the ring is one block. */
@@ -121,9 +125,11 @@ final class CrashTest {
         script.run(undisturbed);
         long operations = whole.operations();
         assertTrue(operations > 300, () -> "only " + operations + " operations");
+        // With less effort, successive operations take turns with the 4 seeds, which differ in what follows the crash.
+        int seeds = Effort.scale(4);
         for (long n = 3; n <= operations; n++) {
-            for (int seed = 0; seed < 4; seed++) {
-                crashAt(script, journalBytes, n, seed);
+            for (int i = 0; i < seeds; i++) {
+                crashAt(script, journalBytes, n, Math.floorMod(n + i, Math.max(4, seeds)));
             }
         }
         return undisturbed.journaled();
@@ -188,11 +194,7 @@ final class CrashTest {
     /** Replay one: {@code ./test log-storage CrashTest -Dodradek.seed=SEED}. */
     @Test
     void everyFlushedRecordSurvivesRandomWorkAndRandomCrashes() throws IOException {
-        Long one = Long.getLong("odradek.seed");
-        long first = one == null ? Long.getLong("odradek.firstSeed", 1) : one;
-        int runs = one == null ? Integer.getInteger("odradek.runs", 500) : 1;
-        System.out.println("random crashes from -Dodradek.seed=" + first + ", " + runs + " runs");
-        for (long seed = first; seed < first + runs; seed++) {
+        for (long seed : Seeds.stream(500).toArray()) {
             randomRun(seed);
         }
     }

@@ -16,6 +16,7 @@ import io.odradek.log.io.SimulatedCrash;
 import io.odradek.log.journal.Journal;
 import io.odradek.log.journal.JournalConfig;
 import io.odradek.log.segment.SegmentFiles;
+import io.odradek.testing.Effort;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -173,7 +174,7 @@ final class JournalTest {
     @Test
     void journaledRecordsSurvivePowerCutsDuringTheirReplay() throws IOException {
         var random = new SplittableRandom(1);
-        for (int run = 0; run < 300; run++) {
+        for (int run = 0; run < Effort.scale(300); run++) {
             sim = new SimDisk(random.split());
             disk = sim;
             startWritten(1, 4 * SMALL);
@@ -202,7 +203,7 @@ final class JournalTest {
     void overlappingFlushesSurviveAPowerCutWhicheverOfThemHaveRun() throws IOException {
         var random = new SplittableRandom(1);
         int overlaps = 0;
-        for (int run = 0; run < 150; run++) {
+        for (int run = 0; run < Effort.scale(150); run++) {
             sim = new SimDisk(random.split());
             disk = sim;
             startWritten(1, SMALL);
@@ -231,7 +232,7 @@ final class JournalTest {
             List<String> findings = logs.getFirst().integrity().findings();
             assertTrue(findings.stream().noneMatch(finding -> finding.contains("journal")), findings::toString);
         }
-        assertTrue(overlaps > 1_000, overlaps + " overlaps");
+        assertTrue(overlaps > Effort.scale(1_000), overlaps + " overlaps");
     }
 
     /** Runs the task, or completes it if it has run. */

@@ -9,6 +9,8 @@ import io.odradek.log.batch.TransactionMarker;
 import io.odradek.log.io.SimDisk;
 import io.odradek.log.io.SimulatedCrash;
 import io.odradek.log.segment.AbortedTransaction;
+import io.odradek.testing.Seeds;
+import io.odradek.testing.VirtualTime;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -28,6 +30,7 @@ import org.junit.jupiter.api.Test;
  * Checks a log's transaction state against a model: a {@code read_committed} consumer sees exactly the committed
  * records, after any truncation, deletion or crash.
  */
+@VirtualTime
 final class TransactionsTest {
     private static final Path DIRECTORY = Path.of("/t-0");
     private static final int PRODUCERS = 4;
@@ -223,14 +226,11 @@ final class TransactionsTest {
     /** Replay one: {@code ./test log-storage TransactionsTest -Dodradek.seed=SEED}. */
     @Test
     void readCommittedSeesExactlyTheCommittedRecords() throws IOException {
-        Long one = Long.getLong("odradek.seed");
-        long first = one == null ? Long.getLong("odradek.firstSeed", 1) : one;
-        int runs = one == null ? Integer.getInteger("odradek.runs", 300) : 1;
-        for (long seed = first; seed < first + runs; seed++) {
+        for (long seed : Seeds.stream(300).toArray()) {
             try {
                 run(seed);
             } catch (IOException | RuntimeException | AssertionError e) {
-                throw new AssertionError("replay with -Dodradek.seed=" + seed, e);
+                throw new AssertionError("replay with ./test log-storage TransactionsTest -Dodradek.seed=" + seed, e);
             }
         }
     }

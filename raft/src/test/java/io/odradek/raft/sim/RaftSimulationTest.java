@@ -5,44 +5,39 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.raft.core.Input;
 import io.odradek.raft.core.Output;
+import io.odradek.testing.Seeds;
+import io.odradek.testing.VirtualTime;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/**
- * Runs the simulation for many seeds, or one: {@code -Dodradek.seed=N} replays a run; {@code -Dodradek.seeds=N} sets
- * the number of seeds, starting at {@code -Dodradek.firstSeed=N}.
- */
+/** Runs the simulation for many seeds. */
+@VirtualTime
 final class RaftSimulationTest {
-
-    private static final long SEEDS_BY_DEFAULT = 200;
 
     @Test
     void everySeedKeepsTheSafetyPropertiesAndConverges() {
-        Long one = Long.getLong("odradek.seed");
-        long first = one != null ? one : Long.getLong("odradek.firstSeed", 1);
-        long count = one != null ? 1 : Long.getLong("odradek.seeds", SEEDS_BY_DEFAULT);
         long applied = 0;
         Map<String, Long> events = new TreeMap<>();
         long begun = System.nanoTime();
-        List<RaftSimulation.Outcome> outcomes = LongStream.range(first, first + count)
-                .parallel()
+        List<RaftSimulation.Outcome> outcomes = Seeds.stream(300)
                 .mapToObj(seed -> new RaftSimulation(seed).run())
                 .toList();
         for (RaftSimulation.Outcome outcome : outcomes) {
             applied += outcome.applied();
             outcome.events().forEach((event, times) -> events.merge(event, times, Long::sum));
         }
+        int count = outcomes.size();
         double seconds = (System.nanoTime() - begun) / 1e9;
         System.out.printf(
-                "%d seeds from %d in %.1f s, %d entries agreed on: %s%n", count, first, seconds, applied, events);
-        if (count >= SEEDS_BY_DEFAULT) {
-            assertTrue(applied > count * 1000, "too few entries were applied: " + applied);
+                "%d seeds from %d in %.1f s, %d entries agreed on: %s%n",
+                count, Seeds.first(), seconds, applied, events);
+        if (Seeds.replayed().isEmpty()) {
+            assertTrue(applied > count * 1000L, "too few entries were applied: " + applied);
             assertEverythingHappened(events.keySet());
         }
     }
@@ -71,15 +66,16 @@ final class RaftSimulationTest {
     /** Uses the fault mix in which {@link MutationTest} detects voters that are identified by node id only. */
     @Test
     void replacedDisksOfStaticVotersAreAdmittedWithoutDataLoss() {
+        long[] seeds = Seeds.stream(60).toArray();
         long replaced = 0;
-        for (long seed = 1; seed <= Long.getLong("odradek.exchanges", 60); seed++) {
+        for (long seed : seeds) {
             int voters = 2 + (int) (seed % 4);
             RaftSwarmOptions swarm =
                     RaftSwarmOptions.draw(new SplittableRandom(seed)).withReplacedDisks(voters);
             RaftSimulation.Outcome outcome = new RaftSimulation(seed, swarm, SimNode.Bugs.NONE, Set.of(), false).run();
             replaced += outcome.faults().getOrDefault("disk lost", 0L);
         }
-        assertTrue(replaced > 60, "too few disks were replaced: " + replaced);
+        assertTrue(Seeds.replayed().isPresent() || replaced > seeds.length, "too few disks were replaced: " + replaced);
     }
 
     private static RaftSimulation.Outcome reconciled(long seed) {
@@ -88,7 +84,7 @@ final class RaftSimulationTest {
 
     @Test
     void theSameSeedGivesTheSameRun() {
-        for (long seed = 1; seed <= 8; seed++) {
+        for (long seed : Seeds.stream(8).toArray()) {
             assertEquals(reconciled(seed), reconciled(seed), "seed " + seed);
         }
     }

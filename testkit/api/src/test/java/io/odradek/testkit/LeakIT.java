@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.sun.management.HotSpotDiagnosticMXBean;
 import com.sun.management.HotSpotDiagnosticMXBean.ThreadDumpFormat;
 import com.sun.management.UnixOperatingSystemMXBean;
+import io.odradek.testing.Effort;
 import java.lang.management.BufferPoolMXBean;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
@@ -23,13 +24,14 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Starts, uses and closes clusters, four at a time. {@code -Dtestkit.clusters=200} is the long run. */
+/** Starts, uses and closes clusters, four at a time. {@code -Dodradek.effort=25} is the long run. */
 @EnabledOnOs(OS.LINUX)
 final class LeakIT {
-    private static final int CLUSTERS = Integer.getInteger("testkit.clusters", 12);
-
     /** One of each kind. They load the classes, and start the JDK's own threads. */
     private static final int WARM_UP = 4;
+
+    /** After the warm-up, each kind runs at least once more. */
+    private static final int CLUSTERS = WARM_UP + Math.max(WARM_UP, Effort.scale(8));
 
     private static final long MIB = 1 << 20;
     private static final Pattern THREAD = Pattern.compile("(?m)^#\\d+ \"[^\"]*\"");

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.odradek.testing.Seeds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -72,7 +73,7 @@ final class MemoryBudgetTest {
         MemoryBudget budget = new MemoryBudget(limit);
         CountDownLatch all = new CountDownLatch(threads * rounds);
         for (int t = 0; t < threads; t++) {
-            var random = new Random(Long.getLong("odradek.firstSeed", 1) + t);
+            var random = new Random(Seeds.first() + t);
             Thread.ofPlatform().daemon(true).start(() -> {
                 for (int i = 0; i < rounds; i++) {
                     int bytes = random.nextInt(1, 900);

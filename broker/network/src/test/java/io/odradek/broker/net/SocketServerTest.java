@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.broker.support.RawKafkaClient;
 import io.odradek.log.shard.Shard;
+import io.odradek.testing.Seeds;
 import io.odradek.wire.api.ApiKey;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.codec.Response;
@@ -117,7 +118,7 @@ final class SocketServerTest {
 
     @Test
     void pipelinedResponsesKeepRequestOrderWhateverTheCompletionOrder() throws Exception {
-        var random = new Random(Long.getLong("odradek.firstSeed", 1));
+        var random = new Random(Seeds.first());
         int port = open(GENEROUS_LIMITS, new Heartbeats((context, q, r) -> {
             long delay = random.nextLong(3_000_000);
             Shard other = shards.shard(q.generationId() % 2);

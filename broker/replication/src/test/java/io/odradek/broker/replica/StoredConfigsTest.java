@@ -10,6 +10,7 @@ import io.odradek.config.TopicKeys;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.ConfigResource;
 import io.odradek.controller.image.ImageRecords;
+import io.odradek.testing.Seeds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -43,7 +44,7 @@ final class StoredConfigsTest {
 
     @Test
     void noStoredValueStopsABroker() {
-        long seed = Long.getLong("odradek.firstSeed", 1);
+        long seed = Seeds.first();
         SplittableRandom random = new SplittableRandom(seed);
         TopicConfigs configs = TopicConfigs.ofBroker(Map.of("log.roll.hours", "1"), 1);
         List<String> keys = new ArrayList<>(TopicKeys.all().keySet());

@@ -19,6 +19,7 @@ import io.odradek.log.batch.LogRecord;
 import io.odradek.log.batch.Packing;
 import io.odradek.log.batch.Repacking;
 import io.odradek.log.batch.TimestampType;
+import io.odradek.testing.Seeds;
 import io.odradek.wire.api.ErrorCode;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -111,7 +112,7 @@ final class ValidationQueueTest {
 
     @Test
     void checksExactlyTheValuesThatAConsumerReads() {
-        long seed = Long.getLong("odradek.firstSeed", 1);
+        long seed = Seeds.first();
         SplittableRandom random = new SplittableRandom(seed);
         int accepted = 0;
         for (int run = 0; run < 5_000; run++) {

@@ -17,6 +17,7 @@ import io.odradek.log.io.Disk;
 import io.odradek.log.io.DiskFile;
 import io.odradek.log.io.SimDisk;
 import io.odradek.log.io.SimulatedCrash;
+import io.odradek.testing.Seeds;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -38,7 +39,7 @@ final class HistoryStoreTest {
             new HistorySettings("cluster", 7, true, LOG_DIR, RETENTION_BYTES, RETENTION_MS);
     private static final HistorySubject GROUP = HistorySubject.group("billing");
 
-    private final SplittableRandom random = new SplittableRandom(Long.getLong("odradek.firstSeed", 1));
+    private final SplittableRandom random = new SplittableRandom(Seeds.first());
     private SimDisk disk = formatted();
     private long nowMs = START_MS;
     private HistoryStore store = open();

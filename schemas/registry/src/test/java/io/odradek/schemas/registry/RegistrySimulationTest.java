@@ -3,28 +3,25 @@ package io.odradek.schemas.registry;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.odradek.testing.Seeds;
+import io.odradek.testing.VirtualTime;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
  * 20 clients register and delete through three nodes while messages are lost, the log's leader changes, the log is
- * compacted, and nodes pause and restart. {@code -Dregistry.seeds} sets the number of runs.
+ * compacted, and nodes pause and restart.
  */
+@VirtualTime
 class RegistrySimulationTest {
-    private static final long FIRST_SEED = Long.getLong("odradek.firstSeed", 1);
-    private static final int SEEDS = Integer.getInteger("registry.seeds", 10);
-
     @Test
     void noIdIsLostOrReusedAndAcknowledgedSchemasAreReadableEverywhere() {
-        for (long seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++) {
+        for (long seed : Seeds.stream(15).toArray()) {
             try {
                 new RegistrySimulation(seed).run();
             } catch (AssertionError | RuntimeException e) {
                 throw new AssertionError(
-                        "Seed " + seed
-                                + " failed; repeat it with ./test schemas/registry RegistrySimulationTest -Dodradek.firstSeed="
-                                + seed,
-                        e);
+                        "replay with ./test schemas/registry RegistrySimulationTest -Dodradek.seed=" + seed, e);
             }
         }
     }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.odradek.testing.Seeds;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -15,7 +16,7 @@ class DemoPartsTest {
 
     @Test
     void concatenatedRecordsEqualTheFileForAnyContent() throws IOException {
-        long seed = Long.getLong("odradek.firstSeed", 1);
+        long seed = Seeds.first();
         System.out.println("DemoPartsTest seed " + seed);
         Random random = new Random(seed);
         for (int round = 0; round < 50; round++) {

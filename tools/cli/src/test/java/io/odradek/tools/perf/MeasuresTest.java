@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.odradek.testing.Seeds;
 import io.odradek.tools.cli.CommandException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -17,7 +18,7 @@ final class MeasuresTest {
 
     @Test
     void percentilesAreThoseOfTheSortedLatencies() {
-        long seed = Long.getLong("odradek.firstSeed", 1);
+        long seed = Seeds.first();
         SplittableRandom random = new SplittableRandom(seed);
         PerfLatencyHistogram latencies = new PerfLatencyHistogram();
         int[] all = random.ints(10_007, 0, 15_000).toArray();

@@ -3,6 +3,8 @@ package io.odradek.broker.coordinator.group;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.odradek.testing.Seeds;
+import io.odradek.testing.VirtualTime;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.message.StreamsGroupDescribeResponse.DescribedGroup;
 import java.util.HashSet;
@@ -16,10 +18,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/**
- * Members of a streams group join, leave, crash and lose responses while coordinators fail over. {@code -Dseed=N}
- * repeats one run.
- */
+/** Members of a streams group join, leave, crash and lose responses while coordinators fail over. */
+@VirtualTime
 final class StreamsChurnTest {
     private static final int PARTITIONS = 7;
 
@@ -27,11 +27,10 @@ final class StreamsChurnTest {
     private final SortedMap<String, StreamsClient> clients = new TreeMap<>();
 
     static LongStream seeds() {
-        Long only = Long.getLong("seed");
-        return only == null ? LongStream.range(0, 40) : LongStream.of(only);
+        return Seeds.stream(40);
     }
 
-    @ParameterizedTest(name = "-Dseed={0}")
+    @ParameterizedTest(name = "./test broker StreamsChurnTest -Dodradek.seed={0}")
     @MethodSource("seeds")
     void noTaskIsEverRunTwiceAndInTheEndEachIsRun(long seed) {
         Random random = new Random(seed);

@@ -3,6 +3,8 @@ package io.odradek.broker.coordinator.txn;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.odradek.testing.Seeds;
+import io.odradek.testing.VirtualTime;
 import io.odradek.wire.api.ErrorCode;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -20,6 +22,7 @@ import org.junit.jupiter.api.Test;
  * of order, and coordinators fail over. Every transaction must be committed on all partitions or none, as reported to
  * its producer, and none may hang.
  */
+@VirtualTime
 final class TransactionSimulationTest {
     private static final String ID = "id";
     private static final int PARTITIONS = 3;
@@ -247,23 +250,23 @@ final class TransactionSimulationTest {
         assertTrue(committed.isEmpty() || attempt.commit, "committed without a commit request");
     }
 
-    /** Replay one: {@code ./test broker TransactionSimulationTest -Dtxn.seed=SEED}. */
+    /** Replay one: {@code ./test broker TransactionSimulationTest -Dodradek.seed=SEED}. */
     @Test
     void everyTransactionIsCommittedEverywhereOrNowhere() {
-        Long one = Long.getLong("txn.seed");
-        long first = one == null ? Long.getLong("odradek.firstSeed", 1) : one;
-        int runs = one == null ? Integer.getInteger("txn.runs", 500) : 1;
+        long[] seeds = Seeds.stream(500).toArray();
         int reported = 0;
-        for (long seed = first; seed < first + runs; seed++) {
+        for (long seed : seeds) {
             try {
                 run(seed);
             } catch (RuntimeException | AssertionError e) {
-                throw new AssertionError("replay with ./test broker TransactionSimulationTest -Dtxn.seed=" + seed, e);
+                throw new AssertionError(
+                        "replay with ./test broker TransactionSimulationTest -Dodradek.seed=" + seed, e);
             }
             reported += (int) attempts.stream()
                     .filter(a -> a.reported == Reported.COMMITTED)
                     .count();
         }
-        assertTrue(one != null || reported > runs, "hardly anything was committed: " + reported);
+        assertTrue(
+                Seeds.replayed().isPresent() || reported > seeds.length, "hardly anything was committed: " + reported);
     }
 }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.odradek.testing.Seeds;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
@@ -39,7 +40,7 @@ final class ByteRateLimiterTest {
 
     @Test
     void overAnyTimeNoMoreThanTheLimitPassesAndNotMuchLess() {
-        long seed = Long.getLong("odradek.firstSeed", 1);
+        long seed = Seeds.first();
         System.out.println("ByteRateLimiterTest seed " + seed);
         var random = new SplittableRandom(seed);
         for (int round = 0; round < 200; round++) {

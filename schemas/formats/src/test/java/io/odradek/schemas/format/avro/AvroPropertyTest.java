@@ -13,6 +13,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.odradek.schemas.format.InvalidSchemaException;
 import io.odradek.schemas.format.ParsedSchema;
 import io.odradek.schemas.format.PayloadError;
+import io.odradek.testing.Effort;
+import io.odradek.testing.Seeds;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -36,7 +38,7 @@ import org.junit.jupiter.api.Test;
 
 /** Compares this package with Apache Avro's library on generated schemas and data. */
 class AvroPropertyTest {
-    private static final int SEEDS = Integer.getInteger("avro.seeds", 300);
+    private static final int SEEDS = 300;
     /** Errors that the library's reader does not notice. */
     private static final List<String> STRICTER =
             List.of("UTF-8", "neither 0 nor 1", "does not fit into", "stated size", "item count", "nulls and records");
@@ -191,19 +193,18 @@ class AvroPropertyTest {
     }
 
     private void assertBothOutcomesOccurred() {
-        assertTrue(Math.min(accepted, refused) >= SEEDS / 50, accepted + " accepted, " + refused + " refused");
+        assertTrue(
+                Seeds.replayed().isPresent() || Math.min(accepted, refused) >= Effort.scale(SEEDS / 50),
+                accepted + " accepted, " + refused + " refused");
     }
 
     private static void forEachSeed(Property property) {
-        long first = Long.getLong("odradek.firstSeed", 1);
-        for (long seed = first; seed < first + SEEDS; seed++) {
+        for (long seed : Seeds.stream(SEEDS).toArray()) {
             try {
                 // The first numbers of neighbouring seeds are alike unless the seeds are spread.
                 property.check(new Random(seed * 0x9e3779b97f4a7c15L));
             } catch (Exception | AssertionError e) {
-                throw new AssertionError(
-                        "Replay: ./test schemas/formats AvroPropertyTest -Davro.seeds=1 -Dodradek.firstSeed=" + seed,
-                        e);
+                throw new AssertionError("Replay: ./test schemas/formats AvroPropertyTest -Dodradek.seed=" + seed, e);
             }
         }
     }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.schemas.format.ParseMode;
 import io.odradek.schemas.format.SchemaLimits;
+import io.odradek.testing.Seeds;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -15,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 /** Compares streaming with the tree, for combinations of object schemas and for payloads that repeat names. */
 final class CombinedObjectCheckTest {
-    private static final long SEED = Long.getLong("odradek.firstSeed", 1);
+    private static final long SEED = Seeds.first();
     private static final List<String> NAMES = List.of("'a'", "'b'", "'c'");
     private static final List<String> VALUES = List.of("1", "2", "1.5", "'x'", "null", "[]", "[1]", "{}", "{'a':1}");
     private static final List<String> SCHEMAS = List.of(

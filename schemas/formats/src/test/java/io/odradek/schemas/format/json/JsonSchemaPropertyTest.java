@@ -15,6 +15,7 @@ import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
 import io.odradek.schemas.format.InvalidSchemaException;
 import io.odradek.schemas.format.SchemaLimits;
+import io.odradek.testing.Seeds;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -22,11 +23,10 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Checks random schemas and values against networknt's validator in its default configuration, which reads the original
- * text. {@code -Dodradek.seeds=N} makes the run longer.
+ * text.
  */
 class JsonSchemaPropertyTest {
-    private static final long FIRST_SEED = Long.getLong("odradek.firstSeed", 1);
-    private static final int SEEDS = Integer.getInteger("odradek.seeds", 800);
+    private static final long[] SEEDS = Seeds.stream(800).toArray();
     private static final SchemaRegistry LIBRARY = SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_7);
 
     private record Version(ParsedJsonSchema ours, Schema theirs) {
@@ -40,7 +40,7 @@ class JsonSchemaPropertyTest {
         PayloadValidator validator = new PayloadValidator(SchemaLimits.DEFAULT);
         int valid = 0;
         int invalid = 0;
-        for (long seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++) {
+        for (long seed : SEEDS) {
             RandomJsonSchemas random = new RandomJsonSchemas(seed);
             Version schema = version(random).orElse(null);
             for (int i = 0; schema != null && i < 20; i++) {
@@ -61,14 +61,16 @@ class JsonSchemaPropertyTest {
                 invalid += expected ? 0 : 1;
             }
         }
-        assertTrue(Math.min(valid, invalid) >= SEEDS, valid + " valid and " + invalid + " invalid values");
+        assertTrue(
+                Seeds.replayed().isPresent() || Math.min(valid, invalid) >= SEEDS.length,
+                valid + " valid and " + invalid + " invalid values");
     }
 
     @Test
     void libraryAcceptsTheOldDataWhereTheSchemasAreCompatible() {
         int readValues = 0;
         int refusedPairs = 0;
-        for (long seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++) {
+        for (long seed : SEEDS) {
             RandomJsonSchemas random = new RandomJsonSchemas(seed);
             Version before = version(random).orElse(null);
             random.change();
@@ -99,7 +101,7 @@ class JsonSchemaPropertyTest {
             }
         }
         assertTrue(
-                readValues >= 5 * SEEDS && refusedPairs >= SEEDS / 10,
+                Seeds.replayed().isPresent() || (readValues >= 5 * SEEDS.length && refusedPairs >= SEEDS.length / 10),
                 readValues + " read, " + refusedPairs + " refused");
     }
 
@@ -118,6 +120,6 @@ class JsonSchemaPropertyTest {
     }
 
     private static String replay(long seed) {
-        return "./test schemas/formats JsonSchemaPropertyTest -Dodradek.firstSeed=" + seed + ": ";
+        return "./test schemas/formats JsonSchemaPropertyTest -Dodradek.seed=" + seed + ": ";
     }
 }

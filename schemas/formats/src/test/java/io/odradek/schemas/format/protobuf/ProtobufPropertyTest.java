@@ -23,6 +23,7 @@ import io.odradek.schemas.format.InvalidSchemaException;
 import io.odradek.schemas.format.ParseMode;
 import io.odradek.schemas.format.ParsedSchema;
 import io.odradek.schemas.format.PayloadError;
+import io.odradek.testing.Seeds;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -36,8 +37,8 @@ import org.junit.jupiter.api.Test;
 
 /** Random schemas and data, with protobuf-java as the reference. */
 class ProtobufPropertyTest {
-    private static final long FIRST_SEED = Long.getLong("odradek.firstSeed", 1);
-    private static final int SEEDS = Integer.getInteger("odradek.protobuf.seeds", 40);
+    private static final long[] SEEDS = Seeds.stream(40).toArray();
+    private static final boolean REPLAY = Seeds.replayed().isPresent();
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private interface Property {
@@ -47,12 +48,12 @@ class ProtobufPropertyTest {
 
     private static int forEachSeed(Property property) {
         int cases = 0;
-        for (long seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++) {
+        for (long seed : SEEDS) {
             try {
                 cases += property.check(seed);
             } catch (Exception | AssertionError e) {
                 throw new AssertionError(
-                        "Replay with ./test schemas/formats ProtobufPropertyTest -Dodradek.firstSeed=" + seed + "\n"
+                        "Replay with ./test schemas/formats ProtobufPropertyTest -Dodradek.seed=" + seed + "\n"
                                 + new RandomProto(seed).text(),
                         e);
             }
@@ -93,7 +94,7 @@ class ProtobufPropertyTest {
             }
             return count;
         });
-        assertTrue(usable > 0);
+        assertTrue(REPLAY || usable > 0);
     }
 
     private static int useIfValid(String text) throws Exception {
@@ -121,7 +122,9 @@ class ProtobufPropertyTest {
             }
             return count;
         });
-        assertTrue(compatible > SEEDS && compatible < 7 * SEEDS, compatible + " pairs were compatible");
+        assertTrue(
+                REPLAY || (compatible > SEEDS.length && compatible < 7 * SEEDS.length),
+                compatible + " pairs were compatible");
     }
 
     private static int readIfCompatible(ParsedSchema reader, ParsedSchema writer, long seed) throws Exception {
@@ -193,7 +196,9 @@ class ProtobufPropertyTest {
             }
             return count;
         });
-        assertTrue(refused > 10 * SEEDS && refused < 95 * SEEDS, refused + " payloads were refused");
+        assertTrue(
+                REPLAY || (refused > 10 * SEEDS.length && refused < 95 * SEEDS.length),
+                refused + " payloads were refused");
     }
 
     private static int compareVerdicts(ParsedSchema schema, Descriptor type, byte[] payload) throws Exception {

@@ -10,6 +10,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.odradek.schemas.http.server.Json;
 import io.odradek.schemas.http.server.Route;
 import io.odradek.schemas.http.server.TestResponse;
+import io.odradek.testing.Effort;
+import io.odradek.testing.Seeds;
 import java.net.URLEncoder;
 import java.util.List;
 import java.util.Random;
@@ -18,7 +20,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
-/** Fills every route with unusual values. {@code -Dodradek.requests=N} runs longer. */
+/** Fills every route with unusual values. */
 class OddRequestsTest {
     private static final List<String> TEXTS = List.of(
             "s",
@@ -100,21 +102,21 @@ class OddRequestsTest {
 
     @Test
     void noRequestCausesAServerErrorOrAMalformedOne() {
-        long seed = Long.getLong("odradek.firstSeed", 1);
+        long seed = Seeds.first();
         Random random = new Random(seed);
         List<Route> routes = RegistryApi.routes(api.registry, TestRegistry.IDENTITY);
         List<Route> withBody =
                 routes.stream().filter(route -> !route.consumes().isEmpty()).toList();
         api.register("s", INT);
-        for (int i = Integer.getInteger("odradek.requests", 500); i > 0; i--) {
+        for (int i = Effort.scale(500); i > 0; i--) {
             Route route = pick(random, random.nextBoolean() ? routes : withBody);
             String target = target(random, route);
             String body = route.consumes().isEmpty() ? "" : randomBody(random);
             TestResponse response = api.http.send(route.method(), target, body);
             assertTrue(
                     response.status() < 500,
-                    () -> "-Dodradek.firstSeed=" + seed + ": " + route.method() + " " + target + " " + body + " "
-                            + response);
+                    () -> "./test schemas/http OddRequestsTest -Dodradek.seed=" + seed + " at this effort: "
+                            + route.method() + " " + target + " " + body + " " + response);
             if (response.status() >= 400) {
                 response.assertError(
                         TestResponse.parse(response.body()).path("error_code").intValue());

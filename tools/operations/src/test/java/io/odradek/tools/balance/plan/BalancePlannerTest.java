@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.odradek.testing.Seeds;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -18,23 +19,21 @@ import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Test;
 
-/** {@code ./test tools BalancePlannerTest -Dseed=N} replays one generated cluster. */
+/** {@code ./test tools BalancePlannerTest -Dodradek.seed=N} replays one generated cluster. */
 final class BalancePlannerTest {
     private static final long MIB = 1 << 20;
     private static final long PLENTY = Long.MAX_VALUE / 4;
 
     private static void forSeeds(int count, Consumer<Random> property) {
-        Long only = Long.getLong("seed");
-        (only == null ? LongStream.range(0, count) : LongStream.of(only)).forEach(seed -> {
+        Seeds.stream(count).forEach(seed -> {
             try {
                 property.accept(new Random(seed * 0x9E3779B97F4A7C15L));
             } catch (AssertionError | RuntimeException e) {
-                throw new AssertionError("./test tools BalancePlannerTest -Dseed=" + seed + ": " + e, e);
+                throw new AssertionError("./test tools BalancePlannerTest -Dodradek.seed=" + seed + ": " + e, e);
             }
         });
     }

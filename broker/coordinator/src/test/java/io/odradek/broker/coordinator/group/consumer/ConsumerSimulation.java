@@ -400,7 +400,7 @@ final class ConsumerSimulation {
             throw new AssertionError(message
                     + "; at "
                     + nowMs
-                    + " ms. Reproduce with: ./test broker ConsumerSimulationTest -Dconsumer.seed="
+                    + " ms. Reproduce with: ./test broker ConsumerSimulationTest -Dodradek.seed="
                     + seed);
         }
     }

@@ -1,21 +1,18 @@
 package io.odradek.broker.coordinator.group.consumer;
 
+import io.odradek.testing.Seeds;
+import io.odradek.testing.VirtualTime;
 import org.junit.jupiter.api.Test;
 
-/** Randomized simulation of the consumer protocol; {@code -Dconsumer.seed=N} replays one run. */
+/** Randomized simulation of the consumer protocol. */
+@VirtualTime
 final class ConsumerSimulationTest {
     private static final int RUNS = 12;
     private static final int FAULTY_MS = 300_000;
 
     @Test
     void noPartitionIsReadByTwoMembersAndEveryGroupConverges() {
-        Long replay = Long.getLong("consumer.seed");
-        if (replay != null) {
-            new ConsumerSimulation(replay).run(FAULTY_MS);
-            return;
-        }
-        long base = Long.getLong("odradek.firstSeed", 1);
-        for (long seed = base; seed < base + RUNS; seed++) {
+        for (long seed : Seeds.stream(RUNS).toArray()) {
             new ConsumerSimulation(seed).run(FAULTY_MS);
         }
     }

@@ -4,47 +4,37 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.broker.coordinator.group.sim.GroupSimulation.Kind;
+import io.odradek.testing.Seeds;
+import io.odradek.testing.VirtualTime;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Run more with {@code -Dgroup.seeds=N}, one with {@code -Dgroup.seed=N}. */
+@VirtualTime
 class GroupSimulationTest {
-    private static final int SEEDS = Integer.getInteger("group.seeds", 60);
-
     @ParameterizedTest
     @EnumSource
     void everyInvariantHoldsAndEveryGroupConverges(Kind kind) {
-        Long only = Long.getLong("group.seed");
-        long first = only != null ? only : Long.getLong("odradek.firstSeed", 1);
-        int seeds = only != null ? 1 : SEEDS;
+        long[] seeds = Seeds.stream(60).toArray();
         int acknowledgements = 0;
         int failovers = 0;
-        for (long seed = first; seed < first + seeds; seed++) {
+        for (long seed : seeds) {
             GroupSimulation simulation = run(seed, kind);
             acknowledgements += simulation.acknowledgements();
             failovers += simulation.failovers();
         }
-        System.out.println("group simulation "
-                + kind
-                + ": "
-                + seeds
-                + " seeds from "
-                + first
-                + ", "
-                + acknowledgements
-                + " offsets acknowledged, "
-                + failovers
-                + " failovers");
-        if (only == null) {
-            assertTrue(acknowledgements > 50 * seeds, "too few offsets: " + acknowledgements);
-            assertTrue(failovers > seeds, "too few failovers: " + failovers);
+        System.out.printf(
+                "group simulation %s: %d seeds from %d, %d offsets acknowledged, %d failovers%n",
+                kind, seeds.length, Seeds.first(), acknowledgements, failovers);
+        if (Seeds.replayed().isEmpty()) {
+            assertTrue(acknowledgements > 50 * seeds.length, "too few offsets: " + acknowledgements);
+            assertTrue(failovers > seeds.length, "too few failovers: " + failovers);
         }
     }
 
     @ParameterizedTest
     @EnumSource
     void sameSeedProducesTheSameRun(Kind kind) {
-        for (long seed = 1; seed <= 5; seed++) {
+        for (long seed : Seeds.stream(5).toArray()) {
             assertEquals(
                     run(seed, kind).world().digest(), run(seed, kind).world().digest(), "seed " + seed);
         }
@@ -63,7 +53,7 @@ class GroupSimulationTest {
                             + seed
                             + ": "
                             + e.getMessage()
-                            + "; replay with ./test broker GroupSimulationTest -Dgroup.seed="
+                            + "; replay with ./test broker GroupSimulationTest -Dodradek.seed="
                             + seed,
                     e);
         }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.odradek.testing.Seeds;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -12,7 +13,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -74,11 +74,10 @@ final class StreamsTaskAssignorTest {
         }
     }
 
-    /** {@code -Dseed=N} repeats one run. */
     @Test
     void randomMembershipChangesConvergeToAStableBalancedAssignment() {
-        Long only = Long.getLong("seed");
-        for (long seed : only == null ? LongStream.range(0, 300).toArray() : new long[] {only}) {
+        for (long seed : Seeds.stream(300).toArray()) {
+            String replay = "./test broker StreamsTaskAssignorTest -Dodradek.seed=" + seed;
             Random random = new Random(seed);
             targets.clear();
             config = new TaskAssignmentConfig(random.nextInt(3), random.nextInt(4), 0, List.of());
@@ -90,9 +89,9 @@ final class StreamsTaskAssignorTest {
                     targets.putIfAbsent(id, TaskAssignment.NONE);
                 }
                 assign(false);
-                assertValid("-Dseed=" + seed);
+                assertValid(replay);
                 if (random.nextBoolean()) {
-                    assertSettles("-Dseed=" + seed);
+                    assertSettles(replay);
                 }
             }
         }

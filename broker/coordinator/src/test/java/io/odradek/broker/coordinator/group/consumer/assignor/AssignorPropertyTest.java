@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.broker.coordinator.group.consumer.assignor.GroupSpec.MemberSpec;
+import io.odradek.testing.Seeds;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -27,9 +28,8 @@ final class AssignorPropertyTest {
     }
 
     private static void always(Property property) {
-        long base = Long.getLong("odradek.firstSeed", 1);
-        for (long seed = base; seed < base + 300; seed++) {
-            property.check(new Random(seed), "seed " + seed);
+        for (long seed : Seeds.stream(300).toArray()) {
+            property.check(new Random(seed), "./test broker AssignorPropertyTest -Dodradek.seed=" + seed);
         }
     }
 
