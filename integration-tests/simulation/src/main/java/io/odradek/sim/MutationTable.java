@@ -23,7 +23,7 @@ final class MutationTable {
     Optional<Found> find(PlantedBug bug) {
         for (long seed = from; seed < from + seedsMax; seed++) {
             try {
-                new Simulation(seed, plan(bug, seed), Set.of(), bug, false).run();
+                run(bug, seed);
             } catch (ClusterFailure failure) {
                 String first =
                         String.valueOf(failure.getMessage()).lines().findFirst().orElse("");
@@ -33,8 +33,12 @@ final class MutationTable {
         return Optional.empty();
     }
 
+    static void run(PlantedBug bug, long seed) {
+        new Simulation(seed, plan(bug, seed), Set.of(), bug, false).run();
+    }
+
     /** Tiered only for the bugs of tiered storage. One bug is too unlikely to show without frequent power cuts. */
-    private static RunPlan plan(PlantedBug bug, long seed) {
+    static RunPlan plan(PlantedBug bug, long seed) {
         if (bug.needsTiering()) {
             return RunPlan.tiered(seed, TierPlan.draw(seed), MixedPlan.NONE);
         }
