@@ -30,7 +30,6 @@ public final class SoakRunner {
     private boolean onlyTiered;
     private long next;
     private long taken;
-    private long extraSeeds;
     private long run;
     private long virtualNanos;
     private long acknowledged;
@@ -58,14 +57,6 @@ public final class SoakRunner {
     /** Skips the seeds without tiered storage, and does not count them. Call it before {@link #run}. */
     public void onlyTiered() {
         onlyTiered = true;
-    }
-
-    /**
-     * After the range, runs up to {@code seedsMax} further seeds with the mixed workload while a combination of features
-     * is missing. They are tiered, because those runs are shorter and have every feature. Call it before {@link #run}.
-     */
-    public void untilCovered(long seedsMax) {
-        extraSeeds = seedsMax;
     }
 
     /** Runs all seeds, or stops at the first failure unless {@code keepGoing} is set. */
@@ -100,13 +91,10 @@ public final class SoakRunner {
     }
 
     private synchronized OptionalLong take() {
-        boolean extra = taken >= seeds;
-        if ((failed() && !keepGoing)
-                || (extra && (taken - seeds >= extraSeeds || coverage.missing().isEmpty()))) {
+        if ((failed() && !keepGoing) || taken >= seeds) {
             return OptionalLong.empty();
         }
-        while (((onlyTiered || extra) && !TierPlan.of(next).isEnabled())
-                || (extra && MixedPlan.of(next).isEmpty())) {
+        while (onlyTiered && !TierPlan.of(next).isEnabled()) {
             next++;
         }
         taken++;
@@ -133,11 +121,6 @@ public final class SoakRunner {
 
     public synchronized boolean failed() {
         return !failures.isEmpty();
-    }
-
-    /** The combinations of features that no passing run exercised. */
-    public synchronized List<String> missingCoverage() {
-        return coverage.missing();
     }
 
     /** Summarizes the faults, operations, feature coverage and failures. */

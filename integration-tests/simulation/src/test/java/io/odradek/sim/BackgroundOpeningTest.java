@@ -8,6 +8,7 @@ import io.odradek.broker.app.NodeHealth;
 import io.odradek.broker.health.HealthCheck;
 import io.odradek.broker.replica.store.StartupRecovery;
 import io.odradek.controller.image.PartitionImage;
+import io.odradek.testing.VirtualTime;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +17,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 /** Elections, ISRs and health checks while a broker that has registered is still opening its logs. */
+@VirtualTime
 final class BackgroundOpeningTest {
     private static final long MS = 1_000_000;
     private static final Map<String, String> UNTIERED = Map.of("remote.storage.enable", "false");

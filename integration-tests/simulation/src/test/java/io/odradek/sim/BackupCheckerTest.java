@@ -11,6 +11,7 @@ import io.odradek.sim.client.SimPartition;
 import io.odradek.sim.client.TransactionalProducer;
 import io.odradek.sim.node.BugHooks;
 import io.odradek.sim.tier.BackupsAreConsistent;
+import io.odradek.testing.VirtualTime;
 import io.odradek.wire.control.AlterTieringRequest;
 import io.odradek.wire.control.tiering.TieringOperation;
 import java.util.List;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.Test;
  * Verifies that the simulator's checker notices a backup whose cut runs through a transaction. As a planted bug it would
  * need too many seeds.
  */
+@VirtualTime
 final class BackupCheckerTest {
     private static final int BACKUPS = 20;
 

@@ -9,6 +9,7 @@ import io.odradek.controller.image.BackupPin;
 import io.odradek.controller.image.BucketLayout;
 import io.odradek.log.io.SimObjectStore.Operation;
 import io.odradek.sim.tier.RestoredBackup;
+import io.odradek.testing.VirtualTime;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.backup.BackupCipher;
 import io.odradek.wire.backup.BackupKey;
@@ -24,6 +25,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** Backups in a scripted cluster. {@code RestoreIT} starts a cluster from one, and the seeds take them under faults. */
+@VirtualTime
 final class BackupTest {
 
     private static final String SECRET = "correct horse";

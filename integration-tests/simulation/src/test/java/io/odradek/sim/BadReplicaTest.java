@@ -16,6 +16,8 @@ import io.odradek.sim.node.BugHooks;
 import io.odradek.sim.node.Drives;
 import io.odradek.sim.node.FileFault;
 import io.odradek.sim.node.SimHost;
+import io.odradek.testing.Seeds;
+import io.odradek.testing.VirtualTime;
 import io.odradek.wire.control.MetadataUpdate;
 import io.odradek.wire.control.ReplicaReport;
 import io.odradek.wire.control.SessionRequest;
@@ -33,6 +35,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** One bad replica costs neither data nor availability. Tests each case of docs/guarantees.md. */
+@VirtualTime
 final class BadReplicaTest {
     private static final SimPartition AT = new SimPartition("t", 0);
 
@@ -292,7 +295,7 @@ final class BadReplicaTest {
     private static ScriptedCluster filled(int replicas, Map<String, String> settings, BugHooks bugs) {
         var all = new HashMap<>(settings);
         all.put("log.roll.ms", "900");
-        var cluster = new ScriptedCluster(Long.getLong("odradek.firstSeed", 1), all, bugs);
+        var cluster = new ScriptedCluster(Seeds.first(), all, bugs);
         cluster.createTopic(AT.topic(), 1, replicas, Map.of());
         cluster.produce(AT, 3_500);
         return cluster;

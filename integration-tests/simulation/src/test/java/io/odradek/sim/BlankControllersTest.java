@@ -8,6 +8,7 @@ import io.odradek.sim.node.BugHooks;
 import io.odradek.sim.node.Drives;
 import io.odradek.sim.node.FileFault;
 import io.odradek.sim.node.SimHost;
+import io.odradek.testing.VirtualTime;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@VirtualTime
 final class BlankControllersTest {
     private static final SimPartition AT = new SimPartition("t", 0);
     private static final Path HISTORY = Path.of("/data/logs/.metadata-history");

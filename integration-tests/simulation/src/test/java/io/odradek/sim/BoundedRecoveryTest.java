@@ -10,6 +10,7 @@ import io.odradek.sim.client.IdempotentProducer;
 import io.odradek.sim.client.SimPartition;
 import io.odradek.sim.node.BugHooks;
 import io.odradek.sim.node.SimHost;
+import io.odradek.testing.VirtualTime;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code log.recovery.max.bytes} on whole nodes: leaders and followers, also while their disks are too slow. */
+@VirtualTime
 final class BoundedRecoveryTest {
     private static final SimPartition AT = new SimPartition("t", 0);
     private static final int BUDGET = 4_096;

@@ -10,10 +10,12 @@ import io.odradek.sim.client.TopicAdmin;
 import io.odradek.sim.node.BugHooks;
 import io.odradek.sim.node.FileFault;
 import io.odradek.sim.node.SimHost;
+import io.odradek.testing.VirtualTime;
 import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
+@VirtualTime
 final class DamagedMetadataLogTest {
     private static final SimPartition AT = new SimPartition("t", 0);
 

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.odradek.controller.image.Uuids;
 import io.odradek.log.batch.BatchBuilder;
 import io.odradek.sim.client.SimClient;
+import io.odradek.testing.VirtualTime;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.codec.ByteRecords;
 import io.odradek.wire.message.ProduceRequest;
@@ -26,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /** Produce requests that wait because the disk does not keep up with {@code log.recovery.max.bytes}. */
+@VirtualTime
 final class DelayedAppendTest {
     private static final long MS = 1_000_000;
     private static final int BROKER = 4;

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.log.segment.SegmentFiles;
+import io.odradek.testing.VirtualTime;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Elections between a deposed leader with a diverged tail and an eligible replica whose records have all expired. */
+@VirtualTime
 final class EmptiedLogElectionTest {
     private static final int DEPOSED = 4;
     private static final int ELIGIBLE = 5;

@@ -10,11 +10,13 @@ import io.odradek.sim.check.ReplicaInspector;
 import io.odradek.sim.client.SimPartition;
 import io.odradek.sim.node.BugHooks;
 import io.odradek.sim.node.SimHost;
+import io.odradek.testing.VirtualTime;
 import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
 /** Tests the order in which partitions leave a dead node, from the brokers' usage reports to the controller's batches. */
+@VirtualTime
 final class FailoverOrderTest {
     private static final int IDLE = 60;
 

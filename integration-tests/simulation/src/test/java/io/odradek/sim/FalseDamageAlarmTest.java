@@ -13,6 +13,7 @@ import io.odradek.sim.client.TopicAdmin;
 import io.odradek.sim.node.BugHooks;
 import io.odradek.sim.node.FileFault;
 import io.odradek.sim.node.SimHost;
+import io.odradek.testing.VirtualTime;
 import io.odradek.wire.message.DeleteTopicsRequest;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** An intact replica that reports damage keeps its partition offline once another disk is really lost. */
+@VirtualTime
 final class FalseDamageAlarmTest {
     private static final SimPartition AT = new SimPartition("t", 0);
     private static final Path LOG = DamageCase.LOG_DIR.resolve("t-0");

@@ -2,9 +2,11 @@ package io.odradek.sim;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.odradek.testing.VirtualTime;
 import org.junit.jupiter.api.Test;
 
 /** An idle broker's message rate barely grows with the size of the cluster. */
+@VirtualTime
 final class FaultFreeClusterTest {
     private static final long SECOND = 1_000_000_000;
 

@@ -3,41 +3,44 @@ package io.odradek.sim;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.odradek.sim.node.BugHooks;
+import io.odradek.testing.Seeds;
+import io.odradek.testing.VirtualTime;
 import java.util.List;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * The matrix of {@link DamageCase}s. A build runs a sample; {@code -Ddamage.every=1} runs all of them, and {@code
- * -Ddamage.case=N} one; {@code -Ddamage.only=REGEX} selects by name.
+ * The matrix of {@link DamageCase}s. A seed selects a case; {@code -Dodradek.effort=23} runs all of them, and {@code
+ * -Ddamage.only=REGEX} skips those with other names.
  */
-@Tag("many-seeds")
+@VirtualTime
 final class FileDamageTest {
-    private static final long SEED = Long.getLong("odradek.firstSeed", 1);
+    private static final List<DamageCase> CASES = DamageCase.all();
+
+    /** A prime, so that consecutive seeds spread over the matrix and visit every case before they repeat one. */
+    private static final int STRIDE = 587;
 
     @Test
     void noDamagedFileCostsARecord() {
-        List<DamageCase> cases = DamageCase.all();
-        int every = Integer.getInteger("damage.every", 23);
-        Integer only = Integer.getInteger("damage.case");
-        List<String> failures = IntStream.range(0, cases.size())
-                .filter(i -> only == null ? i % every == 0 : i == only)
-                .filter(i -> cases.get(i).toString().matches(".*(" + System.getProperty("damage.only", "") + ").*"))
+        List<String> failures = Seeds.stream(Math.ceilDiv(CASES.size(), 23))
+                .filter(seed -> caseOf(seed).toString().matches(".*(" + System.getProperty("damage.only", "") + ").*"))
                 .boxed()
-                .parallel()
-                .flatMap(i -> failure(i, cases.get(i)))
+                .flatMap(FileDamageTest::failure)
                 .toList();
         assertEquals("", String.join("\n", failures));
     }
 
-    private static Stream<String> failure(int number, DamageCase damage) {
+    private static DamageCase caseOf(long seed) {
+        return CASES.get(Math.floorMod(seed * STRIDE, CASES.size()));
+    }
+
+    private static Stream<String> failure(long seed) {
         try {
-            damage.run(SEED + number, BugHooks.NONE);
+            caseOf(seed).run(seed, BugHooks.NONE);
             return Stream.empty();
         } catch (RuntimeException | AssertionError e) {
-            return Stream.of("-Ddamage.case=%d %s: %s; cause: %s".formatted(number, damage, e, e.getCause()));
+            return Stream.of("./test integration-tests/simulation FileDamageTest -Dodradek.seed=%d: %s: %s; cause: %s"
+                    .formatted(seed, caseOf(seed), e, e.getCause()));
         }
     }
 }

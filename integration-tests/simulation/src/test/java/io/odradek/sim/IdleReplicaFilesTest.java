@@ -8,6 +8,7 @@ import io.odradek.broker.replica.partition.IdleSettings;
 import io.odradek.log.io.SimDisk;
 import io.odradek.log.partition.LogSlice;
 import io.odradek.log.partition.PartitionLog;
+import io.odradek.testing.VirtualTime;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Collections;
@@ -16,6 +17,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** Files that are opened without activating their replica are closed again. */
+@VirtualTime
 final class IdleReplicaFilesTest {
     private static final int BROKER = 4;
 

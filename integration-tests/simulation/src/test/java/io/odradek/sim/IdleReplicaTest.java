@@ -14,6 +14,7 @@ import io.odradek.sim.client.LogReader;
 import io.odradek.sim.client.SimPartition;
 import io.odradek.sim.node.BugHooks;
 import io.odradek.sim.node.SimHost;
+import io.odradek.testing.VirtualTime;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -23,6 +24,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Idle replicas take little heap and no open files, and work as before when they are used again. */
+@VirtualTime
 final class IdleReplicaTest {
     private static final long MS = 1_000_000;
     private static final int PARTITIONS = 60;

@@ -6,11 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.sim.node.BugHooks;
 import io.odradek.sim.plant.PlantedLivenessBug;
+import io.odradek.testing.VirtualTime;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@VirtualTime
 final class LivenessSimulationTest {
     @Test
     void theMajorityServesUnderEveryPermanentFault() throws InterruptedException {
@@ -19,6 +21,7 @@ final class LivenessSimulationTest {
         assertEquals(List.of(), found.failures());
     }
 
+    /** The test above runs these seeds without the bugs. */
     @ParameterizedTest
     @CsvSource({"FSYNC_IN_SECONDS, 5", "UNREACHABLE_NOT_REPORTED, 7"})
     void aPlantedBugIsFound(PlantedLivenessBug plant, long seed) {

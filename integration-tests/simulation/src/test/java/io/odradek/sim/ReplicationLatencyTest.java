@@ -8,6 +8,7 @@ import io.odradek.sim.client.SimClient;
 import io.odradek.sim.client.SimPartition;
 import io.odradek.sim.node.BugHooks;
 import io.odradek.sim.node.SimHost;
+import io.odradek.testing.VirtualTime;
 import io.odradek.wire.codec.ByteRecords;
 import io.odradek.wire.message.ProduceRequest;
 import io.odradek.wire.message.ProduceRequest.PartitionProduceData;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What replication costs in simulated time and in messages, on links and disks with a fixed latency. */
+@VirtualTime
 final class ReplicationLatencyTest {
     private static final long MICROS = 1_000;
     private static final long MS = 1_000_000;

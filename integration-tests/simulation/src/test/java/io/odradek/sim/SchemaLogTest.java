@@ -24,6 +24,8 @@ import io.odradek.sim.client.SimPartition;
 import io.odradek.sim.node.BugHooks;
 import io.odradek.sim.node.SimHost;
 import io.odradek.sim.tier.RestoredBackup;
+import io.odradek.testing.Effort;
+import io.odradek.testing.VirtualTime;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.codec.ByteRecords;
 import io.odradek.wire.codec.Request;
@@ -52,6 +54,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the registry's log, with the conditional append and the committed end, in simulated clusters. */
+@VirtualTime
 final class SchemaLogTest {
     private static final String TOPIC = SchemasTopic.NAME;
     private static final SimPartition AT = new SimPartition(TOPIC, 0);
@@ -361,7 +364,7 @@ final class SchemaLogTest {
         script.append(script.open(1), 0, "first");
         Writers writers = new Writers(cluster);
         cluster.hosts.forEach(writers::start);
-        for (int fault = 0; fault < 3; fault++) {
+        for (int fault = 0; fault < 3 * Effort.scale(2); fault++) {
             cluster.run(200 + cluster.random.nextInt(200));
             SimHost leader = cluster.hosts.get(cluster.partition(AT).leader() - 1);
             if (fault % 3 == 0) {

@@ -15,6 +15,8 @@ import io.odradek.sim.client.SimClient;
 import io.odradek.sim.client.SimPartition;
 import io.odradek.sim.node.BugHooks;
 import io.odradek.sim.node.SimHost;
+import io.odradek.testing.Seeds;
+import io.odradek.testing.VirtualTime;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.codec.ByteRecords;
 import io.odradek.wire.message.ProduceRequest;
@@ -33,9 +35,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Pipelining producers write to validated topics while brokers and the registry fail, and another client sends invalid
- * batches to every broker. Each valid record must be written once and in order, and no invalid one at all. {@code
- * -Dodradek.firstSeed} and {@code -Dvalidation.seeds} select the runs.
+ * batches to every broker. Each valid record must be written once and in order, and no invalid one at all.
  */
+@VirtualTime
 final class SchemaValidationFaultsTest {
     private static final long MS = 1_000_000;
     private static final List<SimPartition> PARTITIONS =
@@ -44,11 +46,10 @@ final class SchemaValidationFaultsTest {
     private final Set<ErrorCode> refusals = EnumSet.noneOf(ErrorCode.class);
 
     static LongStream seeds() {
-        long first = Long.getLong("odradek.firstSeed", 1);
-        return LongStream.range(first, first + Long.getLong("validation.seeds", 2));
+        return Seeds.stream(2);
     }
 
-    @ParameterizedTest(name = "seed {0}")
+    @ParameterizedTest(name = "./test integration-tests/simulation SchemaValidationFaultsTest -Dodradek.seed={0}")
     @MethodSource("seeds")
     void onlyValidRecordsAreWrittenOnceAndInOrder(long seed) {
         var cluster = new ScriptedCluster(

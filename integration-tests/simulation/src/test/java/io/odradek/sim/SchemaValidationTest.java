@@ -10,6 +10,7 @@ import io.odradek.controller.image.Uuids;
 import io.odradek.log.batch.BatchBuilder;
 import io.odradek.log.batch.Compression;
 import io.odradek.sim.client.RecordId;
+import io.odradek.testing.VirtualTime;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.codec.ByteRecords;
 import io.odradek.wire.message.ProduceRequest;
@@ -24,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /** The order and the sequence numbers of batches that validation refuses or keeps waiting. */
+@VirtualTime
 final class SchemaValidationTest {
     private static final String VALUES = "confluent.value.schema.validation";
     private static final int KNOWN = 1;

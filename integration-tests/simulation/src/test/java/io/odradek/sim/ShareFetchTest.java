@@ -5,10 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.sim.ShareScript.Member;
+import io.odradek.testing.VirtualTime;
 import io.odradek.wire.message.ShareFetchResponse;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
+@VirtualTime
 final class ShareFetchTest {
     private final ShareScript script = new ShareScript();
 

@@ -4,11 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.odradek.sim.ShareScript.Member;
 import io.odradek.sim.ShareScript.Transaction;
+import io.odradek.testing.VirtualTime;
 import io.odradek.wire.api.ErrorCode;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Group and topic configs apply to a running share group, including the records that the leader has read ahead. */
+@VirtualTime
 final class ShareLiveConfigTest {
     private static final String ISOLATION = "share.isolation.level";
 

@@ -4,11 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.odradek.sim.ShareScript.Member;
 import io.odradek.sim.node.SimHost;
+import io.odradek.testing.VirtualTime;
 import io.odradek.wire.api.ErrorCode;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Where a share group with {@code share.auto.offset.reset=latest} starts. */
+@VirtualTime
 final class ShareStartOffsetTest {
     private final ShareScript script = new ShareScript();
 

@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.odradek.broker.tier.RemoteCleaner;
 import io.odradek.log.io.SimObjectStore;
 import io.odradek.log.remote.ObjectEntry;
+import io.odradek.testing.VirtualTime;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /** The compaction of tiered topics, as consumers see it. */
+@VirtualTime
 final class TieredCompactionTest {
     private static final @Nullable String TOMBSTONE = null;
 

@@ -5,6 +5,7 @@ import static io.odradek.sim.TieredRestartTest.KEEP_LOCAL;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.odradek.sim.mixed.model.FetchedRecords;
+import io.odradek.testing.VirtualTime;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.message.FetchRequest;
 import io.odradek.wire.message.FetchResponse;
@@ -14,6 +15,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** Consumers with {@code client.rack}, which read a tiered partition from a follower where they can. */
+@VirtualTime
 final class TieredFollowerReadTest {
     private final TieredScript script = new TieredScript(
             Map.of(

@@ -4,11 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.log.remote.ObjectEntry;
+import io.odradek.testing.VirtualTime;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** The merging of small objects. */
+@VirtualTime
 final class TieredMergeTest {
     private static final int RECORDS = 70;
 

@@ -10,6 +10,7 @@ import io.odradek.controller.image.RemoteLogHead;
 import io.odradek.sim.client.SimPartition;
 import io.odradek.sim.node.BugHooks;
 import io.odradek.sim.node.SimHost;
+import io.odradek.testing.VirtualTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /** The path of a head from a leader through the controller to every replica, in a simulated cluster. */
+@VirtualTime
 final class TieredMetadataTest {
 
     private static final SimPartition AT = new SimPartition("t", 0);

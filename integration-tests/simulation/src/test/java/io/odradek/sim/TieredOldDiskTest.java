@@ -10,6 +10,7 @@ import io.odradek.common.undelete.DeletedTopicAddress;
 import io.odradek.controller.image.PartitionImage;
 import io.odradek.log.segment.SegmentFiles;
 import io.odradek.sim.node.Drives;
+import io.odradek.testing.VirtualTime;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -17,6 +18,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** Disks that have missed the end of a remote log. */
+@VirtualTime
 final class TieredOldDiskTest {
     private static final Map<String, String> OFF = Map.of("remote.storage.enable", "false");
     private static final Map<String, String> ON_WITHOUT_UPLOADS =

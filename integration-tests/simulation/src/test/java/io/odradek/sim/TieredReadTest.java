@@ -17,6 +17,7 @@ import io.odradek.log.batch.BatchBuilder;
 import io.odradek.log.io.SimObjectStore.Fault;
 import io.odradek.log.remote.ObjectEntry;
 import io.odradek.sim.client.SimClient;
+import io.odradek.testing.VirtualTime;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.codec.RecordData;
 import io.odradek.wire.message.FetchRequest;
@@ -42,6 +43,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Fetch, ListOffsets and OffsetForLeaderEpoch for records that are only in the bucket. */
+@VirtualTime
 final class TieredReadTest {
     private static final String KEEP_LOCAL = "3600000";
 

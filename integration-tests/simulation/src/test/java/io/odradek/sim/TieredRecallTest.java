@@ -10,12 +10,14 @@ import io.odradek.broker.tier.TieringProblem;
 import io.odradek.log.io.SimDisk;
 import io.odradek.log.io.SimObjectStore.Fault;
 import io.odradek.sim.node.Drives;
+import io.odradek.testing.VirtualTime;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /** Switching tiered storage off. */
+@VirtualTime
 final class TieredRecallTest {
     private static final Map<String, String> OFF = Map.of("remote.storage.enable", "false");
     private static final Map<String, String> ON = Map.of("remote.storage.enable", "true");

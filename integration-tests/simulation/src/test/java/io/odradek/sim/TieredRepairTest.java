@@ -10,6 +10,7 @@ import io.odradek.broker.replica.integrity.IntegrityIncidents.Kind;
 import io.odradek.log.io.SimObjectStore.Fault;
 import io.odradek.log.io.SimObjectStore.Operation;
 import io.odradek.sim.DamageCase.Target;
+import io.odradek.testing.VirtualTime;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -17,6 +18,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** The bucket stands in for the damaged local records of a partition with a single replica. */
+@VirtualTime
 final class TieredRepairTest {
     private static final int BROKER = 4;
 

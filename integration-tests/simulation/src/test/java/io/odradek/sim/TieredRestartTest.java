@@ -12,6 +12,7 @@ import io.odradek.broker.tier.TieringProblem;
 import io.odradek.controller.image.PartitionImage;
 import io.odradek.log.batch.BatchBuilder;
 import io.odradek.log.io.SimObjectStore.Fault;
+import io.odradek.testing.VirtualTime;
 import io.odradek.wire.api.ErrorCode;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -21,6 +22,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** Followers and leaders that continue from the end of the remote log. */
+@VirtualTime
 final class TieredRestartTest {
     static final Map<String, String> KEEP_LOCAL = Map.of("local.retention.ms", "3600000");
     private static final Map<String, String> ONE_IN_SYNC =

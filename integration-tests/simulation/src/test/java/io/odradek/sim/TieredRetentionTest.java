@@ -11,12 +11,14 @@ import io.odradek.log.batch.BatchBuilder;
 import io.odradek.log.io.SimObjectStore.Fault;
 import io.odradek.log.io.SimObjectStore.Operation;
 import io.odradek.log.remote.RemoteKey;
+import io.odradek.testing.VirtualTime;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** Retention and DeleteRecords across both tiers, and the deletion of objects that they leave. */
+@VirtualTime
 final class TieredRetentionTest {
     private static final int BATCH_BYTES = 170;
     private static final String HOUR = "3600000";

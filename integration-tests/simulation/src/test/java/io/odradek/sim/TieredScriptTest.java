@@ -2,11 +2,13 @@ package io.odradek.sim;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.odradek.testing.VirtualTime;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** One tiered partition through writes, transactions, a disk replacement, a move and a deletion. */
+@VirtualTime
 final class TieredScriptTest {
     @Test
     void aTieredPartitionKeepsItsRecordsThroughAReplacedDiskAndAMove() {

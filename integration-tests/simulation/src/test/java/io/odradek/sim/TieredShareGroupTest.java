@@ -9,6 +9,7 @@ import io.odradek.log.batch.DeliveryHeader;
 import io.odradek.log.batch.LogRecord;
 import io.odradek.log.io.SimObjectStore.Fault;
 import io.odradek.sim.ShareScript.Member;
+import io.odradek.testing.VirtualTime;
 import io.odradek.wire.api.ErrorCode;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +18,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /** Share groups whose records are only in the bucket. */
+@VirtualTime
 final class TieredShareGroupTest {
     private static final byte REJECT = 3;
 

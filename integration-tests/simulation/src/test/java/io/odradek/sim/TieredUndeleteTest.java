@@ -3,11 +3,13 @@ package io.odradek.sim;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.odradek.common.undelete.DeletedTopicAddress;
+import io.odradek.testing.VirtualTime;
 import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 /** A deleted tiered topic keeps its objects for as long as it can be restored. */
+@VirtualTime
 final class TieredUndeleteTest {
     private final TieredScript script = new TieredScript(Map.of("deleted.topic.retention.ms", "20000"));
 

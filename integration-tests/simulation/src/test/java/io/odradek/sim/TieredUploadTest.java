@@ -11,6 +11,7 @@ import io.odradek.broker.tier.upload.PartitionUploader;
 import io.odradek.log.io.SimObjectStore.Fault;
 import io.odradek.log.io.SimObjectStore.Operation;
 import io.odradek.log.remote.ObjectEntry;
+import io.odradek.testing.VirtualTime;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +19,7 @@ import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
 /** When a leader uploads, within which budgets, and what keeps it from uploading. */
+@VirtualTime
 final class TieredUploadTest {
     private static final String HOUR = "3600000";
 

@@ -14,6 +14,7 @@ import io.odradek.sim.client.SimClient;
 import io.odradek.sim.client.SimPartition;
 import io.odradek.sim.node.BugHooks;
 import io.odradek.sim.node.SimHost;
+import io.odradek.testing.VirtualTime;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.codec.Request;
 import io.odradek.wire.codec.Response;
@@ -35,6 +36,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Restores a deleted topic after scripted faults, and checks that it has every acknowledged record. */
+@VirtualTime
 final class UndeleteTest {
     private static final SimPartition AT = new SimPartition("t", 0);
     private static final String MIN_FREE = "deleted.topic.min.free.bytes";

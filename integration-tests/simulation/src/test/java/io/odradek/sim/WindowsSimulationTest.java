@@ -1,5 +1,6 @@
 package io.odradek.sim;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -8,23 +9,23 @@ import io.odradek.log.io.SimDisk;
 import io.odradek.log.io.WindowsDisk;
 import io.odradek.log.io.WindowsRulesDisk;
 import io.odradek.sim.node.BugHooks;
+import io.odradek.testing.Seeds;
+import io.odradek.testing.VirtualTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/**
- * Runs the simulator's workloads and faults on disks with the rules of Windows. {@code -Dsim.windows.seeds=N} and
- * {@code -Dsim.from=SEED} select other seeds.
- */
+/** Runs the simulator's workloads and faults on disks with the rules of Windows. */
+@VirtualTime
 final class WindowsSimulationTest {
-    private static final long SEEDS = Long.getLong("sim.windows.seeds", 1);
-    private static final long FROM = Long.getLong("sim.from", 1);
-
     @Test
     void noSeedViolatesAPropertyOrARuleOfWindows() {
-        LongStream.range(FROM, FROM + SEEDS).parallel().forEach(WindowsSimulationTest::run);
+        for (long seed : Seeds.stream(3).toArray()) {
+            assertDoesNotThrow(
+                    () -> run(seed),
+                    "replay with ./test integration-tests/simulation WindowsSimulationTest -Dodradek.seed=" + seed);
+        }
     }
 
     private static void run(long seed) {
