@@ -32,6 +32,9 @@ public interface ParsedSchema {
      */
     List<String> recordNames();
 
+    /** Whether the top-level record or object, or any top-level Protobuf message, declares a field with this name. */
+    boolean hasTopLevelField(String name);
+
     /** The full name of the payload's type, which subject name strategies use; empty if there is none at that path. */
     default Optional<String> recordName(MessagePath path) {
         return recordNames().stream().findFirst();

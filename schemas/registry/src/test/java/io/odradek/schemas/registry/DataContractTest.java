@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.odradek.schemas.registry.model.Metadata;
+import io.odradek.schemas.registry.model.Mode;
 import io.odradek.schemas.registry.model.ModelJson;
 import io.odradek.schemas.registry.model.RegisteredSchema;
 import io.odradek.schemas.registry.model.SchemaContent;
@@ -34,7 +35,7 @@ class DataContractTest {
     @Test
     void metadataAndRulesComeBackAsTheyWereSent() {
         String body = """
-                {'schemaType':'JSON','metadata':{'tags':{'a':['PII']},'properties':{'k':'v'},'sensitive':['k']},
+                {'schemaType':'JSON','metadata':{'tags':{'a':['PII']},'properties':{'k':'v'},'sensitive':['s']},
                  'ruleSet':{'migrationRules':[{'name':'m','kind':'TRANSFORM','mode':'UPGRADE','type':'JSONATA','disabled':true}],
                   'domainRules':[{'name':'d','doc':'why','kind':'CONDITION','mode':'WRITE','type':'CEL','tags':['PII'],
                    'params':{'p':'q'},'expr':'true','onSuccess':'NONE','onFailure':'DLQ','disabled':false}],
@@ -44,6 +45,53 @@ class DataContractTest {
         SchemaContent stored = registry.version("s", 1, false).content();
         assertEquals(RegistryFixture.json(body), ModelJson.writeContent(stored, JsonNodeFactory.instance.objectNode()));
         assertEquals(2, f.post("t", "{'schemaType':'JSON','schema':'a'}").id());
+    }
+
+    @Test
+    void validateFieldsKeepsReservedNamesReservedAndUnused() {
+        String reserving = "{'schema':'%s','metadata':{'properties':{'confluent:reserved':'%s'}}}";
+        f.post("unchecked", reserving.formatted("a", "a"));
+        f.configure(null, "{'validateFields':true,'compatibility':'NONE'}");
+        assertRefused(40901, () -> f.post("s", reserving.formatted("a", "a")));
+        f.post("s", reserving.formatted("a", "b, c"));
+        assertRefused(40901, () -> f.register("s", "a,c"));
+        assertRefused(40901, () -> f.post("s", reserving.formatted("a,d", "b")));
+        assertEquals(2, f.post("s", reserving.formatted("a,d", "c,b,e")).version());
+        f.configure("s", "{'validateFields':false}");
+        assertEquals(3, f.post("s", reserving.formatted("a,c", "c")).version());
+    }
+
+    @Test
+    void validateRulesCannotBeSwitchedOn() {
+        assertRefused(42205, () -> f.configure("s", "{'validateRules':true}"));
+        f.configure("s", "{'validateRules':false}");
+    }
+
+    @Test
+    void noRequestStoresTheValueOfASensitiveProperty() {
+        String secret = "{'properties':{'k':'secret'},'sensitive':['k']}";
+        assertRefused(42205, () -> f.post("s", "{'schema':'a','metadata':" + secret + "}"));
+        assertRefused(42205, () -> f.configure("s", "{'defaultMetadata':" + secret + "}"));
+        f.configure("s", "{'overrideMetadata':{'sensitive':['k']}}");
+        assertRefused(42205, () -> f.post("s", "{'schema':'a','metadata':{'properties':{'k':'secret'}}}"));
+        assertRefused(42205, () -> f.configure("s", "{'defaultMetadata':{'properties':{'k':'secret'}}}"));
+        f.configure("t", "{'defaultMetadata':{'properties':{'k':'public'}}}");
+        assertRefused(42205, () -> f.post("t", "{'schema':'a','metadata':{'sensitive':['k']}}"));
+        registry.setMode("u", Mode.IMPORT, false);
+        assertRefused(42205, () -> f.post("u", "{'schema':'a','id':7,'metadata':" + secret + "}"));
+    }
+
+    @Test
+    void storedSensitiveValuesAndValidateRulesStillLoad() {
+        String metadata = "'metadata':{'properties':{'k':'v'},'sensitive':['k']}";
+        f.append(
+                "{'keytype':'SCHEMA','subject':'s','version':1,'magic':1}",
+                "{'subject':'s','version':1,'id':1,'schema':'a'," + metadata + ",'deleted':false}");
+        f.append("{'keytype':'CONFIG','subject':'s','magic':0}", "{'subject':'s','validateRules':true}");
+        f.configure("s", "{'compatibility':'FULL'}");
+        assertEquals(true, registry.config("s", false).validateRules());
+        assertEquals(1, f.post("s", "{'schema':'a'," + metadata + "}").version());
+        assertEquals("v", f.register("s", "a,b?").content().property("k"));
     }
 
     @Test

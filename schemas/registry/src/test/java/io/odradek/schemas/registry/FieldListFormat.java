@@ -71,6 +71,11 @@ final class FieldListFormat implements Function<SchemaType, SchemaFormat> {
         }
 
         @Override
+        public boolean hasTopLevelField(String name) {
+            return fields.contains(name) || fields.contains(name + "?");
+        }
+
+        @Override
         public List<String> recordNames() {
             return List.of();
         }

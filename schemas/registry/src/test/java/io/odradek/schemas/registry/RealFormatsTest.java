@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.odradek.schemas.format.SchemaLimits;
 import io.odradek.schemas.format.builtin.SchemaFormats;
 import io.odradek.schemas.registry.log.InMemorySchemaLog;
+import io.odradek.schemas.registry.model.Metadata;
 import io.odradek.schemas.registry.model.Mode;
 import io.odradek.schemas.registry.model.ModelJson;
 import io.odradek.schemas.registry.model.RegisteredSchema;
@@ -16,6 +17,7 @@ import io.odradek.schemas.registry.model.SchemaContent;
 import io.odradek.schemas.registry.model.SchemaReference;
 import io.odradek.schemas.registry.model.SchemaRequest;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -36,6 +38,31 @@ class RealFormatsTest {
     @AfterEach
     void close() {
         registry.close();
+    }
+
+    @Test
+    void onlyTopLevelFieldsConflictWithReservedNames() {
+        registry.updateConfig(null, ModelJson.readConfigUpdate(RegistryFixture.json("{'validateFields':true}")));
+        Map.of(
+                        "AVRO",
+                        """
+                        {"type":"record","name":"A","fields":[{"name":"top","type":
+                          {"type":"record","name":"B","fields":[{"name":"inner","type":"int"}]}}]}""",
+                        "JSON",
+                        "{\"properties\":{\"top\":{\"properties\":{\"inner\":{}}}}}",
+                        "PROTOBUF",
+                        "syntax = \"proto3\"; message A { message B { int32 inner = 1; } B top = 1; }")
+                .forEach((type, text) -> {
+                    RegistryFixture.assertRefused(
+                            40901, () -> registry.register(type, reserving(type, text, "top"), false));
+                    registry.register(type, reserving(type, text, "inner"), false);
+                });
+        registry.register("primitive", reserving("AVRO", "\"int\"", "top"), false);
+    }
+
+    private static SchemaRequest reserving(String type, String text, String field) {
+        return SchemaRequest.of(
+                SchemaContent.of(type, text).withMetadata(Metadata.ofProperties(Map.of("confluent:reserved", field))));
     }
 
     private static SchemaRequest request(String type, String text) {

@@ -11,6 +11,7 @@ import io.odradek.schemas.format.SchemaType;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
+import org.apache.avro.Schema;
 
 /** A parsed Avro schema. Thread-safe: the library's model is never changed after parsing. */
 final class AvroSchema implements ParsedSchema {
@@ -46,6 +47,11 @@ final class AvroSchema implements ParsedSchema {
     @Override
     public Optional<String> formattedText(String format) {
         return format.strip().equalsIgnoreCase("resolved") ? Optional.of(schema.printResolved()) : Optional.empty();
+    }
+
+    @Override
+    public boolean hasTopLevelField(String name) {
+        return schema.root().getType() == Schema.Type.RECORD && schema.root().getField(name) != null;
     }
 
     @Override

@@ -56,6 +56,11 @@ final class ParsedJsonSchema implements ParsedSchema {
     }
 
     @Override
+    public boolean hasTopLevelField(String name) {
+        return graph.root().properties.containsKey(name);
+    }
+
+    @Override
     public List<String> recordNames() {
         return recordNames;
     }

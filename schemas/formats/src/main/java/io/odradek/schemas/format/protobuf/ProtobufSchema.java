@@ -62,6 +62,11 @@ final class ProtobufSchema implements ParsedSchema {
     }
 
     @Override
+    public boolean hasTopLevelField(String name) {
+        return file.descriptor().getMessageTypes().stream().anyMatch(type -> type.findFieldByName(name) != null);
+    }
+
+    @Override
     public List<String> recordNames() {
         return LinkedFile.messages(file.descriptor()).stream()
                 .filter(type -> !MapFields.isEntry(type))

@@ -63,7 +63,7 @@ class OpenApiTest {
         String request = body(
                 avroRecord("W", "p:P"),
                 "'references':[{'name':'P','subject':'part','version':1}]",
-                "'metadata':{'properties':{'a':'b'},'sensitive':['a'],'tags':{'W.p':['PII']}}",
+                "'metadata':{'properties':{'a':'b'},'sensitive':['c'],'tags':{'W.p':['PII']}}",
                 "'ruleSet':{'domainRules':[{'name':'r','kind':'CONDITION','mode':'WRITE','type':'CEL','expr':'true'}]}",
                 "'compatibility':'FULL','mode':'READWRITE'");
         String guid =

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * The metadata of a schema. All collections are sorted, because the GUID depends on their order.
  *
  * @param tags the tags of each path in the schema
- * @param sensitive the names of properties. They are stored and returned like the others.
+ * @param sensitive the names of properties that must be encrypted. Only those from an earlier log have values.
  */
 public record Metadata(
         SortedMap<String, SortedSet<String>> tags, SortedMap<String, String> properties, SortedSet<String> sensitive) {

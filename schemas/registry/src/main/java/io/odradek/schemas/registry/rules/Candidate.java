@@ -74,6 +74,10 @@ final class Candidate {
         return text;
     }
 
+    boolean hasTopLevelField(String name) {
+        return parsed.hasTopLevelField(name);
+    }
+
     void checkStrictly() {
         if (strictFailure != null) {
             throw strictFailure;

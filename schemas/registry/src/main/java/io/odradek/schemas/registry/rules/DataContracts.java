@@ -2,6 +2,7 @@ package io.odradek.schemas.registry.rules;
 
 import static java.util.Objects.requireNonNullElse;
 
+import io.odradek.schemas.format.SchemaLimits;
 import io.odradek.schemas.registry.model.Metadata;
 import io.odradek.schemas.registry.model.RegistryConfig;
 import io.odradek.schemas.registry.model.RegistryError;
@@ -15,13 +16,19 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Completes the metadata and rules of a new version, and checks the rules' form. */
+/** Completes the metadata and rules of a new version, and checks them. */
 final class DataContracts {
     /** The metadata property in which a version may carry its own number, which gives it an id of its own. */
     static final String VERSION_PROPERTY = "confluent:version";
+
+    /** The metadata property with the comma-separated names that {@code validateFields} keeps out of a schema. */
+    private static final String RESERVED_PROPERTY = "confluent:reserved";
 
     private static final Pattern RULE_NAME = Pattern.compile("[\\p{L}_][\\p{L}\\p{N}_-]{0,63}");
     private static final List<String> KINDS = List.of("TRANSFORM", "CONDITION");
@@ -84,6 +91,49 @@ final class DataContracts {
             return Versions.check(request.version());
         }
         return property == null || property.strip().equals("0") ? 0 : Versions.parse(property);
+    }
+
+    /** The reasons why a new version fails {@code validateFields}. */
+    static List<String> reservedFieldViolations(
+            Candidate candidate, SchemaContent content, @Nullable SchemaContent previous) {
+        Set<String> reserved = reservedFields(content);
+        Stream<String> used = reserved.stream()
+                .filter(candidate::hasTopLevelField)
+                .map(name -> "validateFields: the field '" + name + "' is listed in " + RESERVED_PROPERTY + ".");
+        Stream<String> released = reservedFields(previous).stream()
+                .filter(name -> !reserved.contains(name))
+                .map(name -> "validateFields: '" + name + "' was removed from " + RESERVED_PROPERTY + ".");
+        return Stream.concat(used, released).limit(SchemaLimits.REASONS_MAX).toList();
+    }
+
+    private static Set<String> reservedFields(@Nullable SchemaContent content) {
+        String names = content == null ? null : content.property(RESERVED_PROPERTY);
+        return Stream.of(requireNonNullElse(names, "").split(","))
+                .map(String::strip)
+                .filter(name -> !name.isEmpty())
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /**
+     * Refuses a request that gives a sensitive property its value, or marks one that has a value, because nothing would
+     * encrypt it. What a request only inherits is in the log already.
+     *
+     * @param resulting the requested metadata together with what it inherits
+     */
+    static void checkSensitive(@Nullable Metadata requested, @Nullable Metadata resulting) {
+        if (requested == null || resulting == null) {
+            return;
+        }
+        for (String name : resulting.sensitive()) {
+            if (requested.properties().containsKey(name)
+                    || (requested.sensitive().contains(name)
+                            && resulting.properties().containsKey(name))) {
+                throw new RegistryException(
+                        RegistryError.OPERATION_NOT_PERMITTED,
+                        "The metadata property '" + name + "' is sensitive, but this registry cannot encrypt it;"
+                                + " remove it from 'properties', or from 'sensitive' to store it unencrypted");
+            }
+        }
     }
 
     static void checkRules(@Nullable RuleSet rules) {

@@ -126,6 +126,7 @@ final class Registration implements Operation<RegisteredSchema> {
     private Decision<RegisteredSchema> importVersion(Submission.Prepared prepared, int wantedVersion, long nowMs) {
         int version = wantedVersion > 0 ? wantedVersion : nextVersion();
         SchemaContent content = submission.imported(prepared);
+        DataContracts.checkSensitive(content.metadata(), content.metadata());
         UUID guid = Guids.of(content);
         ContextId id = new ContextId(subject.context(), request.id());
         Optional<StoredVersion> holder = versions.byId().get(id).stream().findFirst();

@@ -3,6 +3,7 @@ package io.odradek.schemas.registry.rules;
 import io.odradek.common.schemas.LogRecord;
 import io.odradek.schemas.registry.model.ConfigUpdate;
 import io.odradek.schemas.registry.model.DeletedFilter;
+import io.odradek.schemas.registry.model.Metadata;
 import io.odradek.schemas.registry.model.Mode;
 import io.odradek.schemas.registry.model.QualifiedSubject;
 import io.odradek.schemas.registry.model.RegistryConfig;
@@ -13,8 +14,10 @@ import io.odradek.schemas.registry.record.RecordWriter;
 import io.odradek.schemas.registry.state.RegistryState;
 import io.odradek.schemas.registry.state.ScopeTable;
 import io.odradek.schemas.registry.state.VersionTable;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Decides changes of configs and modes. */
 public final class ScopeChanges {
@@ -46,6 +49,13 @@ public final class ScopeChanges {
             if (updated.equals(current)) {
                 return Decision.unchanged(current);
             }
+            if (Objects.equals(values.validateRules(), true)) {
+                throw new RegistryException(
+                        RegistryError.OPERATION_NOT_PERMITTED,
+                        "validateRules=true is not supported: this registry always checks the form of rules, but"
+                                + " never their expressions; omit it, or set it to false");
+            }
+            DataContracts.checkSensitive(metadataOf(values), metadataOf(updated));
             if (updated.equals(RegistryConfig.EMPTY)) {
                 return new DecisionBuilder(state)
                         .delete(new RecordKey.Config(scope))
@@ -55,6 +65,10 @@ public final class ScopeChanges {
             admission.checkSetting(scope, record, state.configs());
             return new DecisionBuilder(state).add(record).build(updated);
         };
+    }
+
+    private static @Nullable Metadata metadataOf(RegistryConfig config) {
+        return Metadata.merge(config.defaultMetadata(), config.overrideMetadata());
     }
 
     public Operation<RegistryConfig> deleteConfig(QualifiedSubject scope) {

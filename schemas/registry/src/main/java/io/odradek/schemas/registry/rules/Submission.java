@@ -136,13 +136,27 @@ final class Submission {
             prepared.candidate().checkStrictly();
         }
         DataContracts.checkRules(prepared.completed().ruleSet());
+        DataContracts.checkSensitive(
+                prepared.given().metadata(), prepared.completed().metadata());
     }
 
     /**
      * Compares with the versions that the subject's level and compatibility group select, and returns the reasons of the
-     * first one that is incompatible.
+     * first one that is incompatible. With {@code validateFields}, reserved fields are checked first, at every level.
      */
     List<String> incompatibilities(Prepared prepared, Stream<StoredVersion> newestFirst) {
+        if (!Objects.equals(prepared.config().validateFields(), true)) {
+            return levelViolations(prepared, newestFirst);
+        }
+        List<StoredVersion> earlier = newestFirst.toList();
+        List<String> reasons = DataContracts.reservedFieldViolations(
+                prepared.candidate(),
+                prepared.completed(),
+                earlier.isEmpty() ? null : earlier.getFirst().content());
+        return reasons.isEmpty() ? levelViolations(prepared, earlier.stream()) : reasons;
+    }
+
+    private static List<String> levelViolations(Prepared prepared, Stream<StoredVersion> newestFirst) {
         RegistryConfig config = prepared.config();
         CompatibilityLevel level = requireNonNull(config.compatibilityLevel());
         CompatibilityPolicy policy = requireNonNullElse(config.compatibilityPolicy(), CompatibilityPolicy.STRICT);
