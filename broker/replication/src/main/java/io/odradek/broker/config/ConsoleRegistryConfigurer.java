@@ -7,25 +7,32 @@ import java.net.InetSocketAddress;
 import java.security.cert.CertificateEncodingException;
 import java.security.cert.X509Certificate;
 import java.util.Base64;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Chooses the web console's schema registry: that of {@code console.schema.registry.url}, else this node's own.
- *
- * @param own null if this node serves no registry
+ * Thread-safe.
  */
-public record ConsoleRegistryConfigurer(
-        BrokerConfig config, @Nullable OwnListener own) {
+public final class ConsoleRegistryConfigurer {
     private static final String URL = "schema.registry.url";
+
+    private final BrokerConfig config;
+    private final @Nullable OwnListener own;
+    private @Nullable X509Certificate published;
 
     /** @param certificate supplies the one in use; null for plain HTTP */
     public record OwnListener(
             InetSocketAddress address, @Nullable Supplier<X509Certificate> certificate) {}
 
-    /** The web console's options, which change when the certificate is rotated. Empty if there is no registry. */
+    /** @param own null if this node serves no registry */
+    public ConsoleRegistryConfigurer(BrokerConfig config, @Nullable OwnListener own) {
+        this.config = config;
+        this.own = config.get(ConsoleRegistryKeys.URL).isEmpty() ? own : null;
+    }
+
+    /** The web console's options, except the certificate. Empty if there is no registry. */
     public Map<String, String> options() {
         if (!config.get(ConsoleRegistryKeys.URL).isEmpty()) {
             return Map.of(
@@ -39,14 +46,24 @@ public record ConsoleRegistryConfigurer(
         }
         InetAddress bound = own.address.getAddress();
         InetAddress host = bound.isAnyLocalAddress() ? InetAddress.getLoopbackAddress() : bound;
-        Map<String, String> options = new HashMap<>();
         String scheme = own.certificate == null ? "http://" : "https://";
-        options.put(URL, scheme + new HostPort(host.getHostAddress(), own.address.getPort()));
-        options.put("schema.registry.own", "true");
-        if (own.certificate != null) {
-            options.put("schema.registry.certificate", base64(own.certificate.get()));
+        return Map.of(
+                URL,
+                scheme + new HostPort(host.getHostAddress(), own.address.getPort()),
+                "schema.registry.own",
+                "true");
+    }
+
+    /** Puts the certificate of this node's registry into the options, on the first call and after each rotation. */
+    public synchronized void updateCertificate(Map<String, String> options) {
+        if (own == null || own.certificate == null) {
+            return;
         }
-        return options;
+        X509Certificate current = own.certificate.get();
+        if (!current.equals(published)) {
+            options.put("schema.registry.certificate", base64(current));
+            published = current;
+        }
     }
 
     private static String base64(X509Certificate certificate) {

@@ -1,5 +1,7 @@
 package io.odradek.broker.config;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
+import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -7,10 +9,18 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.broker.config.ConsoleRegistryConfigurer.OwnListener;
 import io.odradek.config.ConfigException;
+import java.io.ByteArrayInputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
+import java.util.Base64;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 
 final class ConsoleRegistryConfigurerTest {
@@ -27,6 +37,30 @@ final class ConsoleRegistryConfigurerTest {
                         Map.of("schema.registry.url", "http://" + host + ":8081", "schema.registry.own", "true"),
                         new ConsoleRegistryConfigurer(DEFAULTS, boundTo(bound)).options()));
         assertEquals(Map.of(), new ConsoleRegistryConfigurer(DEFAULTS, null).options());
+    }
+
+    @Test
+    void theCertificateIsEncodedOnlyWhenItChanges() throws Exception {
+        var current = new AtomicReference<>(certificate("ca.pem"));
+        var own = new OwnListener(boundTo("127.0.0.1").address(), () -> requireNonNull(current.get()));
+        var configurer = new ConsoleRegistryConfigurer(DEFAULTS, own);
+        for (String file : List.of("ca.pem", "host-1.pem")) {
+            current.set(certificate(file));
+            var options = new HashMap<String, String>();
+            configurer.updateCertificate(options);
+            String expected =
+                    Base64.getEncoder().encodeToString(certificate(file).getEncoded());
+            assertEquals(expected, options.remove("schema.registry.certificate"));
+            configurer.updateCertificate(options);
+            assertEquals(Map.of(), options);
+        }
+    }
+
+    private static X509Certificate certificate(String file) throws Exception {
+        String pem = Files.readString(Path.of("../network/src/test/resources/tls", file));
+        byte[] block = pem.substring(pem.indexOf("-----BEGIN CERTIFICATE")).getBytes(US_ASCII);
+        return (X509Certificate)
+                CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(block));
     }
 
     @Test

@@ -13,6 +13,7 @@ import io.odradek.broker.tls.HttpsContext;
 import io.odradek.broker.tls.HttpsServerTls;
 import io.odradek.config.ConfigException;
 import io.odradek.config.HostPort;
+import io.odradek.config.HttpAddress;
 import io.odradek.config.OperationKeys;
 import io.odradek.controller.ControllerNode;
 import io.odradek.log.io.Disk;
@@ -23,8 +24,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,18 +34,17 @@ import org.slf4j.LoggerFactory;
  */
 final class WebConsoleServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(WebConsoleServer.class);
-    private static final Pattern ADDRESS = Pattern.compile("(?i)(?:http(s)?://)?(.*?)/?", Pattern.DOTALL);
 
     private final LazyWebConsole lazyConsole;
-    private final Runnable optionsRefresher;
+    private final Runnable certificateUpdater;
     private final HttpListener port;
     private final Thread certificateReloader;
 
     private WebConsoleServer(
-            LazyWebConsole lazyConsole, Runnable optionsRefresher, HostPort address, @Nullable HttpsServerTls tls)
+            LazyWebConsole lazyConsole, Runnable certificateUpdater, HostPort address, @Nullable HttpsServerTls tls)
             throws IOException {
         this.lazyConsole = lazyConsole;
-        this.optionsRefresher = optionsRefresher;
+        this.certificateUpdater = certificateUpdater;
         this.port = HttpListener.open(
                 address, tls, Thread.ofVirtual().name("odradek-console-", 0).factory(), this::serve);
         this.certificateReloader = NodeTls.startReloader(tls == null ? List.of() : List.of(tls.keys()));
@@ -65,15 +63,16 @@ final class WebConsoleServer implements AutoCloseable {
             HostedTools tools,
             Disk disk) {
         Map<String, String> oidc = ConsoleOidcConfigurer.options(config, disk);
-        Matcher address = ADDRESS.matcher(config.get(OperationKeys.CONSOLE_LISTENER));
-        if (!address.matches() || address.group().isEmpty()) {
+        String listener = config.get(OperationKeys.CONSOLE_LISTENER);
+        if (listener.isEmpty()) {
             return Optional.empty();
         }
         if (broker != null && !oidc.isEmpty()) {
             requireTokenListener(broker);
         }
         try {
-            HostPort configured = HostPort.parse(address.group(2));
+            HttpAddress address = HttpAddress.parse(listener);
+            HostPort configured = address.hostPort();
             // Resolved once, so that the address that is checked is the one that is bound.
             InetAddress host = InetAddress.getByName(configured.host().isEmpty() ? "0.0.0.0" : configured.host());
             LazyWebConsole.ClientSource clientSource;
@@ -84,9 +83,8 @@ final class WebConsoleServer implements AutoCloseable {
                 LazyWebConsole.requireAuthenticationOrLoopback(host.isLoopbackAddress(), client);
                 clientSource = () -> Optional.of(client);
             }
-            HttpsServerTls tls = address.group(1) == null
-                    ? null
-                    : HttpsServerTls.open(new TlsConfigurer(config, plan).console(), disk);
+            HttpsServerTls tls =
+                    address.https() ? HttpsServerTls.open(new TlsConfigurer(config, plan).console(), disk) : null;
             if (tls == null && !host.isLoopbackAddress() && oidc.isEmpty()) {
                 LOG.warn(
                         "The web console receives passwords unencrypted. Set console.listener=https://{},"
@@ -96,19 +94,17 @@ final class WebConsoleServer implements AutoCloseable {
             var registry = new ConsoleRegistryConfigurer(config, broker == null ? null : ownRegistry(broker));
             // The console reads the registry's certificate from this map at every handshake.
             Map<String, String> options = new ConcurrentHashMap<>(oidc);
+            options.putAll(registry.options());
             options.put("node.id", String.valueOf(plan.nodeId()));
             var opened = new WebConsoleServer(
                     new LazyWebConsole(clientSource, host.isLoopbackAddress(), loader(tools, options, !oidc.isEmpty())),
-                    () -> options.putAll(registry.options()),
+                    () -> registry.updateCertificate(options),
                     new HostPort(host.getHostAddress(), configured.port()),
                     tls);
-            LOG.info(
-                    "The console is at {}://{}/",
-                    tls == null ? "http" : "https",
-                    new HostPort(configured.isWildcard() ? "localhost" : configured.host(), opened.port.port()));
+            LOG.info("The console is at {}/", address.localUrl(opened.port.port()));
             return Optional.of(opened);
         } catch (IOException | StartupException | ConfigException | IllegalArgumentException e) {
-            LOG.warn("Failed to start the web console at console.listener={}: {}", address.group(), e.getMessage());
+            LOG.warn("Failed to start the web console at console.listener={}: {}", listener, e.getMessage());
             return Optional.empty();
         }
     }
@@ -133,7 +129,7 @@ final class WebConsoleServer implements AutoCloseable {
     }
 
     private void serve(HttpExchange exchange) throws IOException {
-        optionsRefresher.run();
+        certificateUpdater.run();
         HttpHandler console;
         try {
             console = lazyConsole.console();
