@@ -8,4 +8,38 @@
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>io.odradek</groupId><artifactId>odradek-testing</artifactId></dependency>
   </dependencies>
+  <build>
+    <resources>
+      <resource><directory>src/main/resources</directory><filtering>true</filtering></resource>
+    </resources>
+  </build>
+  <profiles>
+    <profile>
+      <!-- The distribution's libs/commit.txt, for BuildInfo. In a jar, each commit would cause all modules to be recompiled. -->
+      <id>git-clone</id>
+      <activation><file><exists>${basedir}/../.git</exists></file></activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>head-commit</id>
+                <phase>generate-resources</phase>
+                <goals><goal>exec</goal></goals>
+                <configuration>
+                  <executable>git</executable>
+                  <commandlineArgs>rev-parse HEAD</commandlineArgs>
+                  <outputFile>${project.basedir}/target/git/commit.txt</outputFile>
+                  <!-- 128: Git refuses the clone, for example that of another user. The commit is then unknown. -->
+                  <successCodes><successCode>0</successCode><successCode>128</successCode></successCodes>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

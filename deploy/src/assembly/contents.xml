@@ -95,6 +95,12 @@
       <outputDirectory>libs</outputDirectory>
       <includes><include>connect-file-*.jar</include></includes>
     </fileSet>
+    <fileSet>
+      <!-- commit.txt; absent if the sources are no clone. -->
+      <directory>${project.basedir}/../common/target/git</directory>
+      <outputDirectory>libs</outputDirectory>
+      <fileMode>0644</fileMode>
+    </fileSet>
   </fileSets>
   <dependencySets>
     <dependencySet>

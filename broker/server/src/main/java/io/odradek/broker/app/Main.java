@@ -5,6 +5,7 @@ import io.netty.util.internal.logging.Slf4JLoggerFactory;
 import io.odradek.broker.config.BrokerConfig;
 import io.odradek.broker.logging.OneLineLogEventFactory;
 import io.odradek.broker.metadata.RegistrationRefusedException;
+import io.odradek.common.version.BuildInfo;
 import io.odradek.config.ConfigException;
 import io.odradek.config.NodeKeys;
 import io.odradek.wire.plugin.PluginException;
@@ -57,6 +58,7 @@ public final class Main {
         DeferredLog4jProvider.install(() -> OutOfMemoryHandler.install(Main::exitWithLog));
         InternalLoggerFactory.setDefaultFactory(Slf4JLoggerFactory.INSTANCE);
         Logger log = LoggerFactory.getLogger(Main.class);
+        log.info("Starting Odradek {}", BuildInfo.CURRENT);
         BrokerConfig config;
         Node node;
         try {

@@ -1,14 +1,12 @@
 package io.odradek.broker.metrics;
 
 import io.odradek.broker.config.NodeTopology;
+import io.odradek.common.version.BuildInfo;
 import io.prometheus.metrics.model.registry.MultiCollector;
 import io.prometheus.metrics.model.snapshots.Labels;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
 import java.util.Map;
-import java.util.Properties;
 
 /** JMX-only metrics for this node's id, cluster id, version and start time. Thread-safe. */
 public final class IdentityMetrics implements MultiCollector {
@@ -20,7 +18,7 @@ public final class IdentityMetrics implements MultiCollector {
         long startMs = ManagementFactory.getRuntimeMXBean().getStartTime();
         metrics.gauge("kafka_server_app_info_start_time_ms", "Start", startMs);
         metrics.gauges("kafka_server_app_info_starttimems", "Start", Map.of(id, (double) startMs));
-        String version = version();
+        String version = BuildInfo.CURRENT.version();
         metrics.text("kafka_server_app_info_version", "Release", Labels.EMPTY, version);
         metrics.text("kafka_server_app_info_version_by_id", "Release", id, version);
         if (plan.broker()) {
@@ -30,19 +28,6 @@ public final class IdentityMetrics implements MultiCollector {
             metrics.text("kafka_server_controllerserver_clusterid", "Cluster", Labels.EMPTY, clusterId);
         }
         snapshots = metrics.snapshots();
-    }
-
-    private static String version() {
-        Properties properties = new Properties();
-        try (var in =
-                IdentityMetrics.class.getResourceAsStream("/META-INF/maven/io.odradek/odradek-broker/pom.properties")) {
-            if (in != null) {
-                properties.load(in);
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        return properties.getProperty("version", "unknown");
     }
 
     @Override

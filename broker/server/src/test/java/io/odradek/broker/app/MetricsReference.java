@@ -169,6 +169,7 @@ final class MetricsReference {
             ## Event loops
             odradek_loop_long_turns_total | times | Rising: something blocks an event loop, which stalls all its connections and partitions. The log has the stack trace.
             ## Process and machine
+            odradek_build_info | always 1 | Different labels on different nodes: an upgrade is unfinished.
             jvm_memory_used_bytes | bytes | `area="heap"` stays near the maximum: raise `-Xmx` in `KAFKA_HEAP_OPTS`.
             jvm_memory_used_after_last_gc_bytes | bytes | Rising from day to day: the node needs a larger heap, or leaks memory.
             jvm_memory_committed_bytes | bytes | Memory that the process has obtained from the operating system.

@@ -7,6 +7,7 @@ import io.odradek.common.schemas.SchemaServiceSettings;
 import io.odradek.common.schemas.SchemaServiceStatus;
 import io.odradek.common.schemas.access.ClientIdentities;
 import io.odradek.common.schemas.validation.RecordValidator;
+import io.odradek.common.version.BuildInfo;
 import io.odradek.schemas.format.SchemaFormat;
 import io.odradek.schemas.format.SchemaType;
 import io.odradek.schemas.format.builtin.SchemaFormats;
@@ -28,7 +29,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Deque;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.function.Supplier;
@@ -55,9 +55,9 @@ public final class DefaultSchemaService implements SchemaService {
 
     @Override
     public int serveRegistry(HttpListenerSettings listener) throws IOException {
-        String version =
-                Objects.requireNonNullElse(SchemaService.class.getPackage().getImplementationVersion(), "development");
-        Router router = RegistryApi.router(registry(), new ServerIdentity(settings.clusterId(), version, "unknown"));
+        var identity =
+                new ServerIdentity(settings.clusterId(), BuildInfo.CURRENT.version(), BuildInfo.CURRENT.commit());
+        Router router = RegistryApi.router(registry(), identity);
         return serve("schema-registry", listener, limits.registryRequests(), router);
     }
 

@@ -1,5 +1,6 @@
 package io.odradek.tools.cli;
 
+import io.odradek.common.version.BuildInfo;
 import org.apache.kafka.common.utils.internals.AppInfoParser;
 import picocli.CommandLine.IVersionProvider;
 
@@ -8,9 +9,10 @@ public final class Version implements IVersionProvider {
 
     @Override
     public String[] getVersion() {
-        String own = Version.class.getPackage().getImplementationVersion();
+        BuildInfo build = BuildInfo.CURRENT;
         return new String[] {
-            "Odradek %s (Kafka clients %s)".formatted(own == null ? "development" : own, AppInfoParser.getVersion())
+            "Odradek %s (Kafka clients %s), commit %s"
+                    .formatted(build.version(), AppInfoParser.getVersion(), build.commit())
         };
     }
 }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.odradek.common.version.BuildInfo;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.common.KafkaException;
@@ -111,6 +112,8 @@ class LauncherTest {
     void helpAndVersionSucceed() {
         assertEquals(0, probe("--help").status());
         assertTrue(probe("-h").out().startsWith("Usage: probe.sh"));
-        assertTrue(probe("--version").out().startsWith("Odradek "));
+        String version = probe("--version").out().strip();
+        assertTrue(version.startsWith("Odradek " + BuildInfo.CURRENT.version() + " (Kafka clients "), version);
+        assertTrue(version.endsWith("), commit " + BuildInfo.CURRENT.commit()), version);
     }
 }

@@ -4,6 +4,7 @@ import static io.odradek.tools.cli.Json.object;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
+import io.odradek.common.version.BuildInfo;
 import io.odradek.tools.web.access.ConsoleAuthenticator;
 import io.odradek.tools.web.access.OidcAuthenticator;
 import io.odradek.tools.web.access.OidcSettings;
@@ -131,13 +132,12 @@ public final class WebConsole implements HttpHandler, AutoCloseable {
     }
 
     private Object session(HttpExchange exchange) {
-        var session = object(
-                "node",
-                node,
-                "signIn",
-                authenticator != null,
-                "user",
-                authenticator == null ? null : authenticator.user(exchange).orElse(null));
+        String user =
+                authenticator == null ? null : authenticator.user(exchange).orElse(null);
+        var session = object("node", node, "signIn", authenticator != null, "user", user);
+        if (authenticator == null || user != null) {
+            session.put("build", BuildInfo.CURRENT.toString());
+        }
         if (authenticator instanceof OidcAuthenticator oidc) {
             session.put("oidc", oidc.consoleUrl());
         }

@@ -93,6 +93,7 @@ function Console({ session }) {
         <button class="plain" onClick=${() => announce('switch-theme')}>Theme</button>
         <button class="plain wide" onClick=${() => setHelp(true)}>Keys</button>
         ${session.user && html`<button class="plain" onClick=${signOut}>Sign out</button>`}
+        <span class="build wide">${session.build}</span>
       </footer>
     </aside>
     <main tabindex="-1">

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpServer;
+import io.odradek.common.version.BuildInfo;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -13,14 +14,20 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Tests a console without sign-in, with requests that need no cluster. */
+/** Tests a console with requests that need no cluster. */
 final class WebConsoleTest {
     private static final String CONSOLE_HEADER = "X-Odradek-Console: 1";
     private static final String HOST = "Host: localhost:8080";
 
     private static int status(String request, String... headers) throws IOException {
+        return Integer.parseInt(response(false, request, headers).split(" ", 3)[1]);
+    }
+
+    private static String response(boolean signIn, String request, String... headers) throws IOException {
         var server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        try (var console = new WebConsole(Map.of(), Map.of("sign.in", "false"));
+        var client = Map.of("security.protocol", signIn ? "SASL_PLAINTEXT" : "PLAINTEXT");
+        var options = Map.of("sign.in", String.valueOf(signIn), "sasl.mechanisms", "PLAIN");
+        try (var console = new WebConsole(client, options);
                 var socket = new Socket()) {
             server.createContext("/", console);
             server.start();
@@ -31,7 +38,7 @@ final class WebConsoleTest {
                             .getBytes(UTF_8));
             String response = new String(socket.getInputStream().readAllBytes(), UTF_8);
             assertTrue(response.contains("default-src 'none'"), response);
-            return Integer.parseInt(response.split(" ", 3)[1]);
+            return response;
         } finally {
             server.stop(0);
         }
@@ -45,6 +52,15 @@ final class WebConsoleTest {
         for (String host : List.of("other.test", "localhost.other.test", "127.0.0.1.other.test:80", "")) {
             assertEquals(403, status("GET /api/session", CONSOLE_HEADER, "Host: " + host), host);
         }
+    }
+
+    @Test
+    void theVersionIsHiddenUntilSignIn() throws IOException {
+        String build = "\"build\":\"" + BuildInfo.CURRENT + "\"";
+        String open = response(false, "GET /api/session", CONSOLE_HEADER, HOST);
+        assertTrue(open.contains(build), open);
+        String closed = response(true, "GET /api/session", CONSOLE_HEADER, HOST);
+        assertTrue(closed.contains("\"signIn\":true") && !closed.contains(build), closed);
     }
 
     @Test
