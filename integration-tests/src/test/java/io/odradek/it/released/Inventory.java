@@ -62,6 +62,7 @@ final class Inventory {
         inventory.groups();
         inventory.topics();
         inventory.lines.addAll(StoredTokens.inventory(cluster));
+        inventory.lines.addAll(StoredSchemas.inventory(cluster));
         return inventory.lines;
     }
 

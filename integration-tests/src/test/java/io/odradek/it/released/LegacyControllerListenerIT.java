@@ -3,7 +3,6 @@ package io.odradek.it.released;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.grpc.Grpc;
 import io.grpc.InsecureChannelCredentials;
@@ -13,7 +12,6 @@ import io.grpc.StatusRuntimeException;
 import io.odradek.it.LogTails;
 import io.odradek.it.SideBySide;
 import io.odradek.it.cluster.ClusterSpec;
-import io.odradek.it.cluster.Command;
 import io.odradek.it.cluster.Distribution;
 import io.odradek.it.cluster.NodeProcess;
 import io.odradek.it.cluster.ProcessCluster;
@@ -41,9 +39,6 @@ final class LegacyControllerListenerIT {
             Path.of("../broker/network/src/test/resources/tls").toAbsolutePath();
     private static final Duration SOON = Duration.ofSeconds(60);
 
-    /** Exit status of {@code released/distribution}. */
-    private static final int RELEASE_UNAVAILABLE = 3;
-
     private final List<ManagedChannel> channels = new ArrayList<>();
 
     @AfterEach
@@ -60,7 +55,7 @@ final class LegacyControllerListenerIT {
                 .with("ssl.keystore.location", KEYS.resolve("host-1.pem").toString())
                 .with("ssl.truststore.type", "PEM")
                 .with("ssl.truststore.location", KEYS.resolve("ca.pem").toString());
-        try (var cluster = ProcessCluster.start(spec, release2())) {
+        try (var cluster = ProcessCluster.start(spec, Releases.distribution("47ddcc4"))) {
             for (NodeProcess node : cluster.nodes()) {
                 node.kill();
                 node.install(Distribution.underTest());
@@ -82,15 +77,6 @@ final class LegacyControllerListenerIT {
             assertClosed(followInPlaintext(cluster, active));
             cluster.createTopic("after", 1, 2, Map.of());
         }
-    }
-
-    private static Distribution release2() {
-        var built = Command.of(
-                        Releases.HOME.resolve("distribution").toAbsolutePath().toString(), "47ddcc42")
-                .within(Duration.ofMinutes(15))
-                .run();
-        assumeTrue(built.status() != RELEASE_UNAVAILABLE, built::err);
-        return new Distribution(Path.of(built.ok().strip()));
     }
 
     private Iterator<MetadataUpdate> followInPlaintext(ProcessCluster cluster, NodeProcess controller) {

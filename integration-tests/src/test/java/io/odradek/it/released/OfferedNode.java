@@ -101,7 +101,7 @@ final class OfferedNode {
         return routes;
     }
 
-    private HttpResponse<String> get(String address, String path) throws IOException, InterruptedException {
+    HttpResponse<String> get(String address, String path) throws IOException, InterruptedException {
         var request =
                 HttpRequest.newBuilder(URI.create("http://" + address + path)).build();
         return http.send(request, BodyHandlers.ofString());

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.concurrent.Future;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.admin.ScramCredentialInfo;
 import org.apache.kafka.clients.admin.ScramMechanism;
@@ -42,7 +43,7 @@ import org.jspecify.annotations.Nullable;
 final class OneOfEverything {
     private static final List<String> CODECS = List.of("none", "gzip", "snappy", "lz4", "zstd");
     private static final List<String> OLD_CLIENTS = List.of("0.8.2.2", "0.10.2.2");
-    private static final int RECORDS = 12;
+    static final int RECORDS = 12;
     private static final int KEYS = 4;
     private static final long FIRST_MS = 1_700_000_000_000L;
     private static final long HOUR_MS = 3_600_000;
@@ -63,11 +64,15 @@ final class OneOfEverything {
     static void write(ProcessCluster cluster) throws Exception {
         var everything = new OneOfEverything(cluster);
         everything.records();
-        everything.compacted();
+        everything.compacted("compacted", Map.of());
         everything.groups();
         everything.settings();
         var coordinators = new CoordinatorData(cluster);
         coordinators.write();
+        everything.tiered();
+        everything.deleted();
+        StoredSchemas.write(cluster);
+        RetainedData.awaitBackup(cluster);
         everything.withAStoppedNode();
         coordinators.leaveATransactionOpen();
     }
@@ -107,24 +112,49 @@ final class OneOfEverything {
         Repeat.writeFirst(cluster);
     }
 
-    private void compacted() throws Exception {
+    /** The first records are only in the bucket, and the later ones also on the disks. */
+    private void tiered() throws Exception {
+        String topic = RetainedData.TIERED;
+        create(topic, 1, Map.of("remote.storage.enable", "true", "segment.ms", "1000", "local.retention.ms", "0"));
+        send(topic, "zstd", RECORDS, HOUR_MS);
+        var at = new TopicPartition(topic, 0);
+        Await.until(
+                "the local segments are deleted",
+                SOON,
+                () -> RetainedData.offset(cluster, at, OffsetSpec.earliestLocal()) == RECORDS);
+        alter(new ConfigResource(ConfigResource.Type.TOPIC, topic), "local.retention.ms", "-2");
+        send(topic, "none", RECORDS, 1);
+        compacted(topic + "-compacted", Map.of("remote.storage.enable", "true"));
+    }
+
+    private void deleted() throws Exception {
+        create(RetainedData.DELETED, 1, Map.of());
+        send(RetainedData.DELETED, "none", RECORDS, 1);
+        var offset = Map.of(new TopicPartition(RetainedData.DELETED, 0), new OffsetAndMetadata(RetainedData.COMMITTED));
+        cluster.admin()
+                .alterConsumerGroupOffsets(RetainedData.GROUP, offset)
+                .all()
+                .get();
+        cluster.admin().deleteTopics(List.of(RetainedData.DELETED)).all().get();
+    }
+
+    private void compacted(String topic, Map<String, String> more) throws Exception {
         var config = new HashMap<>(SHORT);
+        config.putAll(more);
         config.put("cleanup.policy", "compact");
         config.put("min.cleanable.dirty.ratio", "0.01");
-        create("compacted", 1, config);
+        create(topic, 1, config);
         for (int round = 0; round < 5; round++) {
             for (int key = 0; key < KEYS; key++) {
                 @Nullable String value = key == 1 && round > 2 ? null : "round-" + round;
-                write("zstd", List.of(record("compacted", 0, key, value, round * HOUR_MS)));
+                write("zstd", List.of(record(topic, 0, key, value, round * HOUR_MS)));
             }
         }
-        var at = new TopicPartition("compacted", 0);
+        var at = new TopicPartition(topic, 0);
         Await.until("old values go", SOON, () -> read(at) < 5 * KEYS);
         // These records are still uncompacted when the nodes stop.
-        alter(new ConfigResource(ConfigResource.Type.TOPIC, "compacted"), "min.compaction.lag.ms", "" + Long.MAX_VALUE);
-        write(
-                "none",
-                List.of(record("compacted", 0, 2, null, 9 * HOUR_MS), record("compacted", 0, 3, "last", 9 * HOUR_MS)));
+        alter(new ConfigResource(ConfigResource.Type.TOPIC, topic), "min.compaction.lag.ms", "" + Long.MAX_VALUE);
+        write("none", List.of(record(topic, 0, 2, null, 9 * HOUR_MS), record(topic, 0, 3, "last", 9 * HOUR_MS)));
     }
 
     private long read(TopicPartition at) {

@@ -1,19 +1,24 @@
 package io.odradek.it.released;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.it.LogTails;
 import io.odradek.it.SideBySide;
 import io.odradek.it.cluster.Await;
 import io.odradek.it.cluster.ClusterSpec;
+import io.odradek.it.cluster.Command;
 import io.odradek.it.cluster.Distribution;
 import io.odradek.it.cluster.Ports;
 import io.odradek.it.cluster.ProcessCluster;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -49,6 +54,7 @@ final class PromisesIT {
             .with("metrics.listener", "127.0.0.{node}:" + metricsPort)
             .with("authorizer.class.name", AUTHORIZER)
             .with("super.users", "User:ANONYMOUS")
+            .with("remote.log.storage.system.enable", "true")
             .with("offsets.topic.num.partitions", "3"));
     private final OfferedNode node = new OfferedNode(cluster);
 
@@ -113,6 +119,24 @@ final class PromisesIT {
     @Test
     void configurationKeysAreKnown() throws Exception {
         check("configuration.txt", Rule.WORDS, node.keys(TOPIC));
+    }
+
+    @Test
+    void commandsTheLogAndTheMetricsNameTheSameBuild() throws Exception {
+        String output = Command.script(cluster.distribution(), "kafka-server-start.sh", "--version")
+                .run()
+                .ok();
+        Matcher build = Pattern.compile("Odradek (\\d\\S+) \\(Kafka clients \\S+\\), commit (\\w+)")
+                .matcher(output.strip());
+        assertTrue(build.matches(), output);
+        if (Files.exists(Path.of("../.git"))
+                && Command.of("git", "rev-parse", "HEAD").run().status() == 0) {
+            Command.of("git", "cat-file", "-e", build.group(2)).run().ok();
+        }
+        cluster.node(1).awaitLog("Starting Odradek %s, commit %s".formatted(build.group(1), build.group(2)));
+        String metrics = node.get("127.0.0.1:" + metricsPort, "/metrics").body();
+        String series = "odradek_build_info{commit=\"%s\",version=\"%s\"} 1".formatted(build.group(2), build.group(1));
+        assertTrue(metrics.contains(series), metrics);
     }
 
     @Test

@@ -1,13 +1,33 @@
 package io.odradek.it.released;
 
+import static org.junit.jupiter.api.Assumptions.abort;
+
+import io.odradek.it.cluster.Command;
+import io.odradek.it.cluster.Distribution;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Optional;
 
-/** Locates the promises and the stored data of earlier releases. */
+/** Locates the promises, the stored data and the distributions of earlier releases. */
 final class Releases {
     static final Path HOME = Path.of("released");
 
+    /** The exit status of {@code released/distribution} if the release cannot be built. */
+    private static final int CANNOT_BUILD = 3;
+
     private Releases() {}
+
+    /** Builds the release unless that was done before. Skips the test if it cannot be built. */
+    static Distribution distribution(String commit) {
+        var built = Command.of(HOME.resolve("distribution").toAbsolutePath().toString(), commit)
+                .within(Duration.ofMinutes(15))
+                .run();
+        if (built.status() == CANNOT_BUILD) {
+            System.out.println("\n*** SKIPPED: " + built.err() + " ***\n");
+            abort(built.err());
+        }
+        return new Distribution(Path.of(built.ok().strip()));
+    }
 
     /** The name of the release to record, if this run records one. */
     static Optional<String> recorded() {

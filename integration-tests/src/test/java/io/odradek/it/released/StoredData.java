@@ -15,14 +15,15 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * The archived log directories of a release's three nodes, two per node, and their expected content in
- * {@code contents.txt}.
+ * The archived log directories of a release's three nodes, two per node, and their bucket. {@code contents.txt} has
+ * their expected content, and {@code history.txt} their events.
  *
  * @param folder the directory named after the release's commit
  */
 record StoredData(Path folder) {
     private static final String ARCHIVE = "data.tar.xz";
     private static final String CONTENTS = "contents.txt";
+    private static final String HISTORY = "history.txt";
 
     private static final Map<String, String> SETTINGS = Map.of(
             "log.dirs",
@@ -52,21 +53,27 @@ record StoredData(Path folder) {
         }
     }
 
-    private ClusterSpec spec(String name) {
-        var spec = ClusterSpec.combined(name, 3);
+    private ClusterSpec spec(String name, int nodes) {
+        var spec = ClusterSpec.combined(name, nodes);
         for (var setting : SETTINGS.entrySet()) {
             spec = spec.with(setting.getKey(), setting.getValue());
         }
-        return isRelease1()
-                ? spec
-                : StoredTokens.enable(spec)
-                        .with("transaction.state.log.num.partitions", "3")
-                        .with("share.coordinator.state.topic.num.partitions", "3");
+        if (!isRelease1()) {
+            spec = StoredTokens.enable(spec)
+                    .with("transaction.state.log.num.partitions", "3")
+                    .with("share.coordinator.state.topic.num.partitions", "3");
+        }
+        return hasBucket() ? StoredSchemas.enable(RetainedData.enable(spec)) : spec;
     }
 
     /** Release 1 has no transactions, share groups, streams groups or tokens. */
     boolean isRelease1() {
         return folder.endsWith("492c327");
+    }
+
+    /** Release 3 added tiered storage, backups, deleted topics, schemas and the history. */
+    boolean hasBucket() {
+        return !isRelease1() && !folder.endsWith("47ddcc4");
     }
 
     /**
@@ -75,8 +82,10 @@ record StoredData(Path folder) {
      */
     void write(Distribution dist) throws Exception {
         List<String> contents;
-        try (var cluster = ProcessCluster.start(spec("stored"), dist)) {
+        List<String> history;
+        try (var cluster = ProcessCluster.start(RetainedData.withShortIntervals(spec("stored", 3)), dist)) {
             OneOfEverything.write(cluster);
+            history = RetainedData.history(cluster);
             contents = Inventory.of(cluster);
             cluster.killAll();
             pack(cluster);
@@ -85,6 +94,7 @@ record StoredData(Path folder) {
         lines.add("# What clients find in data.tar.xz. Of a compacted topic: the latest value of each key.");
         lines.addAll(contents);
         Files.write(folder.resolve(CONTENTS), lines);
+        Files.write(folder.resolve(HISTORY), history);
     }
 
     private void pack(ProcessCluster cluster) throws IOException {
@@ -98,6 +108,7 @@ record StoredData(Path folder) {
             args.add("node-" + node.id() + "/data");
             args.add("node-" + node.id() + "/more");
         }
+        args.add(RetainedData.BUCKET);
         Command.of("tar", args.toArray(String[]::new))
                 .environment(Map.of("XZ_OPT", "-9e"))
                 .run()
@@ -106,20 +117,24 @@ record StoredData(Path folder) {
 
     /** Creates three nodes with this data on their disks, without starting them. */
     ProcessCluster unpacked(String name, Distribution dist) {
-        var cluster = ProcessCluster.laidOut(spec(name), dist);
-        Command.of(
-                        "tar",
-                        "--extract",
-                        "--file",
-                        folder.resolve(ARCHIVE).toAbsolutePath().toString(),
-                        "--directory",
-                        home(cluster).toString())
-                .run()
-                .ok();
+        return unpack(ProcessCluster.laidOut(spec(name, 3), dist));
+    }
+
+    /** Creates one node with the stored bucket and empty disks, without starting it. */
+    ProcessCluster withBucketOnly(String name, Distribution dist) {
+        return unpack(ProcessCluster.laidOut(spec(name, 1), dist), RetainedData.BUCKET);
+    }
+
+    private ProcessCluster unpack(ProcessCluster cluster, String... members) {
+        var args = new ArrayList<>(
+                List.of("--extract", "--directory", home(cluster).toString()));
+        args.addAll(List.of("--file", folder.resolve(ARCHIVE).toAbsolutePath().toString()));
+        args.addAll(List.of(members));
+        Command.of("tar", args.toArray(String[]::new)).run().ok();
         return cluster;
     }
 
-    private static Path home(ProcessCluster cluster) {
+    static Path home(ProcessCluster cluster) {
         return requireNonNull(cluster.node(1).config().dir().getParent());
     }
 
@@ -127,6 +142,10 @@ record StoredData(Path folder) {
         return Files.readAllLines(folder.resolve(CONTENTS)).stream()
                 .filter(line -> !line.startsWith("#"))
                 .toList();
+    }
+
+    List<String> history() throws IOException {
+        return Files.readAllLines(folder.resolve(HISTORY));
     }
 
     @Override

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.odradek.it.LogTails;
 import io.odradek.it.SideBySide;
 import io.odradek.it.cluster.Await;
+import io.odradek.it.cluster.Command;
 import io.odradek.it.cluster.Distribution;
 import io.odradek.it.cluster.NodeProcess;
 import io.odradek.it.cluster.ProcessCluster;
@@ -15,6 +16,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.TransactionListing;
 import org.apache.kafka.clients.admin.TransactionState;
@@ -37,6 +39,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 final class StoredDataIT {
     private static final Duration SOON = Duration.ofSeconds(60);
 
+    /** The inventory lines that a restore on other nodes must reproduce. */
+    private static final Pattern BACKED_UP =
+            Pattern.compile("(tiered-|registry |acl |user |quota |token |setting of (topic|all) ).*");
+
     @BeforeAll
     static void recordIfAsked() throws Exception {
         var release = Releases.recorded();
@@ -47,6 +53,10 @@ final class StoredDataIT {
 
     static List<StoredData> releases() throws IOException {
         return StoredData.all();
+    }
+
+    static List<StoredData> releasesWithABackup() throws IOException {
+        return StoredData.all().stream().filter(StoredData::hasBucket).toList();
     }
 
     @ParameterizedTest
@@ -76,7 +86,34 @@ final class StoredDataIT {
             if (!data.isRelease1()) {
                 onlyUnfinishedTasksAreDelivered(cluster);
             }
+            if (data.hasBucket()) {
+                RetainedData.assertOldRecordsAreOnlyInTheBucket(cluster);
+                var lost = new ArrayList<>(data.history());
+                lost.removeAll(RetainedData.history(cluster));
+                assertEquals(List.of(), lost, "these events are missing from the history");
+                RetainedData.assertDeletedTopicIsRestored(cluster);
+                StoredSchemas.assertEnforced(cluster);
+            }
         }
+    }
+
+    @ParameterizedTest
+    @MethodSource("releasesWithABackup")
+    void aBackupOfAReleaseIsRestored(StoredData data) throws Exception {
+        try (var cluster = data.withBucketOnly("restored-" + data, Distribution.underTest())) {
+            NodeProcess node = cluster.node(1);
+            String config = node.config().file().toString();
+            Command.script(cluster.distribution(), "kafka-storage.sh", "restore", "-c", config, "-t", "restored")
+                    .run()
+                    .ok();
+            node.start();
+            cluster.awaitWhole();
+            assertSame(backedUp(data.contents()), backedUp(Inventory.of(cluster)));
+        }
+    }
+
+    private static List<String> backedUp(List<String> inventory) {
+        return inventory.stream().filter(BACKED_UP.asMatchPredicate()).toList();
     }
 
     private static void onlyUnfinishedTasksAreDelivered(ProcessCluster cluster) {
@@ -105,20 +142,23 @@ final class StoredDataIT {
         }
     }
 
-    /** Appends one record to every topic, and returns the inventory lines that they should add. */
+    /** Appends one record to every topic that takes any record, and returns the inventory lines that they should add. */
     private static List<String> writeOn(ProcessCluster cluster) throws Exception {
         var lines = new ArrayList<String>();
         var strings = new StringSerializer();
         try (var producer = new KafkaProducer<>(cluster.client(Map.of()), strings, strings)) {
             for (String topic : cluster.admin().listTopics().names().get()) {
+                if (StoredSchemas.TOPICS.contains(topic)) {
+                    continue;
+                }
                 var record = new ProducerRecord<>(topic, 0, 0L, "later", "new");
                 long offset = producer.send(record).get().offset();
                 if (topic.equals(CoordinatorData.TRANSACTED)) {
                     lines.add(topic + "-0 committed @" + offset);
                 }
                 lines.add(
-                        topic.equals("compacted")
-                                ? "compacted-0 latest later=new"
+                        topic.endsWith("compacted")
+                                ? topic + "-0 latest later=new"
                                 : topic + "-0 @" + offset + " t=0 later=new");
             }
         }

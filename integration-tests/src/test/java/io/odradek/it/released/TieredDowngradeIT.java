@@ -1,14 +1,12 @@
 package io.odradek.it.released;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.odradek.it.LogTails;
 import io.odradek.it.SideBySide;
 import io.odradek.it.ToolCall;
 import io.odradek.it.cluster.Await;
 import io.odradek.it.cluster.ClusterSpec;
-import io.odradek.it.cluster.Command;
 import io.odradek.it.cluster.Distribution;
 import io.odradek.it.cluster.NodeProcess;
 import io.odradek.it.cluster.ProcessCluster;
@@ -41,16 +39,9 @@ final class TieredDowngradeIT {
     private static final TopicPartition EVENTS = new TopicPartition("events", 0);
     private static final Duration SOON = Duration.ofSeconds(60);
 
-    /** The exit status of {@code released/distribution} if the release cannot be built. */
-    private static final int CANNOT = 3;
-
     @Test
     void theEarlierReleaseReadsTheRecalledRecords(@TempDir Path bucket) throws Exception {
-        var built = Command.of(
-                        Releases.HOME.resolve("distribution").toAbsolutePath().toString(), RELEASE)
-                .within(Duration.ofMinutes(15))
-                .run();
-        assumeTrue(built.status() != CANNOT, built.err());
+        Distribution old = Releases.distribution(RELEASE);
         var spec = ClusterSpec.combined("tiered-downgrade", 1)
                 .with("remote.log.storage.system.enable", "true")
                 .with("remote.log.storage.url", bucket.toString())
@@ -96,7 +87,7 @@ final class TieredDowngradeIT {
                     Files.readAllLines(properties).stream()
                             .filter(line -> !line.contains("remote.") && !line.contains("local.retention"))
                             .toList());
-            node.install(new Distribution(Path.of(built.ok().strip())));
+            node.install(old);
             node.start();
             cluster.awaitWhole();
             write(cluster, committed);

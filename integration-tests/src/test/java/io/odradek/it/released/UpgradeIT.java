@@ -4,14 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.abort;
 
 import io.odradek.it.CommittingMember;
 import io.odradek.it.LogTails;
 import io.odradek.it.SideBySide;
 import io.odradek.it.ToolCall;
 import io.odradek.it.cluster.Await;
-import io.odradek.it.cluster.Command;
 import io.odradek.it.cluster.Distribution;
 import io.odradek.it.cluster.NodeProcess;
 import io.odradek.it.cluster.ProcessCluster;
@@ -21,7 +19,6 @@ import io.odradek.it.oracle.Verdict;
 import io.odradek.tools.roll.RollingRestartCommand;
 import io.odradek.tools.storage.FeaturesCommand;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,32 +45,16 @@ final class UpgradeIT {
     private static final int ROUNDS_PER_SECOND = 50;
     private static final int KILLED = 2;
 
-    /** The exit status of {@code released/distribution} if the release cannot be built. */
-    private static final int CANNOT = 3;
-
     private static final Duration SOON = Duration.ofSeconds(60);
-    private static final Duration BUILD = Duration.ofMinutes(15);
 
     static List<StoredData> releases() throws IOException {
         return StoredData.all();
     }
 
-    private static Distribution built(StoredData release) {
-        var built = Command.of(
-                        Releases.HOME.resolve("distribution").toAbsolutePath().toString(), release.toString())
-                .within(BUILD)
-                .run();
-        if (built.status() == CANNOT) {
-            System.out.println("\n*** SKIPPED: upgrade from " + release + ". " + built.err() + " ***\n");
-            abort(built.err());
-        }
-        return new Distribution(Path.of(built.ok().strip()));
-    }
-
     @ParameterizedTest
     @MethodSource("releases")
     void nodesAreUpgradedOneByOneWhileClientsWriteAndRead(StoredData release) throws Exception {
-        Distribution old = built(release);
+        Distribution old = Releases.distribution(release.toString());
         try (var cluster = release.unpacked("upgrade-" + release, old)) {
             cluster.nodes().forEach(NodeProcess::start);
             cluster.awaitWhole();
