@@ -63,7 +63,7 @@ record StoredData(Path folder) {
                     .with("transaction.state.log.num.partitions", "3")
                     .with("share.coordinator.state.topic.num.partitions", "3");
         }
-        return hasBucket() ? StoredSchemas.enable(RetainedData.enable(spec)) : spec;
+        return isBeforeRelease3() ? spec : StoredSchemas.enable(RetainedData.enable(spec));
     }
 
     /** Release 1 has no transactions, share groups, streams groups or tokens. */
@@ -71,9 +71,9 @@ record StoredData(Path folder) {
         return folder.endsWith("492c327");
     }
 
-    /** Release 3 added tiered storage, backups, deleted topics, schemas and the history. */
-    boolean hasBucket() {
-        return !isRelease1() && !folder.endsWith("47ddcc4");
+    /** Release 3 added tiered storage, backups, deleted topics, schemas, the history and stricter security. */
+    boolean isBeforeRelease3() {
+        return isRelease1() || folder.endsWith("47ddcc4");
     }
 
     /**

@@ -18,11 +18,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.clients.admin.TransactionListing;
 import org.apache.kafka.clients.admin.TransactionState;
 import org.apache.kafka.clients.consumer.AcknowledgeType;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.ElectionType;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -56,7 +58,9 @@ final class StoredDataIT {
     }
 
     static List<StoredData> releasesWithABackup() throws IOException {
-        return StoredData.all().stream().filter(StoredData::hasBucket).toList();
+        return StoredData.all().stream()
+                .filter(data -> !data.isBeforeRelease3())
+                .toList();
     }
 
     @ParameterizedTest
@@ -86,7 +90,7 @@ final class StoredDataIT {
             if (!data.isRelease1()) {
                 onlyUnfinishedTasksAreDelivered(cluster);
             }
-            if (data.hasBucket()) {
+            if (!data.isBeforeRelease3()) {
                 RetainedData.assertOldRecordsAreOnlyInTheBucket(cluster);
                 var lost = new ArrayList<>(data.history());
                 lost.removeAll(RetainedData.history(cluster));
@@ -137,9 +141,23 @@ final class StoredDataIT {
     private static void startAll(ProcessCluster cluster) throws Exception {
         cluster.nodes().forEach(NodeProcess::start);
         cluster.awaitWhole();
-        for (String topic : cluster.admin().listTopics().names().get()) {
+        var topics = cluster.admin()
+                .listTopics(new ListTopicsOptions().listInternal(true))
+                .names()
+                .get();
+        for (String topic : topics) {
             cluster.awaitInSync(topic, 3, SOON);
         }
+        // A listing of groups or transactions asks each broker in turn, so it can miss a coordinator that is moving.
+        Await.until("the preferred replicas lead", SOON, () -> {
+            cluster.admin()
+                    .electLeaders(ElectionType.PREFERRED, null)
+                    .partitions()
+                    .get();
+            return topics.stream()
+                    .flatMap(topic -> cluster.partitions(topic).stream())
+                    .allMatch(partition -> partition.replicas().getFirst().equals(partition.leader()));
+        });
     }
 
     /** Appends one record to every topic that takes any record, and returns the inventory lines that they should add. */

@@ -64,7 +64,7 @@ final class UpgradeIT {
                     var classic = new CommittingMember(client, "classic", "classic", TOPIC);
                     var consumer = new CommittingMember(client, "consumer", "consumer", TOPIC)) {
                 awaitMore(producer);
-                failuresStopTheRoll(cluster);
+                failuresStopTheRoll(cluster, release);
                 roll(cluster, Distribution.underTest(), producer);
                 if (Boolean.getBoolean("upgrade.back")) {
                     roll(cluster, old, producer);
@@ -99,11 +99,11 @@ final class UpgradeIT {
         }
     }
 
-    private static void failuresStopTheRoll(ProcessCluster cluster) throws Exception {
+    private static void failuresStopTheRoll(ProcessCluster cluster, StoredData release) throws Exception {
         String plan =
                 restart(cluster, "--dry-run", "--command", "exit 1").result().ok();
         assertTrue(plan.lines().toList().get(3).contains("(active)"), plan);
-        assertTrue(plan.contains("An upgrade to this version will tighten:"), plan);
+        assertEquals(release.isBeforeRelease3(), plan.contains("An upgrade to this version will tighten:"), plan);
         restart(cluster, "--nodes", "2", "--command", "exit 7").fails("status 7", "go on with --nodes 2");
         restart(cluster, "--command", "true", "--timeout-seconds", "1").fails("gave up");
     }
