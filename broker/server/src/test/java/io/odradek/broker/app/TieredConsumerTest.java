@@ -4,12 +4,15 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.odradek.broker.support.RawKafkaClient;
+import io.odradek.wire.message.FetchRequest;
+import io.odradek.wire.message.FetchRequest.FetchPartition;
+import io.odradek.wire.message.FetchRequest.FetchTopic;
+import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -30,11 +33,16 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Remote records over real sockets, from a node whose cache holds four blocks. */
+/** Remote records over real sockets, from a node whose cache holds four large records but not five. */
 final class TieredConsumerTest {
     private static final String TOPIC = "archive";
     private static final TopicPartition PARTITION = new TopicPartition(TOPIC, 0);
-    private static final int RECORDS = 200;
+    private static final int SMALL_RECORDS = 200;
+    private static final int RECORDS = SMALL_RECORDS + 5;
+
+    /** More than the socket's buffers take, and than the broker copies out of its cache into a response. */
+    private static final int LARGE_BYTES = 1_000_000;
+
     private static final long FIRST_TIMESTAMP = System.currentTimeMillis() - 60_000;
 
     @Test
@@ -64,9 +72,9 @@ final class TieredConsumerTest {
                     "ssl.truststore.location", "../network/src/test/resources/tls/ca.pem",
                     "ssl.endpoint.identification.algorithm", ""));
 
-            // More than four, because a response from the end of an object may fit into the socket's buffers.
-            for (int i = 0; i < 10; i++) {
-                stuck.add(fetchWithoutReading(node, 100 + 10 * i));
+            // Each client holds a large record, wherever blocks begin and end. The consumer also needs the fifth.
+            for (int i = 1; i <= 4; i++) {
+                stuck.add(fetchWithoutReading(node, RECORDS - i));
             }
             readAll(plaintext(node));
             assertTrue(
@@ -86,7 +94,7 @@ final class TieredConsumerTest {
     }
 
     private static byte[] value(long offset) {
-        byte[] value = new byte[100_000];
+        byte[] value = new byte[offset < SMALL_RECORDS ? 100_000 : LARGE_BYTES];
         new SplittableRandom(offset).nextBytes(value);
         return value;
     }
@@ -130,23 +138,17 @@ final class TieredConsumerTest {
         }
     }
 
-    /** Sends a Fetch request of version 4, and reads only the size of the response. */
+    /** Returns once the response with the large record at this offset has begun, and reads only its size. */
     private static Socket fetchWithoutReading(Node node, long offset) throws IOException {
-        byte[] topic = TOPIC.getBytes(StandardCharsets.UTF_8);
-        ByteBuffer request = ByteBuffer.allocate(100).putInt(0);
-        request.putShort((short) 1).putShort((short) 4).putInt(1).putShort((short) 0);
-        request.putInt(-1).putInt(500).putInt(1).putInt(1 << 20).put((byte) 0);
-        request.putInt(1).putShort((short) topic.length).put(topic);
-        request.putInt(1).putInt(0).putLong(offset).putInt(1 << 20);
-        request.putInt(0, request.position() - Integer.BYTES);
-        byte[] bytes = new byte[request.position()];
-        request.get(0, bytes);
+        var partition = FetchPartition.builder().fetchOffset(offset).partitionMaxBytes(LARGE_BYTES);
+        var topic = FetchTopic.builder().topic(TOPIC).partitions(List.of(partition.build()));
+        var request = FetchRequest.builder().maxWaitMs(60_000).minBytes(1).topics(List.of(topic.build()));
         var socket = new Socket();
         socket.setReceiveBufferSize(4_096);
-        socket.setSoTimeout(30_000);
         socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), node.kafkaPort("PLAINTEXT")));
-        socket.getOutputStream().write(bytes);
-        var _ = socket.getInputStream().readNBytes(Integer.BYTES);
+        new RawKafkaClient(socket, "stuck").send(request.build(), 4);
+        socket.setSoTimeout(60_000);
+        assertTrue(new DataInputStream(socket.getInputStream()).readInt() > LARGE_BYTES, "no record at " + offset);
         return socket;
     }
 }
