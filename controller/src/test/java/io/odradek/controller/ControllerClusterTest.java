@@ -10,6 +10,7 @@ import io.odradek.controller.image.BrokerImage;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.PartitionImage;
 import io.odradek.controller.image.Uuids;
+import io.odradek.testing.Eventually;
 import io.odradek.wire.api.ApiKey;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.codec.Request;
@@ -117,8 +118,8 @@ final class ControllerClusterTest {
                 .getFirst();
     }
 
-    private static void awaitPartition(FakeBroker at, String topic, int partition) throws InterruptedException {
-        TestCluster.await(
+    private static void awaitPartition(FakeBroker at, String topic, int partition) {
+        Eventually.await(
                 topic + " at broker " + at.id,
                 () -> at.image
                         .topic(topic)
@@ -159,7 +160,7 @@ final class ControllerClusterTest {
         long before = witness.image.offset();
         long start = System.nanoTime();
         victim.die();
-        TestCluster.await("the change", () -> !witness.changesAfter(before).isEmpty());
+        Eventually.await("the change", () -> !witness.changesAfter(before).isEmpty());
         long tookMs = (System.nanoTime() - start) / 1_000_000;
 
         Change change = witness.changesAfter(before).getFirst();
@@ -199,23 +200,13 @@ final class ControllerClusterTest {
         assertTrue(other.register().hasRegistered());
         assertEquals(epoch, again.epoch);
         assertFalse(again.heartbeat(false).getHeartbeatAck().getFenced());
-        ClusterImage after = cluster.node(leader).image().get(5, TimeUnit.SECONDS);
+        ClusterImage after = cluster.node(leader).image().get();
         assertEquals(before.topics(), after.topics());
         assertEquals(before.brokers(), after.brokers());
         assertTrue(again.snapshots.isEmpty(), "recent changes suffice");
         assertEquals(0, create(again, "later", 1, 2).errorCode());
         cluster.start(old);
-        TestCluster.await("controller " + old + " to catch up", () -> {
-            try {
-                return cluster.node(old)
-                        .image()
-                        .get(5, TimeUnit.SECONDS)
-                        .topic("later")
-                        .isPresent();
-            } catch (Exception e) {
-                throw new IllegalStateException(e);
-            }
-        });
+        Eventually.await("controller " + old + " to catch up", () -> cluster.node(old).image().get().topic("later").isPresent());
     }
 
     @Test
@@ -234,7 +225,7 @@ final class ControllerClusterTest {
         FakeBroker again = witness.at(cluster.voters().get(leader - 1));
         brokers.add(again);
         assertTrue(again.register().hasRegistered());
-        TestCluster.await(
+        Eventually.await(
                 "the dead broker's leaderships to move",
                 () -> again.image.topic("orders").orElseThrow().partitions().stream()
                         .allMatch(p -> p.leader() == 12));
@@ -252,7 +243,7 @@ final class ControllerClusterTest {
         cluster.kill(1);
         cluster.start(1);
         cluster.leader();
-        ClusterImage after = cluster.node(1).image().get(5, TimeUnit.SECONDS);
+        ClusterImage after = cluster.node(1).image().get();
         assertEquals(Set.of(11, 12), after.brokers().keySet());
         assertFalse(after.brokers().values().stream().anyMatch(BrokerImage::fenced));
     }
@@ -270,7 +261,7 @@ final class ControllerClusterTest {
         FakeBroker again = witness.at(cluster.voters().get(cluster.leader() - 1));
         brokers.add(again);
         assertTrue(again.register().hasRegistered());
-        TestCluster.await(
+        Eventually.await(
                 "the dead broker's leaderships to move",
                 () -> again.image.topic("orders").orElseThrow().partitions().stream()
                         .allMatch(p -> p.leader() == 12));
@@ -292,7 +283,7 @@ final class ControllerClusterTest {
         assertEquals(
                 cluster.voters().get(leader - 1).port(),
                 parsed.getNotController().getLeaderPort());
-        TestCluster.await("the redirect", () -> lost.redirects.equals(List.of(leader)));
+        Eventually.await("the redirect", () -> lost.redirects.equals(List.of(leader)));
         assertEquals(
                 leader,
                 lost.calls()
@@ -309,7 +300,7 @@ final class ControllerClusterTest {
         awaitPartition(staying, "orders", 3);
         awaitPartition(leaving, "orders", 3);
         assertFalse(leaving.heartbeat(true).getHeartbeatAck().getShouldShutDown());
-        TestCluster.await(
+        Eventually.await(
                 "leaderships to move",
                 () -> staying.image.topic("orders").orElseThrow().partitions().stream()
                         .allMatch(p -> p.leader() == 12 && !p.isr().contains(11)));
@@ -318,7 +309,7 @@ final class ControllerClusterTest {
         staying.heartbeat(false);
         assertTrue(leaving.heartbeat(true).getHeartbeatAck().getShouldShutDown());
         leaving.sendGoodbye();
-        TestCluster.await("the fencing", () -> staying.brokerImage(11).fenced());
+        Eventually.await("the fencing", () -> staying.brokerImage(11).fenced());
     }
 
     @Test
@@ -350,7 +341,7 @@ final class ControllerClusterTest {
         assertEquals(partition.partitionEpoch() + 1, shrunk.getPartitionEpoch());
         AlterPartitionResult repeated = leader.calls().alterPartition(request).getPartitions(0);
         assertEquals(ErrorCode.INVALID_UPDATE_VERSION.code(), repeated.getErrorCode());
-        TestCluster.await(
+        Eventually.await(
                 "the eligible leader",
                 () -> one.partition("orders", 0).eligibleLeaderReplicas().size() == 1);
     }
@@ -430,7 +421,7 @@ final class ControllerClusterTest {
     @Test
     void twoBlankControllersDoNotOverwriteTheIntactLog() throws Exception {
         create(join(11), "kept", 1, 1);
-        TestCluster.await("controller 3 has the topic", () -> hasKeptTopic(3));
+        Eventually.await("controller 3 has the topic", () -> hasKeptTopic(3));
         cluster.stop(3);
         wipeFirstTwoControllers("lost");
         cluster.start(1);
@@ -445,17 +436,17 @@ final class ControllerClusterTest {
         cluster.leader();
         cluster.start(3);
         long until = System.nanoTime() + TimeUnit.SECONDS.toNanos(1);
-        TestCluster.await("several heartbeats of the foreign leader", () -> {
+        Eventually.await("several heartbeats of the foreign leader", () -> {
             assertEquals(-1, cluster.node(3).status().join().leaderId());
             return System.nanoTime() > until;
         });
 
         wipeFirstTwoControllers("foreign");
         cluster.start(1);
-        TestCluster.await(
+        Eventually.await(
                 "a vote request of controller 3", () -> System.nanoTime() > until + TimeUnit.SECONDS.toNanos(2));
         cluster.start(2);
-        TestCluster.await(
+        Eventually.await(
                 "all have the original metadata", () -> hasKeptTopic(1) && hasKeptTopic(2) && hasKeptTopic(3));
     }
 

@@ -10,6 +10,7 @@ import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.ImageBuilder;
 import io.odradek.controller.image.PartitionImage;
 import io.odradek.controller.image.Uuids;
+import io.odradek.testing.Eventually;
 import io.odradek.wire.control.Change;
 import io.odradek.wire.control.ControlServiceGrpc;
 import io.odradek.wire.control.ForwardRequest;
@@ -178,13 +179,7 @@ final class FakeBroker implements AutoCloseable {
         if (!registered.hasRegistered()) {
             throw new AssertionError(registered);
         }
-        TestCluster.await("broker " + id + " to be unfenced", () -> {
-            try {
-                return !heartbeat(false).getHeartbeatAck().getFenced();
-            } catch (InterruptedException e) {
-                throw new IllegalStateException(e);
-            }
-        });
+        Eventually.await("broker " + id + " to be unfenced", () -> !heartbeat(false).getHeartbeatAck().getFenced());
         return this;
     }
 

@@ -1,5 +1,7 @@
 package io.odradek.controller;
 
+import static io.odradek.testing.Eventually.await;
+
 import io.odradek.controller.QuorumConfig.Member;
 import io.odradek.controller.server.ControlAccess;
 import io.odradek.controller.state.BrokerSessionTimeouts;
@@ -15,8 +17,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 
 /** Real controllers on loopback ports with files in a temporary directory. */
 final class TestCluster implements AutoCloseable {
@@ -76,17 +76,13 @@ final class TestCluster implements AutoCloseable {
     }
 
     /** Waits for an active controller and returns its id. */
-    int leader() throws Exception {
+    int leader() {
         int[] leader = {-1};
         await("an active controller", () -> {
             for (Map.Entry<Integer, ControllerNode> node : nodes.entrySet()) {
-                try {
-                    if (node.getValue().status().get(5, TimeUnit.SECONDS).active()) {
-                        leader[0] = node.getKey();
-                        return true;
-                    }
-                } catch (Exception e) {
-                    throw new IllegalStateException(e);
+                if (node.getValue().status().get().active()) {
+                    leader[0] = node.getKey();
+                    return true;
                 }
             }
             return false;
@@ -98,7 +94,7 @@ final class TestCluster implements AutoCloseable {
      * Waits until every running controller follows the active one and has its committed log. A majority elects it, so
      * the others may not have heard of it when {@link #leader} returns.
      */
-    void awaitAllInSync() throws Exception {
+    void awaitAllInSync() {
         leader();
         await("all controllers to follow the active one", () -> {
             List<ControllerNode.Status> all =
@@ -109,16 +105,6 @@ final class TestCluster implements AutoCloseable {
                             .allMatch(status -> status.leaderId() == active.leaderId()
                                     && status.lastOffset() >= active.committedOffset()));
         });
-    }
-
-    static void await(String what, BooleanSupplier condition) throws InterruptedException {
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(15);
-        while (!condition.getAsBoolean()) {
-            if (System.nanoTime() > deadline) {
-                throw new AssertionError("timed out after 15 s waiting for " + what);
-            }
-            TimeUnit.MILLISECONDS.sleep(2);
-        }
     }
 
     @Override

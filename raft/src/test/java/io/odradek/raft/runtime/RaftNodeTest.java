@@ -1,5 +1,6 @@
 package io.odradek.raft.runtime;
 
+import static io.odradek.testing.Eventually.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
@@ -22,7 +23,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -131,16 +131,6 @@ final class RaftNodeTest {
         // A long election timeout, so that a busy machine does not change leaders during a test.
         return RaftConfig.of(id, voters(voters), directory.resolve("node-" + id))
                 .withElectionTimeoutMs(3000);
-    }
-
-    private static void await(String what, BooleanSupplier condition) {
-        long deadline = System.nanoTime() + DEADLINE_MS * 1_000_000;
-        while (!condition.getAsBoolean()) {
-            if (System.nanoTime() - deadline > 0) {
-                fail("Timed out waiting for: " + what);
-            }
-            LockSupport.parkNanos(500_000);
-        }
     }
 
     private Member awaitLeader() {

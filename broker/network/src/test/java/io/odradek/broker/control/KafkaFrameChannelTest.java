@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.grpc.Server;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
 import io.odradek.broker.net.SerialConnection.FrameChannel;
+import io.odradek.testing.Eventually;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -94,11 +95,7 @@ final class KafkaFrameChannelTest {
                 assertEquals(-1, aboveMaxConnections.getInputStream().read());
             }
             announce(stalled, 70_000);
-            long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
-            while (budget.availablePermits() == BUDGET_BYTES) {
-                assertTrue(System.nanoTime() < deadline, "the request was never charged");
-                Thread.sleep(1);
-            }
+            Eventually.await("the request to be charged", () -> budget.availablePermits() < BUDGET_BYTES);
             announce(second, 70_000);
             assertEquals(-1, second.getInputStream().read());
         }

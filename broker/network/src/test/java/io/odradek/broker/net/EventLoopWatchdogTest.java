@@ -3,6 +3,7 @@ package io.odradek.broker.net;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.odradek.testing.Eventually;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -26,10 +27,8 @@ final class EventLoopWatchdogTest {
             var shard = i < 2 ? shards.shard(i) : shards.control();
             CountDownLatch release = new CountDownLatch(1);
             shard.execute(() -> awaitQuietly(release));
-            long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
-            while (watch.longIterations() == i && System.nanoTime() < deadline) {
-                Thread.sleep(10);
-            }
+            int before = i;
+            Eventually.await("the report", () -> watch.longIterations() > before);
             assertEquals(i + 1, watch.longIterations());
             Thread.sleep(300);
             release.countDown();

@@ -1,5 +1,6 @@
 package io.odradek.broker.net;
 
+import static io.odradek.testing.Eventually.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -26,7 +27,6 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.BooleanSupplier;
 import java.util.function.IntPredicate;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -92,14 +92,6 @@ final class SocketServerMemoryTest {
                         .getFirst()
                         .records())
                 .sizeInBytes();
-    }
-
-    private static void eventually(BooleanSupplier condition) {
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
-        while (!condition.getAsBoolean()) {
-            assertTrue(System.nanoTime() < deadline, "condition not met within 20 s");
-            Thread.onSpinWait();
-        }
     }
 
     /**
@@ -197,7 +189,7 @@ final class SocketServerMemoryTest {
             }
             served.responder().noReply();
         }
-        eventually(() -> port.requestBytes() == 0);
+        await("the expected memory use", () -> port.requestBytes() == 0);
     }
 
     /** Otherwise three stalled clients would hold the whole budget until they time out. */
@@ -214,7 +206,7 @@ final class SocketServerMemoryTest {
             stalled.raw(java.util.Arrays.copyOf(stalled.frame(produce(1 << 20), 9), sent));
         }
         if (sent > RequestMemory.SMALL) {
-            eventually(() -> port.requestBytes() > 0);
+            await("the expected memory use", () -> port.requestBytes() > 0);
         }
         try (RawKafkaClient client = new RawKafkaClient(listenerPort)) {
             client.call(produce(1_000), 9, ProduceResponse.class);
@@ -222,7 +214,7 @@ final class SocketServerMemoryTest {
         for (RawKafkaClient stalled : stalledClients) {
             stalled.close();
         }
-        eventually(() -> port.requestBytes() == 0);
+        await("the expected memory use", () -> port.requestBytes() == 0);
     }
 
     @Test
@@ -328,7 +320,7 @@ final class SocketServerMemoryTest {
             client.raw(both);
             assertTrue(client.isClosedByPeer());
         }
-        eventually(() -> never.released);
+        await("the expected memory use", () -> never.released);
     }
 
     @Test
@@ -343,12 +335,12 @@ final class SocketServerMemoryTest {
             for (int i = 0; i < responses; i++) {
                 slow.send(FETCH, 11);
             }
-            eventually(() -> port.responseBytes() > 0);
+            await("the expected memory use", () -> port.responseBytes() > 0);
             for (int i = 0; i < responses; i++) {
                 assertTrue(port.responseBytes() <= 4L * bytes, "copied " + port.responseBytes());
                 assertEquals(1, ((FetchResponse) slow.receive()).responses().size());
             }
-            eventually(() -> port.responseBytes() == 0);
+            await("the expected memory use", () -> port.responseBytes() == 0);
         }
         assertTrue(copies.get() > 0 && copies.get() < responses, "copied " + copies);
     }

@@ -1,5 +1,6 @@
 package io.odradek.broker.net;
 
+import static io.odradek.testing.Eventually.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -18,7 +19,6 @@ import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -68,14 +68,6 @@ final class DisconnectedClientsTest {
         return Objects.requireNonNull(responders.poll(10, TimeUnit.SECONDS));
     }
 
-    private static void awaitCondition(BooleanSupplier condition) throws InterruptedException {
-        long deadline = System.nanoTime() + 10_000_000_000L;
-        while (!condition.getAsBoolean() && System.nanoTime() < deadline) {
-            Thread.sleep(1);
-        }
-        assertTrue(condition.getAsBoolean());
-    }
-
     /** Their memory must not stay charged while an earlier request is still pending. */
     @Test
     void responsesReleaseTheirMemoryEvenIfAnEarlierOneIsPending() throws Exception {
@@ -100,12 +92,12 @@ final class DisconnectedClientsTest {
                 assertTrue(slow.isAwaited());
                 assertEquals(BYTES, conversions.used());
             }
-            awaitCondition(() -> conversions.used() == 0);
+            await("the expected memory use", () -> conversions.used() == 0);
             assertFalse(slow.isAwaited());
             late.reply(records());
-            awaitCondition(() -> conversions.used() == 0);
+            await("the expected memory use", () -> conversions.used() == 0);
             slow.noReply();
-            awaitCondition(() -> port.requestBytes() == 0);
+            await("the expected memory use", () -> port.requestBytes() == 0);
         }
     }
 }

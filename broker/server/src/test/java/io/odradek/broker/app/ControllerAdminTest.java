@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.broker.support.RawKafkaClient;
+import io.odradek.testing.Eventually;
 import io.odradek.wire.api.ApiKey;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.message.ApiVersionsRequest;
@@ -152,7 +153,7 @@ final class ControllerAdminTest {
                         "process.roles=controller",
                         "listeners=CONTROLLER://127.0.0.1:" + cluster.controllerPort(id));
             }
-            RunningNode.await("a controller is active", () -> {
+            Eventually.await("a controller is active", () -> {
                 try (RawKafkaClient client = new RawKafkaClient(cluster.controllerPort())) {
                     return client.call(DESCRIBE_CONTROLLERS, 1, DescribeClusterResponse.class)
                                     .controllerId()
@@ -172,7 +173,7 @@ final class ControllerAdminTest {
             assertEquals(ErrorCode.NOT_CONTROLLER, createTopic(cluster.controllerPort(standby), "wool"));
 
             // A voter that is still blank does not vote.
-            RunningNode.await("every voter has the log", () -> {
+            Eventually.await("every voter has the log", () -> {
                 var quorum = admin.describeMetadataQuorum().quorumInfo().get();
                 return quorum.voters().stream()
                         .allMatch(voter -> voter.logEndOffset() >= Math.max(1, quorum.highWatermark()));
@@ -324,7 +325,7 @@ final class ControllerAdminTest {
             Admin anna = admin(port, login("anna", "a"));
             // Longer than a SASL session, so the client re-authenticates.
             long endNanos = System.nanoTime() + Duration.ofMillis(1_300).toNanos();
-            RunningNode.await("a second session", () -> {
+            Eventually.await("a second session", () -> {
                 assertEquals(
                         List.of(alter),
                         List.copyOf(

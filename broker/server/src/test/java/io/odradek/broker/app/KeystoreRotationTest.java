@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
+import io.odradek.testing.Eventually;
 import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -110,7 +111,7 @@ final class KeystoreRotationTest {
                                 SecuredCluster.pem("host-1-renewed").toString(),
                                 PREFIX + "key.password",
                                 "hidden"));
-                RunningNode.await("the renewed certificate", () -> presents(node, "NODES", "host-1-renewed"));
+                Eventually.await("the renewed certificate", () -> presents(node, "NODES", "host-1-renewed"));
                 assertTrue(presents(node, "OPEN", "host-1"));
                 String metrics = TestNode.scrape(node);
                 assertTrue(
@@ -137,7 +138,7 @@ final class KeystoreRotationTest {
             cluster.awaitReady();
             try (Admin admin = Admin.create(cluster.client(1))) {
                 set(admin, "1", Map.of(KEYSTORE, ""));
-                RunningNode.await("the static certificate", () -> presents(restarted, "NODES", "host-1"));
+                Eventually.await("the static certificate", () -> presents(restarted, "NODES", "host-1"));
             }
         }
     }

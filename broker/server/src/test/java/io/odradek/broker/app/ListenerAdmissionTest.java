@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.odradek.broker.config.BrokerConfig;
 import io.odradek.broker.sasl.LoginAuditLog;
 import io.odradek.config.ConfigException;
+import io.odradek.testing.Eventually;
 import io.odradek.wire.frame.OutFrame;
 import io.odradek.wire.message.DeleteTopicsRequest;
 import io.odradek.wire.plugin.PluginPrincipal;
@@ -130,7 +131,7 @@ final class ListenerAdmissionTest {
             long before = LoginAuditLog.NODE.failures("SSL");
             client.keySet().removeIf(key -> key.startsWith("ssl.keystore."));
             try (Admin _ = Admin.create(client)) {
-                RunningNode.await("a failed login", () -> LoginAuditLog.NODE.failures("SSL") > before);
+                Eventually.await("a failed login", () -> LoginAuditLog.NODE.failures("SSL") > before);
             }
         }
     }

@@ -1,8 +1,8 @@
 package io.odradek.broker.app;
 
 import static io.odradek.broker.app.RunningNode.BROKER;
-import static io.odradek.broker.app.RunningNode.await;
 import static io.odradek.broker.app.RunningNode.group;
+import static io.odradek.testing.Eventually.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -16,6 +16,7 @@ import io.odradek.broker.support.RawKafkaClient;
 import io.odradek.log.batch.BatchBuilder;
 import io.odradek.log.batch.Compression;
 import io.odradek.log.batch.RecordBatchView;
+import io.odradek.testing.Eventually;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.message.ApiVersionsRequest;
 import io.odradek.wire.message.ApiVersionsResponse;
@@ -246,13 +247,13 @@ final class NodeSettingsTest {
         try (RawKafkaClient open = new RawKafkaClient(node.port())) {
             limitListener(open, "0");
             try {
-                RunningNode.await("a refused connection", () -> !connects());
+                Eventually.await("a refused connection", () -> !connects());
                 assertThrows(IOException.class, () -> node.produce("limited", null, new BatchBuilder()));
             } finally {
                 limitListener(open, null);
             }
         }
-        RunningNode.await("an accepted connection", this::connects);
+        Eventually.await("an accepted connection", this::connects);
         assertEquals(ErrorCode.NONE, node.produce("limited", null, new BatchBuilder()));
     }
 

@@ -11,6 +11,7 @@ import io.odradek.broker.sasl.SaslLogin;
 import io.odradek.broker.support.RawKafkaClient;
 import io.odradek.config.ConfigException;
 import io.odradek.log.io.NioDisk;
+import io.odradek.testing.Eventually;
 import io.odradek.wire.message.SaslAuthenticateRequest;
 import io.odradek.wire.message.SaslAuthenticateResponse;
 import io.odradek.wire.message.SaslHandshakeRequest;
@@ -110,7 +111,7 @@ final class OAuthBetweenBrokersTest {
             assertTrue(accepts(first, provider.token("anna", "kafka", "idp", 600)));
             assertFalse(accepts(first, provider.token("anna", "other", "idp", 600)), "despite allow.unverified");
             assertFalse(accepts(first, provider.token("anna", "kafka", "other", 600)), "despite allow.unverified");
-            RunningNode.await("both failures in the metric", () -> failedLogins(first) >= failed + 2);
+            Eventually.await("both failures in the metric", () -> failedLogins(first) >= failed + 2);
         }
     }
 
@@ -189,7 +190,7 @@ final class OAuthBetweenBrokersTest {
             SaslLogin login = Objects.requireNonNull(factory.interBrokerLogin());
             assertEquals("old", login.user());
             Files.writeString(file, provider.token("new", "kafka", "idp", 600));
-            RunningNode.await("the new token", () -> login.user().equals("new"));
+            Eventually.await("the new token", () -> login.user().equals("new"));
         }
     }
 }

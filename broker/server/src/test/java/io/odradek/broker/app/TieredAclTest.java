@@ -3,6 +3,7 @@ package io.odradek.broker.app;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.odradek.testing.Eventually;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.message.DescribeConfigsRequest;
 import io.odradek.wire.message.DescribeConfigsRequest.DescribeConfigsResource;
@@ -57,18 +58,18 @@ final class TieredAclTest {
                 "remote.log.manager.task.interval.ms=100",
                 "log.remote.copy.max.age.ms=100")) {
             node.createTopic(TOPIC, 3);
-            RunningNode.await(
+            Eventually.await(
                     "the upload", () -> listOffsets(node, LATEST_TIERED).offset() == 2);
 
             addAcl(node, THE_TOPIC, AclOperation.DESCRIBE, AclPermissionType.ALLOW);
-            RunningNode.await(
+            Eventually.await(
                     "the ACL", () -> describe(node, TOPIC_RESOURCE, TOPIC).errorCode() != 0);
             assertEquals(0, listOffsets(node, EARLIEST_LOCAL).offset());
             assertEquals(2, listOffsets(node, LATEST_TIERED).offset());
             assertEquals(3, listOffsets(node, EARLIEST_PENDING_UPLOAD).offset());
 
             addAcl(node, THE_TOPIC, AclOperation.DESCRIBE, AclPermissionType.DENY);
-            RunningNode.await("the ACL", () -> listOffsets(node, -1).errorCode() != 0);
+            Eventually.await("the ACL", () -> listOffsets(node, -1).errorCode() != 0);
             for (long timestamp : List.of(EARLIEST_LOCAL, LATEST_TIERED, EARLIEST_PENDING_UPLOAD)) {
                 ListOffsetsPartitionResponse denied = listOffsets(node, timestamp);
                 assertEquals(ErrorCode.TOPIC_AUTHORIZATION_FAILED, ErrorCode.forCode(denied.errorCode()));
@@ -81,7 +82,7 @@ final class TieredAclTest {
                 assertTrue(allowed.configs().toString().contains(TOPIC), allowed::toString);
             }
             addAcl(node, THE_CLUSTER, AclOperation.DESCRIBE_CONFIGS, AclPermissionType.DENY);
-            RunningNode.await("the ACL", () -> describe(node, BROKER, "1").errorCode() != 0);
+            Eventually.await("the ACL", () -> describe(node, BROKER, "1").errorCode() != 0);
             for (String report : REPORTS) {
                 DescribeConfigsResult denied = describe(node, BROKER, report);
                 assertEquals(ErrorCode.CLUSTER_AUTHORIZATION_FAILED, ErrorCode.forCode(denied.errorCode()));

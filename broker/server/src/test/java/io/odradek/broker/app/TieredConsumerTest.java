@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.broker.support.RawKafkaClient;
+import io.odradek.testing.Eventually;
 import io.odradek.wire.message.FetchRequest;
 import io.odradek.wire.message.FetchRequest.FetchPartition;
 import io.odradek.wire.message.FetchRequest.FetchTopic;
@@ -111,7 +112,7 @@ final class TieredConsumerTest {
                         new ProducerRecord<byte[], byte[]>(TOPIC, 0, FIRST_TIMESTAMP + i, null, value(i)));
             }
         }
-        RunningNode.await("the local log is empty", () -> offset(admin, OffsetSpec.earliestLocal()) == RECORDS);
+        Eventually.await("the local log is empty", () -> offset(admin, OffsetSpec.earliestLocal()) == RECORDS);
     }
 
     private static long offset(Admin admin, OffsetSpec spec) throws Exception {

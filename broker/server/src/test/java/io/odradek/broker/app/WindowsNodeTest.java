@@ -1,6 +1,6 @@
 package io.odradek.broker.app;
 
-import static io.odradek.broker.app.RunningNode.await;
+import static io.odradek.testing.Eventually.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;

@@ -7,6 +7,7 @@ import io.odradek.broker.replica.partition.PartitionAccess;
 import io.odradek.broker.replica.rules.Durability;
 import io.odradek.broker.replica.rules.PartitionKey;
 import io.odradek.log.batch.BatchBuilder;
+import io.odradek.testing.Eventually;
 import io.odradek.wire.codec.ByteRecords;
 import io.odradek.wire.message.ListOffsetsRequest;
 import io.odradek.wire.message.ListOffsetsRequest.ListOffsetsPartition;

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.odradek.broker.replica.rules.Durability;
 import io.odradek.broker.replica.rules.PartitionKey;
 import io.odradek.log.batch.BatchBuilder;
+import io.odradek.testing.Eventually;
 import io.odradek.wire.codec.ByteRecords;
 import io.odradek.wire.message.ProduceRequest;
 import io.odradek.wire.message.ProduceResponse;
@@ -130,7 +131,7 @@ final class CorruptLogTest {
 
     /** Up to 34 kB/s, twice what each of the two event loops scrubs here. */
     private static void produceAtAPace(WireClient client, UUID topic) throws Exception {
-        Thread.sleep(5);
+        Thread.sleep(3);
         produce(client, topic);
     }
 }

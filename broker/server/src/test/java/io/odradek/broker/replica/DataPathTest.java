@@ -8,6 +8,7 @@ import io.odradek.broker.replica.rules.Durability;
 import io.odradek.broker.replica.rules.PartitionKey;
 import io.odradek.log.batch.BatchBuilder;
 import io.odradek.log.batch.RecordBatchView;
+import io.odradek.testing.Eventually;
 import io.odradek.wire.api.ApiKey;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.codec.ByteRecords;

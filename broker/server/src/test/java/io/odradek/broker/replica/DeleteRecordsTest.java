@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.odradek.broker.replica.rules.Durability;
 import io.odradek.broker.replica.rules.PartitionKey;
 import io.odradek.log.batch.BatchBuilder;
+import io.odradek.testing.Eventually;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.codec.ByteRecords;
 import io.odradek.wire.message.DeleteRecordsRequest;

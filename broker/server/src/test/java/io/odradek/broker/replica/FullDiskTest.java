@@ -2,6 +2,7 @@ package io.odradek.broker.replica;
 
 import io.odradek.broker.replica.rules.Durability;
 import io.odradek.broker.replica.rules.PartitionKey;
+import io.odradek.testing.Eventually;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

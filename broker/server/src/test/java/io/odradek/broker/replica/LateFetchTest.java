@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.odradek.broker.replica.rules.Durability;
 import io.odradek.broker.replica.rules.PartitionKey;
+import io.odradek.testing.Eventually;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.message.FetchResponse;
 import java.nio.file.Path;

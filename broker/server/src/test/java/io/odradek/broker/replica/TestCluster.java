@@ -7,6 +7,7 @@ import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.ImageBuilder;
 import io.odradek.controller.image.PartitionImage;
 import io.odradek.controller.image.Uuids;
+import io.odradek.testing.Eventually;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.control.AllocateProducerIdsRequest;
 import io.odradek.wire.control.AllocateProducerIdsResponse;

@@ -8,6 +8,7 @@ import io.odradek.log.batch.RecordBatchView;
 import io.odradek.log.batch.RecordIterator;
 import io.odradek.log.partition.LogSlice;
 import io.odradek.log.partition.PartitionLog;
+import io.odradek.testing.Eventually;
 import io.odradek.wire.codec.ByteRecords;
 import io.odradek.wire.message.ProduceRequest;
 import io.odradek.wire.message.ProduceResponse;

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.odradek.broker.replica.rules.Durability;
 import io.odradek.broker.replica.rules.PartitionKey;
 import io.odradek.log.batch.BatchBuilder;
+import io.odradek.testing.Eventually;
 import io.odradek.wire.codec.ByteRecords;
 import io.odradek.wire.message.ProduceRequest;
 import io.odradek.wire.message.ProduceResponse;

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.odradek.common.schemas.access.Credentials;
 import io.odradek.common.schemas.access.Permission;
+import io.odradek.testing.Eventually;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;
@@ -118,7 +119,7 @@ class HttpAccessTest {
     @Test
     void requestsAreReportedWithTheirSizes() throws InterruptedException {
         http.send("POST", "/names/a", "{ }  ", ALICE).assertOk();
-        TestServer.await("the report", () -> security.completed.size() == 1);
+        Eventually.await("the report", () -> security.completed.size() == 1);
         http.get("/nothing", ALICE).assertError(404);
         assertEquals(
                 List.of("write 200 5 2", "unknown 404 0 0"),

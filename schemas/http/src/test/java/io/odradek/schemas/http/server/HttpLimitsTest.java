@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.odradek.testing.Eventually;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Set;
@@ -25,7 +26,7 @@ class HttpLimitsTest {
             http.send("POST", "/names/a", "{}").assertError(503);
             api.release.countDown();
             waiting.readResponse().assertOk();
-            TestServer.await("a free slot", () -> http.get("/whoami").status() == 200);
+            Eventually.await("a free slot", () -> http.get("/whoami").status() == 200);
         }
     }
 
@@ -40,7 +41,7 @@ class HttpLimitsTest {
                 http.send("POST", "/names/a", "{}" + " ".repeat(16_000)).assertOk();
                 api.release.countDown();
                 assertEquals("100000", waiting.readResponse().text());
-                TestServer.await(
+                Eventually.await(
                         "free memory", () -> http.send("POST", "/names/a", body).status() == 200);
             }
         }
@@ -51,11 +52,11 @@ class HttpLimitsTest {
         try (TestServer http = start(HttpLimits.DEFAULT.withBodyBytes(100_000, 100_000));
                 RawConnection slow = http.connect()) {
             slow.writeHead("GET /reserve/1000000 HTTP/1.1", "Slow: true");
-            TestServer.await("the handler", () -> api.waiting.get() == 1);
+            Eventually.await("the handler", () -> api.waiting.get() == 1);
             http.get("/reserve/100000").assertError(503, "400000 bytes for responses");
             http.get("/reserve/60000").assertOk();
             api.release.countDown();
-            TestServer.await("free memory", () -> http.get("/reserve/100000").status() == 200);
+            Eventually.await("free memory", () -> http.get("/reserve/100000").status() == 200);
         }
     }
 
@@ -108,7 +109,7 @@ class HttpLimitsTest {
         try (TestServer http = api.start(security, HttpLimits.DEFAULT.withTimeouts(SHORT, LONG));
                 RawConnection connection = http.connect()) {
             connection.writeHead("GET /fails/50000000 HTTP/1.1");
-            TestServer.await("the request to end", () -> !security.completed.isEmpty());
+            Eventually.await("the request to end", () -> !security.completed.isEmpty());
             assertTrue(security.completed.getFirst().responseBytes() < 40_000_000);
         }
     }
@@ -118,7 +119,7 @@ class HttpLimitsTest {
         try (TestServer http = start(HttpLimits.DEFAULT);
                 RawConnection waiting = startWaiting(http, "")) {
             Thread closing = Thread.ofPlatform().start(http.server::close);
-            TestServer.await("the refusal", () -> http.get("/whoami").body().contains("shutting down"));
+            Eventually.await("the refusal", () -> http.get("/whoami").body().contains("shutting down"));
             api.release.countDown();
             waiting.readResponse().assertOk();
             closing.join();
@@ -136,7 +137,7 @@ class HttpLimitsTest {
                     assertThrows(IOException.class, () -> JettyServer.start(config, api.router(), security, security));
             assertTrue(String.valueOf(e.getMessage()).contains("second on 127.0.0.1:" + port), e.toString());
         }
-        TestServer.await(
+        Eventually.await(
                 "the threads to end",
                 () -> Thread.getAllStackTraces().keySet().stream()
                         .noneMatch(thread -> thread.getName().matches("(second|test-http).*")));
@@ -150,7 +151,7 @@ class HttpLimitsTest {
         RawConnection connection = http.connect();
         connection.writeHead("POST /wait HTTP/1.1", "Content-Length: " + body.length());
         connection.write(body);
-        TestServer.await("the handler", () -> api.waiting.get() == 1);
+        Eventually.await("the handler", () -> api.waiting.get() == 1);
         return connection;
     }
 }

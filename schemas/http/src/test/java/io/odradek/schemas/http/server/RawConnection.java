@@ -3,6 +3,7 @@ package io.odradek.schemas.http.server;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
+import io.odradek.testing.Eventually;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.Socket;
@@ -66,8 +67,8 @@ final class RawConnection implements AutoCloseable {
     }
 
     /** Sends a byte every 20 ms until the server has responded or closed the connection. */
-    void trickle() throws InterruptedException {
-        TestServer.await("the server to end the request", () -> {
+    void trickle() {
+        Eventually.await("the server to end the request", () -> {
             try {
                 Thread.sleep(20);
                 if (socket.getInputStream().available() > 0) {
@@ -77,8 +78,6 @@ final class RawConnection implements AutoCloseable {
                 return false;
             } catch (IOException e) {
                 return true;
-            } catch (InterruptedException e) {
-                throw new AssertionError(e);
             }
         });
     }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.common.schemas.access.ResourceType;
+import io.odradek.testing.Eventually;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -74,16 +75,16 @@ class RequestGuardTest {
             }
             assertEquals(1, security.connections.get());
         }
-        TestServer.await("the connection to be released", () -> security.connections.get() == 0);
+        Eventually.await("the connection to be released", () -> security.connections.get() == 0);
     }
 
     private void assertEndsTheTail(Runnable revocation) throws Exception {
         try (RawConnection connection = tails.connect()) {
             connection.writeHead("GET /tail HTTP/1.1", ANNA);
             connection.readResponse().assertOk();
-            TestServer.await("the stream to open", () -> openTails.get() == 1);
+            Eventually.await("the stream to open", () -> openTails.get() == 1);
             revocation.run();
-            TestServer.await("the stream to end", () -> openTails.get() == 0);
+            Eventually.await("the stream to end", () -> openTails.get() == 0);
         }
     }
 

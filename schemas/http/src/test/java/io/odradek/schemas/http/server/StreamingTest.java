@@ -3,6 +3,7 @@ package io.odradek.schemas.http.server;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.odradek.testing.Eventually;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
@@ -68,16 +69,16 @@ class StreamingTest {
             tail.readResponse().assertOk();
             http.get("/tail").assertError(503, "1 open streams");
             http.get("/whoami").assertOk();
-            TestServer.await("the stream to start", () -> api.openStreams.get() == 1);
+            Eventually.await("the stream to start", () -> api.openStreams.get() == 1);
         }
-        TestServer.await("the stream to end", () -> api.openStreams.get() == 0);
+        Eventually.await("the stream to end", () -> api.openStreams.get() == 0);
     }
 
     @Test
     void closingTheServerEndsItsStreams() throws Exception {
         try (RawConnection tail = http.connect()) {
             tail.writeHead("GET /tail HTTP/1.1");
-            TestServer.await("the stream to start", () -> api.openStreams.get() == 1);
+            Eventually.await("the stream to start", () -> api.openStreams.get() == 1);
             http.server.close();
             assertEquals(0, api.openStreams.get());
         }

@@ -1,7 +1,6 @@
 package io.odradek.schemas.http.server;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -13,7 +12,6 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
 
 /** A server on a free loopback port, and clients for it. */
 public final class TestServer implements AutoCloseable {
@@ -37,14 +35,6 @@ public final class TestServer implements AutoCloseable {
 
     static InetSocketAddress loopback(int port) {
         return new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), port);
-    }
-
-    static void await(String what, BooleanSupplier condition) throws InterruptedException {
-        long start = System.nanoTime();
-        while (!condition.getAsBoolean()) {
-            assertTrue(System.nanoTime() - start < WAIT_LIMIT.toNanos(), "Timed out waiting for " + what);
-            Thread.sleep(5);
-        }
     }
 
     public URI uri(String path) {
