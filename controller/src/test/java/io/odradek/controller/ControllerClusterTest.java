@@ -50,7 +50,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests three real controllers with fake brokers that connect over gRPC. */
+/**
+ * Tests three real controllers with fake brokers that connect over gRPC. Sessions outlast the test, so only evidence of
+ * a broker's death fences it. The simulation's {@code FailoverTimeTest} bounds how long that takes.
+ */
 @Timeout(60)
 final class ControllerClusterTest {
     @TempDir
@@ -158,10 +161,8 @@ final class ControllerClusterTest {
         create(witness, "orders", 6, 2);
         awaitPartition(witness, "orders", 5);
         long before = witness.image.offset();
-        long start = System.nanoTime();
         victim.die();
         Eventually.await("the change", () -> !witness.changesAfter(before).isEmpty());
-        long tookMs = (System.nanoTime() - start) / 1_000_000;
 
         Change change = witness.changesAfter(before).getFirst();
         assertTrue(change.getRecordsList().stream().anyMatch(MetadataRecord::hasBrokerChange), () -> change.toString());
@@ -172,8 +173,6 @@ final class ControllerClusterTest {
             assertEquals(List.of(12), partition.isr());
             assertEquals(List.of(11), partition.eligibleLeaderReplicas());
         }
-        System.out.println("fenced and moved after " + tookMs + " ms");
-        assertTrue(tookMs < 1000, () -> "fencing took " + tookMs + " ms");
     }
 
     @Test
@@ -185,10 +184,8 @@ final class ControllerClusterTest {
         awaitPartition(two, "orders", 2);
         int old = cluster.leader();
         ClusterImage before = one.image;
-        long start = System.nanoTime();
         cluster.kill(old);
         int leader = cluster.leader();
-        System.out.println("new leader after " + (System.nanoTime() - start) / 1_000_000 + " ms");
         assertTrue(leader != old);
         Member at = cluster.voters().get(leader - 1);
         FakeBroker again = one.at(at);
@@ -217,7 +214,6 @@ final class ControllerClusterTest {
         FakeBroker witness = join(12);
         create(witness, "orders", 2, 2);
         awaitPartition(witness, "orders", 1);
-        long start = System.nanoTime();
         victim.die();
         listeners.get(0).close();
         cluster.kill(old);
@@ -229,9 +225,6 @@ final class ControllerClusterTest {
                 "the dead broker's leaderships to move",
                 () -> again.image.topic("orders").orElseThrow().partitions().stream()
                         .allMatch(p -> p.leader() == 12));
-        long tookMs = (System.nanoTime() - start) / 1_000_000;
-        System.out.println("moved after " + tookMs + " ms");
-        assertTrue(tookMs < 1500, () -> "it took " + tookMs + " ms");
     }
 
     @Test
@@ -254,7 +247,6 @@ final class ControllerClusterTest {
         FakeBroker witness = join(12);
         create(witness, "orders", 2, 2);
         awaitPartition(witness, "orders", 1);
-        long start = System.nanoTime();
         cluster.kill(cluster.leader());
         victim.die();
         listeners.get(0).close();
@@ -265,9 +257,6 @@ final class ControllerClusterTest {
                 "the dead broker's leaderships to move",
                 () -> again.image.topic("orders").orElseThrow().partitions().stream()
                         .allMatch(p -> p.leader() == 12));
-        long tookMs = (System.nanoTime() - start) / 1_000_000;
-        System.out.println("moved after " + tookMs + " ms");
-        assertTrue(tookMs < 3000, () -> "it took " + tookMs + " ms");
         assertFalse(again.brokerImage(12).fenced());
     }
 
@@ -412,10 +401,8 @@ final class ControllerClusterTest {
     @Test
     void aGracefulShutdownTransfersLeadership() throws Exception {
         int old = cluster.leader();
-        long start = System.nanoTime();
         cluster.stop(old);
         assertTrue(cluster.leader() != old);
-        System.out.println("leadership transferred after " + (System.nanoTime() - start) / 1_000_000 + " ms");
     }
 
     @Test

@@ -145,7 +145,7 @@ final class FakeBroker implements AutoCloseable {
                                 .setHost("127.0.0.1")
                                 .setPort(listenerPort)
                                 .setSecurityProtocol("PLAINTEXT"))
-                        .setSessionTimeoutMs(9000)
+                        .setSessionTimeoutMs(TestCluster.SESSION_TIMEOUT_MS)
                         .setPreviousBrokerEpoch(epoch))
                 .build());
         SessionResponse response = response();

@@ -21,6 +21,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 /** Real controllers on loopback ports with files in a temporary directory. */
 final class TestCluster implements AutoCloseable {
     static final String CLUSTER_ID = "5L6g3nShT-eMCtK--X86sw";
+    static final int SESSION_TIMEOUT_MS = 600_000;
 
     private final Path root;
     private final List<Member> voters = new ArrayList<>();
@@ -53,7 +54,7 @@ final class TestCluster implements AutoCloseable {
                 QuorumConfig.staticQuorum(id, voters, "CONTROLLER"),
                 root.resolve("metadata-" + id),
                 1000,
-                new BrokerSessionTimeouts(9000, 1500),
+                new BrokerSessionTimeouts(SESSION_TIMEOUT_MS, SESSION_TIMEOUT_MS),
                 Map.of("min.insync.replicas", "2"),
                 InitialUsers.NONE);
         nodes.put(id, ControllerNode.start(config, new NioDisk(), ControlAccess.OPEN, fatal::add));

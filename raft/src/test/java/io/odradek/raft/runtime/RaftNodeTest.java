@@ -166,12 +166,8 @@ final class RaftNodeTest {
             all.add("before-" + i);
         }
         awaitApplied(all);
-        long killedAt = System.nanoTime();
         leader.kill();
         Member next = awaitLeader();
-        long gapMs = (System.nanoTime() - killedAt) / 1_000_000;
-        System.out.println("New leader " + gapMs + " ms after the old one began to die");
-        assertTrue(gapMs < 3000, "a reset must not cost an election timeout, took " + gapMs);
         next.propose("after");
         all.add("after");
         awaitApplied(all);
