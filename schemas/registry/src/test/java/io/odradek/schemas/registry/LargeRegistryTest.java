@@ -16,18 +16,17 @@ import io.odradek.schemas.registry.model.SubjectVersion;
 import io.odradek.schemas.registry.rules.RegistryRules;
 import io.odradek.schemas.registry.state.RecordApplier;
 import io.odradek.schemas.registry.state.RegistryState;
-import java.lang.management.ManagementFactory;
+import io.odradek.schemas.registry.state.StoredVersion;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntConsumer;
+import jdk.jfr.consumer.RecordingStream;
 import org.junit.jupiter.api.Test;
 
-/** Subjects with many versions, and ids with many subjects. Costs are the thread's CPU time, as a ratio within the run. */
+/** Subjects with many versions, and ids with many subjects. Costs are counted calls, not time. */
 class LargeRegistryTest {
-    private static final int CALLS = 200;
-    private static final int ROUNDS = 15;
-
-    /** A scan would cost about 100 times as much. */
-    private static final double RATIO_MAX = 10;
+    /** A scan would cost over 100 times as much. */
+    private static final int RATIO_MAX = 10;
 
     @Test
     void aLookupDoesNotScanTheSubjectsOfAnId() {
@@ -46,7 +45,7 @@ class LargeRegistryTest {
                 assertEquals(id, registry.schemaById(id, null, ANY).id());
                 assertNotNull(registry.index().findInAnySubject(new ContextId(".", id)));
             };
-            assertSimilarCost(_ -> lookUp.accept(1), _ -> lookUp.accept(2));
+            assertSimilarCost(() -> lookUp.accept(1), () -> lookUp.accept(2));
         }
     }
 
@@ -85,8 +84,8 @@ class LargeRegistryTest {
                     .forEach(record -> applier.apply(state.nextOffset(), record));
         }
         assertSimilarCost(
-                i -> assertEquals(3, nextVersion(rules, "small", i)),
-                i -> assertEquals(4999, nextVersion(rules, "large", i)));
+                () -> assertEquals(3, nextVersion(rules, "small")),
+                () -> assertEquals(4999, nextVersion(rules, "large")));
     }
 
     @Test
@@ -115,8 +114,8 @@ class LargeRegistryTest {
         }
     }
 
-    private static int nextVersion(RegistryRules rules, String subject, int field) {
-        return rules.register(QualifiedSubject.parse(subject), schema("new" + field + "?"), false)
+    private static int nextVersion(RegistryRules rules, String subject) {
+        return rules.register(QualifiedSubject.parse(subject), schema("new?"), false)
                 .decide(1)
                 .result()
                 .version();
@@ -130,21 +129,28 @@ class LargeRegistryTest {
                 "{" + address + ",'id':" + id + ",'schema':'" + text + "','deleted':" + deleted + "}");
     }
 
-    private static void assertSimilarCost(IntConsumer small, IntConsumer large) {
-        long smallNanos = Long.MAX_VALUE;
-        long largeNanos = Long.MAX_VALUE;
-        for (int round = 0; round < ROUNDS; round++) {
-            smallNanos = Math.min(smallNanos, cpuNanos(small));
-            largeNanos = Math.min(largeNanos, cpuNanos(large));
-        }
-        assertTrue(largeNanos <= RATIO_MAX * smallNanos, largeNanos + " ns against " + smallNanos + " ns");
+    private static void assertSimilarCost(Runnable small, Runnable large) {
+        // The first request builds the index.
+        small.run();
+        large.run();
+        long smallCalls = countCalls(small);
+        long largeCalls = countCalls(large);
+        assertTrue(smallCalls > 0 && largeCalls <= RATIO_MAX * smallCalls, largeCalls + " calls against " + smallCalls);
     }
 
-    private static long cpuNanos(IntConsumer call) {
-        long start = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
-        for (int i = 0; i < CALLS; i++) {
-            call.accept(i);
+    /** Flight Recorder counts every call of a method of a version, or of its key in the sorted indexes. */
+    private static long countCalls(Runnable request) {
+        var calls = new AtomicLong();
+        try (var recording = new RecordingStream()) {
+            recording
+                    .enable("jdk.MethodTiming")
+                    .with("filter", StoredVersion.class.getName() + ";" + SubjectVersion.class.getName())
+                    .with("period", "endChunk");
+            recording.onEvent(event -> calls.addAndGet(event.getLong("invocations")));
+            recording.startAsync();
+            request.run();
+            recording.stop();
         }
-        return ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime() - start;
+        return calls.get();
     }
 }
