@@ -144,13 +144,15 @@ final class DirectoryStoreTest extends ObjectStoreConformance {
         var release = new CompletableFuture<Void>();
         var config = new ObjectStoreConfig(Map.of(
                 "remote.log.storage.url", directory + "/store", "remote.log.storage.request.timeout.ms", "2500"));
-        Disk hung = new WrappedDisk(new NioDisk()) {
+        // In memory, because a real fsync may take longer than the timeout.
+        var files = new SimDisk(new SplittableRandom(1));
+        Disk hung = new WrappedDisk(files) {
             @Override
             public void rename(Path from, Path to) {
                 release.join();
             }
         };
-        try (ObjectStore healthy = open();
+        try (ObjectStore healthy = ObjectStores.open(config, files);
                 ObjectStore store = ObjectStores.open(config, hung)) {
             healthy.put("a", text("a")).join();
             List<CompletableFuture<Void>> puts = IntStream.range(0, 2 * ObjectStoreConfig.CONCURRENT_WRITES)

@@ -14,9 +14,11 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -24,12 +26,11 @@ import org.junit.jupiter.api.Test;
 final class KafkaFrameChannelTest {
     private static final int BUDGET_BYTES = 100_000;
     private static final long IDLE_MS = 1_500;
-    private static final long GRPC_HANDSHAKE_MS = 500;
 
     private final Semaphore budget = new Semaphore(BUDGET_BYTES);
-    private final Server server;
+    private @Nullable Server server;
 
-    KafkaFrameChannelTest() throws IOException {
+    private void start(long grpcHandshakeMs, long idleMs) throws IOException {
         ControllerAdmission everyone = new ControllerAdmission() {
             @Override
             public boolean allowsPlaintext() {
@@ -42,11 +43,11 @@ final class KafkaFrameChannelTest {
             }
         };
         var limits = new ControllerConnectionLimits(2, Integer.MAX_VALUE, Map.of(), Integer.MAX_VALUE);
-        var clients = new ControllerListener.KafkaClients(KafkaFrameChannelTest::serve, budget, IDLE_MS);
+        var clients = new ControllerListener.KafkaClients(KafkaFrameChannelTest::serve, budget, idleMs);
         server = NettyServerBuilder.forAddress(
                         new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
                         new ControllerListener("CONTROLLER", null, null, null, everyone, limits, clients).credentials())
-                .handshakeTimeout(GRPC_HANDSHAKE_MS, TimeUnit.MILLISECONDS)
+                .handshakeTimeout(grpcHandshakeMs, TimeUnit.MILLISECONDS)
                 .build()
                 .start();
     }
@@ -59,11 +60,12 @@ final class KafkaFrameChannelTest {
 
     @AfterEach
     void stop() {
-        server.shutdownNow();
+        Objects.requireNonNull(server).shutdownNow();
     }
 
     private Socket connect() throws IOException {
-        Socket socket = new Socket(InetAddress.getLoopbackAddress(), server.getPort());
+        Socket socket = new Socket(
+                InetAddress.getLoopbackAddress(), Objects.requireNonNull(server).getPort());
         socket.setSoTimeout(20_000);
         return socket;
     }
@@ -74,6 +76,7 @@ final class KafkaFrameChannelTest {
 
     @Test
     void aConnectionOutlivesGrpcsHandshakeTimeoutAndEndsWhenIdle() throws IOException {
+        start(500, IDLE_MS);
         try (Socket socket = connect()) {
             long startNanos = System.nanoTime();
             announce(socket, 0);
@@ -85,6 +88,7 @@ final class KafkaFrameChannelTest {
 
     @Test
     void largeRequestsShareABudgetThatAClosedConnectionGivesBack() throws Exception {
+        start(60_000, 60_000);
         try (Socket stalled = connect();
                 Socket second = connect()) {
             announce(stalled, 0);

@@ -239,10 +239,9 @@ final class ConnectionLimitsTest {
         }
         assertTrue(System.nanoTime() - start > TimeUnit.MILLISECONDS.toNanos(450));
         port.limitRate(1, "PLAINTEXT");
-        start = System.nanoTime();
-        for (int i = 0; i < 20; i++) {
+        // The inter-broker listener is exempt. At that rate, the test would time out.
+        for (int i = 0; i < 90; i++) {
             client().call(API_VERSIONS, 3, ApiVersionsResponse.class);
         }
-        assertTrue(System.nanoTime() - start < TimeUnit.SECONDS.toNanos(15));
     }
 }

@@ -276,16 +276,15 @@ class DataPathTest {
                     FetchResponse.class);
             assertEquals(8, first.responses().getFirst().partitions().size());
             assertTrue(first.sessionId() != 0);
+            // The client times out first, unless the new record wakes the fetch.
             FetchRequest.Builder next = FetchRequest.builder()
-                    .maxWaitMs(5000)
+                    .maxWaitMs(100_000)
                     .minBytes(1)
                     .maxBytes(10 << 20)
                     .sessionId(first.sessionId());
             client.send(next.sessionEpoch(1).build(), 17);
             assertEquals(0, send(producer, id, 3, 1, batch("x")).errorCode());
-            long start = System.nanoTime();
             FetchResponse second = (FetchResponse) client.receive(ApiKey.FETCH, 17);
-            assertTrue(System.nanoTime() - start < 2_000_000_000L, "the fetch was not woken");
             assertEquals(1, second.responses().getFirst().partitions().size());
             assertEquals(
                     3, second.responses().getFirst().partitions().getFirst().partitionIndex());

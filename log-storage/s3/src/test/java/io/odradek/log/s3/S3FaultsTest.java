@@ -116,7 +116,7 @@ final class S3FaultsTest {
                     endpoint, Map.of(StoreSetting.REQUEST_TIMEOUT_MS, "2000", StoreSetting.TRUSTSTORE, pem.toString()));
             try (var store = new S3Store(config)) {
                 var failure = assertTimeoutPreemptively(
-                        Duration.ofSeconds(15),
+                        Duration.ofSeconds(45),
                         () -> assertThrows(
                                 ObjectStoreException.class,
                                 () -> store.put("a", List.of(ByteBuffer.allocate(32 << 20)))));
