@@ -69,7 +69,7 @@ final class ClassicGroupCalls {
     }
 
     private void join(GroupMember member, Request request) {
-        KafkaConnection connection = session.connection(member.clientId);
+        StructConnection connection = session.connection(member.clientId);
         GroupMember other = other(member);
         connection.write(List.of(request));
         Session.await(

@@ -32,7 +32,7 @@ final class Session implements AutoCloseable {
     private final String prefix;
     private final Normalizer normalizer;
     private final Topics topics;
-    private final Map<String, KafkaConnection> connections = new HashMap<>();
+    private final Map<String, StructConnection> connections = new HashMap<>();
     private final List<Queued> pipeline = new ArrayList<>();
     private final List<Exchange> exchanges = new ArrayList<>();
     private int barriers;
@@ -62,8 +62,8 @@ final class Session implements AutoCloseable {
         return topics;
     }
 
-    KafkaConnection connection(String clientId) {
-        return connections.computeIfAbsent(clientId, _ -> new KafkaConnection(server.port(), clientId));
+    StructConnection connection(String clientId) {
+        return connections.computeIfAbsent(clientId, _ -> new StructConnection(server.port(), clientId));
     }
 
     void send(ApiKeys api, Dice dice, Struct body) {
@@ -206,8 +206,8 @@ final class Session implements AutoCloseable {
     /** Deletes the topics, so that a long run does not slow the servers down. */
     @Override
     public void close() {
-        connections.values().forEach(KafkaConnection::close);
-        try (var cleanup = new KafkaConnection(server.port(), "cleanup")) {
+        connections.values().forEach(StructConnection::close);
+        try (var cleanup = new StructConnection(server.port(), "cleanup")) {
             cleanup.call(new Request(
                     ApiKeys.DELETE_TOPICS,
                     5,

@@ -38,7 +38,7 @@ public final class RawKafkaClient implements AutoCloseable {
         this.clientId = clientId;
         this.socket = socket;
         socket.setTcpNoDelay(true);
-        socket.setSoTimeout(10_000);
+        socket.setSoTimeout(25_000);
         in = new DataInputStream(socket.getInputStream());
     }
 

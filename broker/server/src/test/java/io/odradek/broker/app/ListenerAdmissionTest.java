@@ -7,9 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.broker.config.BrokerConfig;
 import io.odradek.broker.sasl.LoginAuditLog;
+import io.odradek.broker.support.RawKafkaClient;
 import io.odradek.config.ConfigException;
 import io.odradek.testing.Eventually;
-import io.odradek.wire.frame.OutFrame;
 import io.odradek.wire.message.DeleteTopicsRequest;
 import io.odradek.wire.plugin.PluginPrincipal;
 import io.odradek.wire.plugin.Plugins;
@@ -67,13 +67,9 @@ final class ListenerAdmissionTest {
     private static boolean deletesTopics(Node node, String source) throws IOException {
         InetAddress local = InetAddress.ofLiteral(source);
         try (Socket socket = new Socket(InetAddress.ofLiteral("127.0.0.1"), node.kafkaPort("PLAINTEXT"), local, 0)) {
-            socket.setSoTimeout(30_000);
             var request = DeleteTopicsRequest.builder().timeoutMs(5_000).build();
             try {
-                socket.getOutputStream()
-                        .write(OutFrame.request(1, "test", request, (short) 6)
-                                .toBuffer()
-                                .array());
+                new RawKafkaClient(socket, "test").send(request, 6);
                 return socket.getInputStream().read() >= 0;
             } catch (SocketException reset) {
                 return false;

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.broker.replica.rules.Durability;
 import io.odradek.broker.replica.rules.PartitionKey;
+import io.odradek.broker.support.RawKafkaClient;
 import io.odradek.testing.Eventually;
 import io.odradek.wire.message.FetchRequest.FetchPartition;
 import io.odradek.wire.message.FetchResponse;
@@ -33,11 +34,11 @@ final class CatchUpTest {
     /** Broker 2's fetch session; each response has at most one record of the old partition. */
     private static final class Session {
         private final FakeFollower follower;
-        private final WireClient client;
+        private final RawKafkaClient client;
         private int id;
         private int epoch;
 
-        Session(FakeFollower follower, WireClient client) {
+        Session(FakeFollower follower, RawKafkaClient client) {
             this.follower = follower;
             this.client = client;
         }
@@ -56,7 +57,7 @@ final class CatchUpTest {
 
     private void run(Script script) throws Exception {
         try (var cluster = new TestCluster(directory, 2, Durability.PAGE_CACHE);
-                var client = new WireClient(cluster.broker(1).port())) {
+                var client = new RawKafkaClient(cluster.broker(1).port())) {
             UUID topic = cluster.createTopic("spool", 2, List.of(1, 2), Map.of("min.insync.replicas", "1"));
             cluster.setLeader(topic, LIVE, 1);
             cluster.setLeader(topic, OLD, 1);

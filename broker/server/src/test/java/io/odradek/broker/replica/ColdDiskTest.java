@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.odradek.broker.replica.partition.PartitionAccess;
 import io.odradek.broker.replica.rules.Durability;
 import io.odradek.broker.replica.rules.PartitionKey;
+import io.odradek.broker.support.RawKafkaClient;
 import io.odradek.log.batch.BatchBuilder;
 import io.odradek.testing.Eventually;
 import io.odradek.wire.codec.ByteRecords;
@@ -74,7 +75,7 @@ final class ColdDiskTest {
     private UUID createAndFill(String name, Map<String, String> configs) throws Exception {
         UUID id = cluster().createTopic(name, 1, List.of(1), configs);
         await(id, replica -> replica.replica().isLeader());
-        try (WireClient client = new WireClient(broker().port())) {
+        try (RawKafkaClient client = new RawKafkaClient(broker().port())) {
             for (int i = 0; i < BATCHES; i++) {
                 ByteBuffer batch = new BatchBuilder()
                         .add(startMs + i, ByteBuffer.allocate(1), ByteBuffer.allocate(BATCH_BYTES - 80))
@@ -112,7 +113,7 @@ final class ColdDiskTest {
                 .timestamp(startMs + 73)
                 .build();
         var request = new ListOffsetsRequest(-1, (byte) 0, List.of(new ListOffsetsTopic("spool", List.of(query))), 0);
-        try (WireClient client = new WireClient(broker().port())) {
+        try (RawKafkaClient client = new RawKafkaClient(broker().port())) {
             ListOffsetsResponse response = client.call(request, 9, ListOffsetsResponse.class);
             assertEquals(
                     73, response.topics().getFirst().partitions().getFirst().offset());

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.odradek.broker.replica.rules.Durability;
 import io.odradek.broker.replica.rules.PartitionKey;
+import io.odradek.broker.support.RawKafkaClient;
 import io.odradek.log.batch.BatchBuilder;
 import io.odradek.testing.Eventually;
 import io.odradek.wire.codec.ByteRecords;
@@ -39,7 +40,7 @@ final class CorruptLogTest {
         }
     }
 
-    private static void produce(WireClient client, UUID topic) throws Exception {
+    private static void produce(RawKafkaClient client, UUID topic) throws Exception {
         ByteBuffer batch = new BatchBuilder()
                 .add(1000, null, ByteBuffer.wrap(new byte[100]))
                 .build();
@@ -91,7 +92,7 @@ final class CorruptLogTest {
         started = cluster;
         UUID topic = cluster.createTopic("spool", 1, List.of(1, 2), Map.of());
         Eventually.holds(() -> end(cluster, 1, topic) == 0 && end(cluster, 2, topic) == 0, () -> "not open");
-        try (WireClient client = new WireClient(cluster.broker(1).port())) {
+        try (RawKafkaClient client = new RawKafkaClient(cluster.broker(1).port())) {
             for (int i = 0; i < BATCHES; i++) {
                 produce(client, topic);
             }
@@ -115,7 +116,7 @@ final class CorruptLogTest {
         UUID topic = cluster.createTopic("spool", 1, List.of(1, 2), Map.of());
         Eventually.holds(() -> end(cluster, 1, topic) == 0 && end(cluster, 2, topic) == 0, () -> "not open");
         int inFirstRecord = 100;
-        try (WireClient client = new WireClient(cluster.broker(1).port())) {
+        try (RawKafkaClient client = new RawKafkaClient(cluster.broker(1).port())) {
             for (int i = 0; i < 6 * BATCHES; i++) { // Produce until a scrub pass is beyond the first record.
                 produceAtAPace(client, topic);
             }
@@ -130,7 +131,7 @@ final class CorruptLogTest {
     }
 
     /** Up to 34 kB/s, twice what each of the two event loops scrubs here. */
-    private static void produceAtAPace(WireClient client, UUID topic) throws Exception {
+    private static void produceAtAPace(RawKafkaClient client, UUID topic) throws Exception {
         Thread.sleep(3);
         produce(client, topic);
     }

@@ -6,10 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.odradek.broker.metadata.FakeTransport;
 import io.odradek.broker.replica.rules.Durability;
 import io.odradek.broker.replica.rules.PartitionKey;
+import io.odradek.broker.support.RawKafkaClient;
 import io.odradek.log.batch.BatchBuilder;
 import io.odradek.log.batch.RecordBatchView;
 import io.odradek.testing.Eventually;
-import io.odradek.wire.api.ApiKey;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.codec.ByteRecords;
 import io.odradek.wire.message.FetchRequest;
@@ -99,7 +99,7 @@ class DataPathTest {
     }
 
     private static ProduceResponse.PartitionProduceResponse send(
-            WireClient client, UUID topic, int partition, int acks, ByteBuffer records) throws Exception {
+            RawKafkaClient client, UUID topic, int partition, int acks, ByteBuffer records) throws Exception {
         return client.call(produce(topic, partition, acks, records), 13, ProduceResponse.class)
                 .responses()
                 .getFirst()
@@ -128,7 +128,7 @@ class DataPathTest {
                                 .build()))));
     }
 
-    private static FetchResponse.PartitionData fetched(WireClient client, FetchRequest request) throws Exception {
+    private static FetchResponse.PartitionData fetched(RawKafkaClient client, FetchRequest request) throws Exception {
         return client.call(request, 17, FetchResponse.class)
                 .responses()
                 .getFirst()
@@ -153,7 +153,7 @@ class DataPathTest {
     void acksAllMeansThatEveryInSyncReplicaHasTheRecords(Durability durability) throws Exception {
         start(3, durability);
         UUID id = topic("spool", 1, Map.of());
-        try (WireClient client = new WireClient(cluster().broker(1).port())) {
+        try (RawKafkaClient client = new RawKafkaClient(cluster().broker(1).port())) {
             for (int i = 0; i < 50; i++) {
                 var response = send(client, id, 0, -1, batch("a" + i, "b" + i));
                 assertEquals(0, response.errorCode());
@@ -182,7 +182,7 @@ class DataPathTest {
         start(1, leaderDurability);
         cluster().start(2, leaderDurability == Durability.SYNC ? Durability.PAGE_CACHE : Durability.SYNC);
         UUID id = topic("spool", 1, Map.of());
-        try (WireClient client = new WireClient(cluster().broker(1).port())) {
+        try (RawKafkaClient client = new RawKafkaClient(cluster().broker(1).port())) {
             for (int i = 0; i < 20; i++) {
                 assertEquals(0, send(client, id, 0, -1, batch("a" + i)).errorCode());
             }
@@ -194,20 +194,20 @@ class DataPathTest {
     void recordsThatWaitForFollowersNeedNoMemory() throws Exception {
         start(3, Durability.SYNC);
         UUID id = topic("spool", 2, Map.of());
-        List<WireClient> clients = new ArrayList<>();
+        List<RawKafkaClient> clients = new ArrayList<>();
         for (int i = 0; i < 8; i++) {
-            clients.add(new WireClient(cluster().broker(1).port()));
+            clients.add(new RawKafkaClient(cluster().broker(1).port()));
         }
         for (int round = 0; round < 5; round++) {
             for (int i = 0; i < 20; i++) {
                 String value = "x".repeat(i % 2 == 0 ? 1 : 9_000);
-                for (WireClient client : clients) {
+                for (RawKafkaClient client : clients) {
                     client.send(produce(id, 0, -1, batch(value)), 13);
                 }
             }
             for (int i = 0; i < 20; i++) {
-                for (WireClient client : clients) {
-                    ProduceResponse response = (ProduceResponse) client.receive(ApiKey.PRODUCE, 13);
+                for (RawKafkaClient client : clients) {
+                    ProduceResponse response = (ProduceResponse) client.receive();
                     assertEquals(
                             0,
                             response.responses()
@@ -218,7 +218,7 @@ class DataPathTest {
                 }
             }
         }
-        for (WireClient client : clients) {
+        for (RawKafkaClient client : clients) {
             client.close();
         }
     }
@@ -227,7 +227,7 @@ class DataPathTest {
     void duplicateBatchReturnsItsOriginalOffset() throws Exception {
         start(1, Durability.SYNC);
         UUID id = topic("once", 1, Map.of());
-        try (WireClient client = new WireClient(cluster().broker(1).port())) {
+        try (RawKafkaClient client = new RawKafkaClient(cluster().broker(1).port())) {
             for (int repeat = 0; repeat < 2; repeat++) {
                 ByteBuffer batch = new BatchBuilder()
                         .producer(7, (short) 0, 0)
@@ -257,8 +257,8 @@ class DataPathTest {
     void incrementalFetchListsOnlyChangedPartitions() throws Exception {
         start(1, Durability.SYNC);
         UUID id = topic("many", 8, Map.of());
-        try (WireClient client = new WireClient(cluster().broker(1).port());
-                WireClient producer = new WireClient(cluster().broker(1).port())) {
+        try (RawKafkaClient client = new RawKafkaClient(cluster().broker(1).port());
+                RawKafkaClient producer = new RawKafkaClient(cluster().broker(1).port())) {
             FetchRequest.Builder request = fetch(id, 0, 0);
             List<FetchRequest.FetchPartition> partitions = IntStream.range(0, 8)
                     .mapToObj(p -> FetchRequest.FetchPartition.builder()
@@ -284,7 +284,7 @@ class DataPathTest {
                     .sessionId(first.sessionId());
             client.send(next.sessionEpoch(1).build(), 17);
             assertEquals(0, send(producer, id, 3, 1, batch("x")).errorCode());
-            FetchResponse second = (FetchResponse) client.receive(ApiKey.FETCH, 17);
+            FetchResponse second = (FetchResponse) client.receive();
             assertEquals(1, second.responses().getFirst().partitions().size());
             assertEquals(
                     3, second.responses().getFirst().partitions().getFirst().partitionIndex());
@@ -308,7 +308,7 @@ class DataPathTest {
     void fetchesOutsideTheLogOrOfAnotherEpochAreRejected() throws Exception {
         start(1, Durability.SYNC);
         UUID id = topic("edges", 1, Map.of());
-        try (WireClient client = new WireClient(cluster().broker(1).port())) {
+        try (RawKafkaClient client = new RawKafkaClient(cluster().broker(1).port())) {
             assertEquals(0, send(client, id, 0, -1, batch("x")).errorCode());
             assertEquals(
                     ErrorCode.OFFSET_OUT_OF_RANGE.code(),
@@ -328,14 +328,14 @@ class DataPathTest {
     void aNewLeaderServesWhatTheOldOneAcknowledged() throws Exception {
         start(3, Durability.SYNC);
         UUID id = topic("moves", 1, Map.of("min.insync.replicas", "2"));
-        try (WireClient client = new WireClient(cluster().broker(1).port())) {
+        try (RawKafkaClient client = new RawKafkaClient(cluster().broker(1).port())) {
             for (int i = 0; i < 20; i++) {
                 assertEquals(0, send(client, id, 0, -1, batch("v" + i)).errorCode());
             }
         }
         cluster().kill(1);
         long start = System.nanoTime();
-        try (WireClient client = new WireClient(cluster().broker(2).port())) {
+        try (RawKafkaClient client = new RawKafkaClient(cluster().broker(2).port())) {
             Eventually.holds(
                     () -> send(client, id, 0, -1, batch("after")).errorCode() == 0,
                     () -> "the new leader does not accept records");
@@ -354,7 +354,7 @@ class DataPathTest {
         start(1, Durability.PAGE_CACHE);
         int partitions = 150;
         UUID id = topic("spool", partitions, Map.of());
-        try (WireClient client = new WireClient(cluster().broker(1).port())) {
+        try (RawKafkaClient client = new RawKafkaClient(cluster().broker(1).port())) {
             for (int round = 0; round < 2; round++) {
                 for (int i = 0; i < partitions; i++) {
                     assertEquals(0, send(client, id, i, 1, batch("a")).errorCode());
@@ -381,7 +381,7 @@ class DataPathTest {
         start(1, Durability.PAGE_CACHE);
         int partitions = 150;
         UUID id = topic("spool", partitions, Map.of());
-        try (WireClient client = new WireClient(cluster().broker(1).port())) {
+        try (RawKafkaClient client = new RawKafkaClient(cluster().broker(1).port())) {
             for (int i = 0; i < partitions; i++) {
                 assertEquals(0, send(client, id, i, 1, batch("a")).errorCode());
             }
@@ -416,7 +416,7 @@ class DataPathTest {
     void recordsAreRejectedBelowMinIsr() throws Exception {
         start(3, Durability.SYNC);
         UUID id = topic("strict", 1, Map.of("min.insync.replicas", "3"));
-        try (WireClient client = new WireClient(cluster().broker(1).port())) {
+        try (RawKafkaClient client = new RawKafkaClient(cluster().broker(1).port())) {
             assertEquals(0, send(client, id, 0, -1, batch("x")).errorCode());
             cluster().kill(3);
             Eventually.holds(
@@ -434,7 +434,7 @@ class DataPathTest {
     void divergentRecordsAreTruncatedForTheNewLeader() throws Exception {
         start(3, Durability.SYNC);
         UUID id = topic("parts", 1, Map.of());
-        try (WireClient client = new WireClient(cluster().broker(1).port())) {
+        try (RawKafkaClient client = new RawKafkaClient(cluster().broker(1).port())) {
             assertEquals(0, send(client, id, 0, -1, batch("shared")).errorCode());
             // Broker 1 is isolated: it keeps accepting acks=1 records that no follower replicates.
             cluster().kill(2);
@@ -449,7 +449,7 @@ class DataPathTest {
         cluster().electUnclean(id, 0, 2);
         cluster().start(1);
         PartitionKey key = new PartitionKey(id, 0);
-        try (WireClient client = new WireClient(cluster().broker(2).port())) {
+        try (RawKafkaClient client = new RawKafkaClient(cluster().broker(2).port())) {
             Eventually.holds(
                     () -> {
                         var response = send(client, id, 0, 1, batch("anew"));
@@ -472,7 +472,7 @@ class DataPathTest {
     void offsetsAreListedByNameAndTime() throws Exception {
         start(1, Durability.SYNC);
         UUID id = topic("times", 1, Map.of());
-        try (WireClient client = new WireClient(cluster().broker(1).port())) {
+        try (RawKafkaClient client = new RawKafkaClient(cluster().broker(1).port())) {
             for (int i = 0; i < 5; i++) {
                 ByteBuffer batch = new BatchBuilder()
                         .add(1000 + 10 * i, null, ByteBuffer.wrap(new byte[] {1}))
@@ -487,7 +487,7 @@ class DataPathTest {
         }
     }
 
-    private static long offset(WireClient client, long timestamp) throws Exception {
+    private static long offset(RawKafkaClient client, long timestamp) throws Exception {
         return client.call(
                         new ListOffsetsRequest(
                                 -1,
@@ -513,7 +513,7 @@ class DataPathTest {
     void deletedTopicLeavesNoFilesAndItsNameCanBeReused() throws Exception {
         start(1, Durability.SYNC);
         UUID old = topic("again", 1, Map.of());
-        try (WireClient client = new WireClient(cluster().broker(1).port())) {
+        try (RawKafkaClient client = new RawKafkaClient(cluster().broker(1).port())) {
             assertEquals(0, send(client, old, 0, -1, batch("x")).errorCode());
             cluster().deleteTopic(old);
             UUID recreated = topic("again", 1, Map.of());
@@ -534,7 +534,7 @@ class DataPathTest {
         start(3, Durability.SYNC);
         UUID id = topic("stays", 4, Map.of());
         for (int p = 0; p < 4; p++) {
-            try (WireClient client = new WireClient(
+            try (RawKafkaClient client = new RawKafkaClient(
                     cluster().broker(cluster().partition(id, p).leader()).port())) {
                 assertEquals(0, send(client, id, p, -1, batch("p" + p)).errorCode());
             }
@@ -549,7 +549,7 @@ class DataPathTest {
         for (int p = 0; p < 4; p++) {
             cluster().setLeader(id, p, last);
             int partition = p;
-            try (WireClient client = new WireClient(cluster().broker(last).port())) {
+            try (RawKafkaClient client = new RawKafkaClient(cluster().broker(last).port())) {
                 Eventually.holds(
                         () -> records(fetched(client, fetch(id, partition, 0).build())) == 1,
                         () -> "the record is missing");
@@ -561,7 +561,7 @@ class DataPathTest {
     void strayPartitionDirectoryIsRenamedNotDeleted() throws Exception {
         start(1, Durability.SYNC);
         UUID id = topic("lost", 1, Map.of());
-        try (WireClient client = new WireClient(cluster().broker(1).port())) {
+        try (RawKafkaClient client = new RawKafkaClient(cluster().broker(1).port())) {
             assertEquals(0, send(client, id, 0, -1, batch("precious")).errorCode());
         }
         cluster().stop(1);

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.odradek.broker.replica.rules.Durability;
 import io.odradek.broker.replica.rules.PartitionKey;
+import io.odradek.broker.support.RawKafkaClient;
 import io.odradek.log.batch.BatchBuilder;
 import io.odradek.testing.Eventually;
 import io.odradek.wire.api.ErrorCode;
@@ -62,7 +63,7 @@ class DeleteRecordsTest {
                 .orElse(-1L);
     }
 
-    private static void produce(WireClient client, UUID topic, int records) throws Exception {
+    private static void produce(RawKafkaClient client, UUID topic, int records) throws Exception {
         BatchBuilder batch = new BatchBuilder();
         for (int i = 0; i < records; i++) {
             batch.add(1000, null, ByteBuffer.wrap(new byte[10]));
@@ -83,7 +84,7 @@ class DeleteRecordsTest {
                 response.responses().getFirst().partitionResponses().getFirst().errorCode());
     }
 
-    private static DeleteRecordsPartitionResult delete(WireClient client, String topic, int partition, long before)
+    private static DeleteRecordsPartitionResult delete(RawKafkaClient client, String topic, int partition, long before)
             throws Exception {
         return client.call(
                         new DeleteRecordsRequest(
@@ -101,7 +102,7 @@ class DeleteRecordsTest {
     @Test
     void respondsWhenEveryInSyncReplicaHasDeletedTheRecords() throws Exception {
         UUID id = topic(3, Map.of());
-        try (WireClient client = new WireClient(cluster().broker(1).port())) {
+        try (RawKafkaClient client = new RawKafkaClient(cluster().broker(1).port())) {
             produce(client, id, 20);
             produce(client, id, 20);
             for (long before : new long[] {7, 25, 25, 3}) {
@@ -120,7 +121,7 @@ class DeleteRecordsTest {
     @Test
     void logStartOffsetSurvivesARestart() throws Exception {
         UUID id = topic(1, Map.of());
-        try (WireClient client = new WireClient(cluster().broker(1).port())) {
+        try (RawKafkaClient client = new RawKafkaClient(cluster().broker(1).port())) {
             produce(client, id, 10);
             assertEquals(4, delete(client, "spool", 0, 4).lowWatermark());
         }
@@ -133,7 +134,7 @@ class DeleteRecordsTest {
     void invalidDeletionsReturnErrors() throws Exception {
         UUID id = topic(1, Map.of());
         var _ = cluster().createTopic("state", 1, List.of(1), Map.of("cleanup.policy", "compact"));
-        try (WireClient client = new WireClient(cluster().broker(1).port())) {
+        try (RawKafkaClient client = new RawKafkaClient(cluster().broker(1).port())) {
             produce(client, id, 10);
             assertEquals(
                     ErrorCode.OFFSET_OUT_OF_RANGE.code(),
@@ -156,7 +157,7 @@ class DeleteRecordsTest {
     @Test
     void aNewReplicaCopiesALogThatStartsInsideABatch() throws Exception {
         UUID id = topic(1, Map.of());
-        try (WireClient client = new WireClient(cluster().broker(1).port())) {
+        try (RawKafkaClient client = new RawKafkaClient(cluster().broker(1).port())) {
             produce(client, id, 5);
             assertEquals(3, delete(client, "spool", 0, 3).lowWatermark());
         }

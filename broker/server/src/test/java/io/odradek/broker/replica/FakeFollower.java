@@ -1,18 +1,33 @@
 package io.odradek.broker.replica;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.odradek.broker.support.RawKafkaClient;
+import io.odradek.log.batch.BatchBuilder;
+import io.odradek.wire.codec.ByteRecords;
 import io.odradek.wire.message.FetchRequest;
 import io.odradek.wire.message.FetchRequest.FetchPartition;
 import io.odradek.wire.message.FetchRequest.FetchTopic;
 import io.odradek.wire.message.FetchResponse;
+import io.odradek.wire.message.ProduceRequest;
+import io.odradek.wire.message.ProduceRequest.PartitionProduceData;
+import io.odradek.wire.message.ProduceRequest.TopicProduceData;
+import io.odradek.wire.message.ProduceResponse;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 
 /** Sends fetch requests to broker 1 as broker 2, and produces records to broker 1. */
 record FakeFollower(TestCluster cluster, UUID topic) {
+    /** Produces one small record with acks=1. */
     void write(int partition) throws Exception {
-        try (WireClient client = new WireClient(cluster.broker(1).port())) {
-            client.write(topic, partition);
+        try (RawKafkaClient client = new RawKafkaClient(cluster.broker(1).port())) {
+            var batch = new BatchBuilder().add(1000, null, ByteBuffer.allocate(10));
+            var records = new PartitionProduceData(partition, new ByteRecords(batch.build()));
+            var request = new ProduceRequest(null, (short) 1, 5000, List.of(new TopicProduceData("", topic, List.of(records))));
+            ProduceResponse response = client.call(request, 13, ProduceResponse.class);
+            assertEquals(0, response.responses().getFirst().partitionResponses().getFirst().errorCode());
         }
     }
 
@@ -31,7 +46,7 @@ record FakeFollower(TestCluster cluster, UUID topic) {
                 .build();
     }
 
-    FetchResponse fetch(WireClient follower, int session, int sessionEpoch, int waitMs, FetchPartition... partitions)
+    FetchResponse fetch(RawKafkaClient follower, int session, int sessionEpoch, int waitMs, FetchPartition... partitions)
             throws Exception {
         return fetchAs(epoch(), follower, session, sessionEpoch, waitMs, partitions);
     }
@@ -42,7 +57,7 @@ record FakeFollower(TestCluster cluster, UUID topic) {
     }
 
     FetchResponse fetchAs(
-            long epoch, WireClient follower, int session, int sessionEpoch, int waitMs, FetchPartition... partitions)
+            long epoch, RawKafkaClient follower, int session, int sessionEpoch, int waitMs, FetchPartition... partitions)
             throws Exception {
         return follower.call(
                 FetchRequest.builder()

@@ -54,9 +54,7 @@ class FullDiskTest {
         Eventually.holds(() -> end(1, topic) == 0 && end(2, topic) == 0, () -> "not open");
         FaultInjectingDisk disk = started.broker(2).disk();
         disk.setFull(true);
-        try (WireClient client = new WireClient(started.broker(1).port())) {
-            client.write(topic, 0);
-        }
+        new FakeFollower(started, topic).write(0);
         Eventually.holds(() -> disk.rejectedWrites() > 0, () -> "broker 2 never tried to write");
         disk.setFull(false);
         Eventually.holds(() -> end(2, topic) == 1 && watermark(1, topic) == 1, () -> "broker 2 did not catch up");

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.odradek.broker.replica.rules.Durability;
 import io.odradek.broker.replica.rules.PartitionKey;
+import io.odradek.broker.support.RawKafkaClient;
 import io.odradek.testing.Eventually;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.message.FetchResponse;
@@ -30,7 +31,7 @@ final class LateFetchTest {
         try (TestCluster cluster = new TestCluster(directory, 2, Durability.SYNC)) {
             FakeFollower follower = new FakeFollower(cluster, createTopic(cluster));
             writeUntilCommitted(follower, 1);
-            try (WireClient old = new WireClient(cluster.broker(1).port())) {
+            try (RawKafkaClient old = new RawKafkaClient(cluster.broker(1).port())) {
                 follower.fetch(old, 0, 0, 0, follower.fetchPartition(0, 0, 1 << 20));
             }
             writeUntilCommitted(follower, 2);
@@ -43,7 +44,7 @@ final class LateFetchTest {
         try (TestCluster cluster = new TestCluster(directory, 2, Durability.SYNC)) {
             FakeFollower follower = new FakeFollower(cluster, createTopic(cluster));
             writeUntilCommitted(follower, 1);
-            try (WireClient old = new WireClient(cluster.broker(1).port())) {
+            try (RawKafkaClient old = new RawKafkaClient(cluster.broker(1).port())) {
                 FetchResponse response =
                         follower.fetchAs(follower.epoch() - 1, old, 0, 0, 0, follower.fetchPartition(0, 0, 1 << 20));
                 assertRejected(response);
@@ -58,8 +59,8 @@ final class LateFetchTest {
         try (TestCluster cluster = new TestCluster(directory, 2, Durability.SYNC)) {
             cluster.killUnnoticed(2);
             FakeFollower follower = new FakeFollower(cluster, createTopic(cluster));
-            try (WireClient current = new WireClient(cluster.broker(1).port());
-                    WireClient old = new WireClient(cluster.broker(1).port())) {
+            try (RawKafkaClient current = new RawKafkaClient(cluster.broker(1).port());
+                    RawKafkaClient old = new RawKafkaClient(cluster.broker(1).port())) {
                 int session = follower.fetch(current, 0, 0, 0, follower.fetchPartition(0, 0, 1 << 20))
                         .sessionId();
                 follower.fetch(old, 0, 0, 0, follower.fetchPartition(0, 0, 1 << 20));

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.broker.replica.rules.Durability;
 import io.odradek.broker.replica.rules.PartitionKey;
+import io.odradek.broker.support.RawKafkaClient;
 import io.odradek.log.batch.BatchBuilder;
 import io.odradek.testing.Eventually;
 import io.odradek.wire.codec.ByteRecords;
@@ -49,7 +50,7 @@ class MovingPartitionsTest {
         }
     }
 
-    private static short send(WireClient client, UUID topic, String value) throws Exception {
+    private static short send(RawKafkaClient client, UUID topic, String value) throws Exception {
         ProduceRequest request = new ProduceRequest(
                 null,
                 (short) -1,
@@ -74,8 +75,8 @@ class MovingPartitionsTest {
         Eventually.holds(
                 () -> {
                     int leader = cluster().partition(topic, 0).leader();
-                    try (WireClient client =
-                            new WireClient(cluster().broker(leader).port())) {
+                    try (RawKafkaClient client =
+                            new RawKafkaClient(cluster().broker(leader).port())) {
                         return send(client, topic, value) == 0;
                     }
                 },

@@ -6,10 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.broker.replica.rules.Durability;
 import io.odradek.broker.replica.rules.PartitionKey;
+import io.odradek.broker.support.RawKafkaClient;
 import io.odradek.log.batch.BatchBuilder;
 import io.odradek.log.batch.RecordBatchView;
 import io.odradek.testing.Eventually;
-import io.odradek.wire.api.ApiKey;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.codec.ByteRecords;
 import io.odradek.wire.message.FetchRequest;
@@ -56,12 +56,12 @@ final class OldClientsTest {
     private Path directory;
 
     private @Nullable TestCluster started;
-    private @Nullable WireClient connected;
+    private @Nullable RawKafkaClient connected;
 
     @BeforeEach
     void start() throws Exception {
         started = new TestCluster(directory, 1, Durability.PAGE_CACHE);
-        connected = new WireClient(started.broker(1).port());
+        connected = new RawKafkaClient(started.broker(1).port());
     }
 
     @AfterEach
@@ -70,7 +70,7 @@ final class OldClientsTest {
         Objects.requireNonNull(started).close();
     }
 
-    private WireClient client() {
+    private RawKafkaClient client() {
         return Objects.requireNonNull(connected);
     }
 
@@ -222,7 +222,7 @@ final class OldClientsTest {
         }
         long next = 0;
         for (int i = 0; i < 120; i++) {
-            var response = (ProduceResponse) client().receive(ApiKey.PRODUCE, i % 3);
+            var response = (ProduceResponse) client().receive();
             var found = response.responses().getFirst().partitionResponses().getFirst();
             assertEquals(0, found.errorCode());
             assertEquals(next, found.baseOffset());
@@ -276,11 +276,12 @@ final class OldClientsTest {
     void failureWithAcksZeroClosesTheConnection() throws Exception {
         topic("quiet", Map.of());
         client().send(produce("quiet", 0, set(0, CODECS.get(2), List.of("unanswered"))), 0);
+        client().expectNoResponse();
         assertEquals(
                 0, send(0, "quiet", 1, set(0, Compression.NONE, List.of("n"))).errorCode());
         assertEquals(List.of("unanswered", "n"), values(fetch(0, "quiet", 0, 1 << 20), 0, 0));
         client().send(produce("nowhere", 0, set(0, Compression.NONE, List.of("lost"))), 0);
-        assertThrows(IOException.class, () -> client().receive(ApiKey.PRODUCE, 0));
+        assertThrows(IOException.class, () -> client().receive());
     }
 
     @Test

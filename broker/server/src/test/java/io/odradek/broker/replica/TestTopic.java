@@ -3,6 +3,7 @@ package io.odradek.broker.replica;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.odradek.broker.replica.rules.PartitionKey;
+import io.odradek.broker.support.RawKafkaClient;
 import io.odradek.log.batch.BatchBuilder;
 import io.odradek.log.batch.RecordBatchView;
 import io.odradek.log.batch.RecordIterator;
@@ -56,7 +57,7 @@ record TestTopic(TestCluster cluster, UUID id) {
                 () -> "no leader");
         var data = new ProduceRequest.TopicProduceData(
                 "", id, List.of(new ProduceRequest.PartitionProduceData(0, new ByteRecords(batch.build()))));
-        try (var client = new WireClient(cluster.broker(leader).port())) {
+        try (var client = new RawKafkaClient(cluster.broker(leader).port())) {
             var response =
                     client.call(new ProduceRequest(null, (short) -1, 20_000, List.of(data)), 13, ProduceResponse.class);
             assertEquals(

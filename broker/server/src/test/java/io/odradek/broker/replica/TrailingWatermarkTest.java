@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.odradek.broker.replica.rules.Durability;
 import io.odradek.broker.replica.rules.PartitionKey;
+import io.odradek.broker.support.RawKafkaClient;
 import io.odradek.testing.Eventually;
 import io.odradek.wire.message.FetchResponse;
 import java.nio.file.Path;
@@ -64,10 +65,10 @@ final class TrailingWatermarkTest {
 
     @Test
     void watermarkThatAdvancedWhileRecordsWaitedIsSentAfterThem() throws Exception {
-        List<WireClient> followers = new ArrayList<>();
+        List<RawKafkaClient> followers = new ArrayList<>();
         int[] sessions = new int[PARTITIONS];
         for (int i = 0; i < PARTITIONS; i++) {
-            WireClient follower = new WireClient(cluster().broker(1).port());
+            RawKafkaClient follower = new RawKafkaClient(cluster().broker(1).port());
             followers.add(follower);
             sessions[i] = follower()
                     .fetch(follower, 0, 0, 0, follower().fetchPartition(i, 0, 1 << 20))
@@ -89,7 +90,7 @@ final class TrailingWatermarkTest {
                     () -> key + " commits nothing");
         }
         for (int i = 0; i < PARTITIONS; i++) {
-            WireClient follower = followers.get(i);
+            RawKafkaClient follower = followers.get(i);
             long highWatermark = watermark(follower().fetch(follower, sessions[i], 3, 5000));
             if (highWatermark < 1) {
                 highWatermark = watermark(follower().fetch(follower, sessions[i], 4, 300));
@@ -102,7 +103,7 @@ final class TrailingWatermarkTest {
     /** Followers use a long maximum wait after a long idle period. */
     @Test
     void fetchWithALongMaxWaitReceivesTheWatermarkSoon() throws Exception {
-        try (WireClient follower = new WireClient(cluster().broker(1).port())) {
+        try (RawKafkaClient follower = new RawKafkaClient(cluster().broker(1).port())) {
             int session = follower()
                     .fetch(follower, 0, 0, 0, follower().fetchPartition(0, 0, 1 << 20))
                     .sessionId();

@@ -49,7 +49,7 @@ enum Operation {
     }
 
     /** Whether the request passes authorization; it may still fail for another reason. */
-    boolean isAllowed(ClientConnection connection) throws IOException {
+    boolean isAllowed(LoginConnection connection) throws IOException {
         return connection.call(request.get(), version).errorCounts().keySet().stream()
                 .noneMatch(error -> error.exception() instanceof AuthorizationException);
     }

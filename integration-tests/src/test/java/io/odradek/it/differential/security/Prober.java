@@ -51,7 +51,7 @@ record Prober(Keys keys, Map<String, String> tokens) {
     Access probe(Client client, int port) throws GeneralSecurityException {
         Set<Operation> allowed = EnumSet.noneOf(Operation.class);
         boolean responded = false;
-        try (var connection = new ClientConnection(client, port)) {
+        try (var connection = new LoginConnection(client, port)) {
             connection.authenticate(keys, tokens);
             for (Operation operation : Operation.values()) {
                 if (operation.isAllowed(connection)) {
@@ -71,7 +71,7 @@ record Prober(Keys keys, Map<String, String> tokens) {
 
     /** Creates the topic and the ACLs as {@code client}, and waits until the ACLs apply. Returns false if it may not. */
     boolean prepare(Client client, int port, List<AclBinding> acls) throws GeneralSecurityException {
-        try (var connection = new ClientConnection(client, port)) {
+        try (var connection = new LoginConnection(client, port)) {
             connection.authenticate(keys, tokens);
             connection.call(Operation.createTopic(Operation.TOPIC), 7);
             var request = new CreateAclsRequestData()
@@ -93,7 +93,7 @@ record Prober(Keys keys, Map<String, String> tokens) {
 
     /** Whether a controller serves a peer that uses neither TLS nor SASL. Odradek's speaks gRPC, and Apache's the Kafka protocol. */
     static boolean controllerAcceptsPlaintext(int port, boolean grpc) {
-        try (var connection = new ClientConnection(PLAINTEXT, port)) {
+        try (var connection = new LoginConnection(PLAINTEXT, port)) {
             if (grpc) {
                 return connection.speaksHttp2();
             }

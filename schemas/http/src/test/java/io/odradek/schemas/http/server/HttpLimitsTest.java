@@ -19,7 +19,7 @@ class HttpLimitsTest {
     @Test
     void requestsAboveTheLimitAreRefusedAtOnce() throws Exception {
         try (TestServer http = start(HttpLimits.DEFAULT.withConcurrency(10, 1, 1));
-                RawConnection waiting = startWaiting(http, "")) {
+                RawHttpConnection waiting = startWaiting(http, "")) {
             TestResponse refused = http.get("/whoami");
             refused.assertError(503, "1 requests in progress");
             assertEquals("1", refused.header("retry-after"));
@@ -33,9 +33,9 @@ class HttpLimitsTest {
     @Test
     void bodiesShareOneMemoryBudgetThatIsChargedAsTheyArrive() throws Exception {
         try (TestServer http = start(HttpLimits.DEFAULT.withBodyBytes(100_000, 100_000));
-                RawConnection declaredOnly = http.connect()) {
+                RawHttpConnection declaredOnly = http.connect()) {
             declaredOnly.writeHead("POST /wait HTTP/1.1", "Content-Length: 100000");
-            try (RawConnection waiting = startWaiting(http, "x".repeat(100_000))) {
+            try (RawHttpConnection waiting = startWaiting(http, "x".repeat(100_000))) {
                 String body = "{}" + " ".repeat(40_000);
                 http.send("POST", "/names/a", body).assertError(503, "100000 bytes for request bodies");
                 http.send("POST", "/names/a", "{}" + " ".repeat(16_000)).assertOk();
@@ -50,7 +50,7 @@ class HttpLimitsTest {
     @Test
     void largeResponsesShareOneMemoryBudget() throws Exception {
         try (TestServer http = start(HttpLimits.DEFAULT.withBodyBytes(100_000, 100_000));
-                RawConnection slow = http.connect()) {
+                RawHttpConnection slow = http.connect()) {
             slow.writeHead("GET /reserve/1000000 HTTP/1.1", "Slow: true");
             Eventually.await("the handler", () -> api.waiting.get() == 1);
             http.get("/reserve/100000").assertError(503, "400000 bytes for responses");
@@ -64,8 +64,8 @@ class HttpLimitsTest {
     void atTheConnectionLimitAnIdleConnectionMakesRoom() throws Exception {
         try (TestServer http =
                         start(HttpLimits.DEFAULT.withConcurrency(2, 10, 1).withTimeouts(LONG, LONG));
-                RawConnection waiting = startWaiting(http, "");
-                RawConnection idle = http.connect()) {
+                RawHttpConnection waiting = startWaiting(http, "");
+                RawHttpConnection idle = http.connect()) {
             http.raw("GET /whoami HTTP/1.1").assertOk();
             assertTrue(idle.isClosedByServer());
             api.release.countDown();
@@ -76,8 +76,8 @@ class HttpLimitsTest {
     @Test
     void trickledHeadersTimeOutButASlowHandlerDoesNot() throws Exception {
         try (TestServer http = start(HttpLimits.DEFAULT.withTimeouts(SHORT, LONG));
-                RawConnection waiting = startWaiting(http, "");
-                RawConnection trickling = http.connect()) {
+                RawHttpConnection waiting = startWaiting(http, "");
+                RawHttpConnection trickling = http.connect()) {
             trickling.write("GET /whoami HTTP/1.1\r\nX: ");
             trickling.trickle();
             assertTrue(trickling.isClosedByServer());
@@ -96,7 +96,7 @@ class HttpLimitsTest {
     @Test
     void aTrickledBodyTimesOut() throws Exception {
         try (TestServer http = start(HttpLimits.DEFAULT.withTimeouts(LONG, SHORT));
-                RawConnection connection = http.connect()) {
+                RawHttpConnection connection = http.connect()) {
             connection.writeHead("POST /names/a HTTP/1.1", "Content-Length: 100000");
             connection.trickle();
             connection.readResponse().assertError(408, "more than 1000 ms");
@@ -107,7 +107,7 @@ class HttpLimitsTest {
     void aClientThatDoesNotReadLosesItsSlot() throws Exception {
         TestSecurity security = TestSecurity.open();
         try (TestServer http = api.start(security, HttpLimits.DEFAULT.withTimeouts(SHORT, LONG));
-                RawConnection connection = http.connect()) {
+                RawHttpConnection connection = http.connect()) {
             connection.writeHead("GET /fails/50000000 HTTP/1.1");
             Eventually.await("the request to end", () -> !security.completed.isEmpty());
             assertTrue(security.completed.getFirst().responseBytes() < 40_000_000);
@@ -117,7 +117,7 @@ class HttpLimitsTest {
     @Test
     void closingLetsRequestsInProgressFinish() throws Exception {
         try (TestServer http = start(HttpLimits.DEFAULT);
-                RawConnection waiting = startWaiting(http, "")) {
+                RawHttpConnection waiting = startWaiting(http, "")) {
             Thread closing = Thread.ofPlatform().start(http.server::close);
             Eventually.await("the refusal", () -> http.get("/whoami").body().contains("shutting down"));
             api.release.countDown();
@@ -147,8 +147,8 @@ class HttpLimitsTest {
         return api.start(TestSecurity.open(), limits);
     }
 
-    private RawConnection startWaiting(TestServer http, String body) throws Exception {
-        RawConnection connection = http.connect();
+    private RawHttpConnection startWaiting(TestServer http, String body) throws Exception {
+        RawHttpConnection connection = http.connect();
         connection.writeHead("POST /wait HTTP/1.1", "Content-Length: " + body.length());
         connection.write(body);
         Eventually.await("the handler", () -> api.waiting.get() == 1);

@@ -86,7 +86,7 @@ class RequestBodyTest {
 
     @Test
     void aClientThatSendsItsWholeBodyFirstStillSeesTheRefusal() throws IOException {
-        try (RawConnection connection = http.connect()) {
+        try (RawHttpConnection connection = http.connect()) {
             connection.writeHead("POST /names/a HTTP/1.1", "Content-Length: 20000000");
             connection.write(" ".repeat(20_000_000));
             TestResponse response = connection.readResponse();
@@ -99,7 +99,7 @@ class RequestBodyTest {
     void aBodyIsRequestedOnlyIfItWillBeRead() throws IOException {
         http.raw("POST /names/a HTTP/1.1", "Expect: 100-continue", "Content-Length: 9999999999")
                 .assertError(413);
-        try (RawConnection connection = http.connect()) {
+        try (RawHttpConnection connection = http.connect()) {
             connection.writeHead("POST /names/a HTTP/1.1", "Expect: 100-continue", "Content-Length: 2");
             assertEquals(100, connection.readResponse().status());
             connection.write("{}");
@@ -109,13 +109,13 @@ class RequestBodyTest {
 
     @Test
     void anIncompleteBodyIsNeverHandled() throws IOException {
-        try (RawConnection connection = http.connect()) {
+        try (RawHttpConnection connection = http.connect()) {
             connection.writeHead("POST /names/a HTTP/1.1", "Content-Length: 10");
             connection.write("{}");
             connection.endOutput();
             connection.readResponse().assertError(400, "incomplete");
         }
-        try (RawConnection connection = http.connect()) {
+        try (RawHttpConnection connection = http.connect()) {
             connection.writeHead("POST /names/a HTTP/1.1", "Transfer-Encoding: chunked");
             connection.write("2\r\n{}\r\nzz\r\n");
             connection.readResponse().assertError(400);
@@ -125,7 +125,7 @@ class RequestBodyTest {
 
     @Test
     void anErrorAfterTheBodyWasReadKeepsTheConnection() throws IOException {
-        try (RawConnection connection = http.connect()) {
+        try (RawHttpConnection connection = http.connect()) {
             connection.writeHead("POST /names/a HTTP/1.1", "Content-Length: 2");
             connection.write("[]");
             connection.readResponse().assertError(400);

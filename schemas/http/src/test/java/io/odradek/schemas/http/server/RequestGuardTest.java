@@ -50,7 +50,7 @@ class RequestGuardTest {
     @Test
     void anOpenStreamIsChargedAsItGoesAndPausesAboveItsQuota() throws IOException {
         try (TestServer http = new SampleApi().start(security, HttpLimits.DEFAULT);
-                RawConnection connection = http.connect()) {
+                RawHttpConnection connection = http.connect()) {
             connection.writeHead("POST /lines HTTP/1.1", "Transfer-Encoding: chunked", ANNA);
             connection.write("6\r\nfirst\n\r\n");
             connection.readThrough("FIRST\n");
@@ -67,10 +67,10 @@ class RequestGuardTest {
     @Test
     void aConnectionAboveTheLimitIsClosedAndOnlyAdmittedOnesAreReleased() throws Exception {
         security.maxConnections = 1;
-        try (RawConnection first = tails.connect()) {
+        try (RawHttpConnection first = tails.connect()) {
             first.writeHead("GET /tail HTTP/1.1");
             assertEquals(401, first.readResponse().status());
-            try (RawConnection second = tails.connect()) {
+            try (RawHttpConnection second = tails.connect()) {
                 assertTrue(second.isClosedByServer());
             }
             assertEquals(1, security.connections.get());
@@ -79,7 +79,7 @@ class RequestGuardTest {
     }
 
     private void assertEndsTheTail(Runnable revocation) throws Exception {
-        try (RawConnection connection = tails.connect()) {
+        try (RawHttpConnection connection = tails.connect()) {
             connection.writeHead("GET /tail HTTP/1.1", ANNA);
             connection.readResponse().assertOk();
             Eventually.await("the stream to open", () -> openTails.get() == 1);

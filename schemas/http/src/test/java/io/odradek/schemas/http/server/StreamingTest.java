@@ -37,7 +37,7 @@ class StreamingTest {
 
     @Test
     void eachPartOfAStreamedBodyIsAnsweredBeforeTheNextIsSent() throws IOException {
-        try (RawConnection connection = http.connect()) {
+        try (RawHttpConnection connection = http.connect()) {
             connection.writeHead("POST /lines HTTP/1.1", "Transfer-Encoding: chunked");
             connection.write("6\r\nfirst\n\r\n");
             TestResponse head = connection.readResponse();
@@ -64,7 +64,7 @@ class StreamingTest {
 
     @Test
     void streamsHaveALimitOfTheirOwnAndEndWhenTheClientLeaves() throws Exception {
-        try (RawConnection tail = http.connect()) {
+        try (RawHttpConnection tail = http.connect()) {
             tail.writeHead("GET /tail HTTP/1.1");
             tail.readResponse().assertOk();
             http.get("/tail").assertError(503, "1 open streams");
@@ -76,7 +76,7 @@ class StreamingTest {
 
     @Test
     void closingTheServerEndsItsStreams() throws Exception {
-        try (RawConnection tail = http.connect()) {
+        try (RawHttpConnection tail = http.connect()) {
             tail.writeHead("GET /tail HTTP/1.1");
             Eventually.await("the stream to start", () -> api.openStreams.get() == 1);
             http.server.close();

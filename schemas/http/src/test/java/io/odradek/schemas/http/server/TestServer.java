@@ -72,14 +72,14 @@ public final class TestServer implements AutoCloseable {
 
     /** Sends what the JDK's client would refuse to: a request line and headers exactly as given. */
     public TestResponse raw(String requestLine, String... headers) throws IOException {
-        try (RawConnection connection = connect()) {
+        try (RawHttpConnection connection = connect()) {
             connection.writeHead(requestLine, headers);
             return connection.readResponse();
         }
     }
 
-    RawConnection connect() throws IOException {
-        return new RawConnection(server.port());
+    RawHttpConnection connect() throws IOException {
+        return new RawHttpConnection(server.port());
     }
 
     @Override

@@ -1,10 +1,9 @@
 package io.odradek.it.differential.security;
 
-import java.io.DataInputStream;
+import io.odradek.it.cluster.RawConnection;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.util.Map;
@@ -19,31 +18,22 @@ import org.apache.kafka.common.message.SaslHandshakeRequestData;
 import org.apache.kafka.common.message.SaslHandshakeResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.protocol.MessageUtil;
 import org.apache.kafka.common.requests.AbstractResponse;
-import org.apache.kafka.common.requests.RequestHeader;
-import org.apache.kafka.common.requests.RequestUtils;
 import org.apache.kafka.common.security.scram.internals.ScramMechanism;
 import org.apache.kafka.common.security.scram.internals.ScramSaslClient;
 import org.apache.kafka.common.utils.Utils;
 
-/**
- * A connection to a node on loopback that never retries: a rejection is an {@link IOException}. Confined to one thread.
- */
-final class ClientConnection implements AutoCloseable {
-    private static final int TIMEOUT_MS = 30_000;
-
-    /** The first bytes of a TLS alert read as a much larger length. */
-    private static final int RESPONSE_BYTES_MAX = 1 << 20;
-
+/** A {@link RawConnection} that logs in as a {@link Client}. A rejection is an {@link IOException}. */
+final class LoginConnection implements AutoCloseable {
     private final Client client;
     private Socket socket;
-    private int correlationId;
+    private RawConnection connection;
 
-    ClientConnection(Client client, int port) throws IOException {
+    LoginConnection(Client client, int port) throws IOException {
         this.client = client;
         socket = new Socket(InetAddress.ofLiteral("127.0.0.1"), port, InetAddress.ofLiteral(client.source()), 0);
-        socket.setSoTimeout(TIMEOUT_MS);
-        socket.setTcpNoDelay(true);
+        connection = new RawConnection(socket, "probe");
     }
 
     void authenticate(Keys keys, Map<String, String> tokens) throws IOException, GeneralSecurityException {
@@ -66,31 +56,18 @@ final class ClientConnection implements AutoCloseable {
     }
 
     AbstractResponse call(ApiMessage request, int version) throws IOException {
-        var header = new RequestHeader(ApiKeys.forId(request.apiKey()), (short) version, "probe", correlationId++);
-        ByteBuffer body = RequestUtils.serialize(header.data(), header.headerVersion(), request, header.apiVersion());
-        write(ByteBuffer.allocate(Integer.BYTES + body.remaining())
-                .putInt(body.remaining())
-                .put(body)
-                .array());
-        var in = new DataInputStream(socket.getInputStream());
-        int length = in.readInt();
-        if (length < 0 || length > RESPONSE_BYTES_MAX) {
-            throw new IOException("the response is not in the Kafka protocol");
-        }
-        byte[] response = new byte[length];
-        in.readFully(response);
-        return AbstractResponse.parseResponse(ByteBuffer.wrap(response), header);
+        ApiKeys api = ApiKeys.forId(request.apiKey());
+        ApiMessage response = connection.call((short) version, request, api.messageType.newResponse());
+        return AbstractResponse.parseResponse(
+                api, MessageUtil.toByteBufferAccessor(response, (short) version), (short) version);
     }
 
     /** Whether the server responds to the HTTP/2 preface with a SETTINGS frame, as a gRPC server does. */
     boolean speaksHttp2() throws IOException {
-        write("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n\0\0\0\4\0\0\0\0\0".getBytes(StandardCharsets.US_ASCII));
+        socket.getOutputStream()
+                .write("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n\0\0\0\4\0\0\0\0\0".getBytes(StandardCharsets.US_ASCII));
         byte[] frame = socket.getInputStream().readNBytes(4);
         return frame.length == 4 && frame[0] == 0 && frame[3] == 4;
-    }
-
-    private void write(byte[] bytes) throws IOException {
-        socket.getOutputStream().write(bytes);
     }
 
     private void startTls(Keys keys) throws IOException, GeneralSecurityException {
@@ -98,6 +75,7 @@ final class ClientConnection implements AutoCloseable {
                 .getSocketFactory()
                 .createSocket(socket, "localhost", socket.getPort(), true);
         socket = tls;
+        connection = new RawConnection(tls, "probe");
         if (client.tls().startsWith("TLSv")) {
             tls.setEnabledProtocols(new String[] {client.tls()});
         } else if (client.tls().startsWith("TLS_")) {

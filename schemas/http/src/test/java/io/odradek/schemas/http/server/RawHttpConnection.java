@@ -15,10 +15,10 @@ import java.util.Locale;
 import java.util.Map;
 
 /** A connection on which a test writes the bytes of HTTP itself. */
-final class RawConnection implements AutoCloseable {
+final class RawHttpConnection implements AutoCloseable {
     private final Socket socket = new Socket();
 
-    RawConnection(int port) throws IOException {
+    RawHttpConnection(int port) throws IOException {
         socket.connect(TestServer.loopback(port));
         socket.setSoTimeout((int) TestServer.WAIT_LIMIT.toMillis());
         socket.setTcpNoDelay(true);
