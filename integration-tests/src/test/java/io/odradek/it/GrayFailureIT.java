@@ -6,7 +6,6 @@ import io.odradek.it.cluster.NodeProcess;
 import io.odradek.it.cluster.Ports;
 import io.odradek.it.cluster.ProcessCluster;
 import io.odradek.it.disk.FailingDisk;
-import io.odradek.it.explain.DegradedDisk;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -33,8 +32,8 @@ final class GrayFailureIT {
     void aNodeWhoseFsyncHangsGivesUpItsPartitionsAndReportsIt() throws Exception {
         ClusterSpec spec = ClusterSpec.combined("gray", 3)
                 .with("metrics.listener", "127.0.0.{node}:" + port)
-                .withEnvironment("KAFKA_OPTS", "-Dodradek.disk=" + DegradedDisk.class.getName())
-                .withEnvironment("CLASSPATH", classesOf(DegradedDisk.class) + ":" + classesOf(FailingDisk.class));
+                .withEnvironment("KAFKA_OPTS", "-Dodradek.disk=" + FailingDisk.class.getName())
+                .withEnvironment("CLASSPATH", classesOf(FailingDisk.class));
         try (var cluster = ProcessCluster.start(spec);
                 var producer =
                         new KafkaProducer<>(cluster.client(Map.of()), new StringSerializer(), new StringSerializer())) {

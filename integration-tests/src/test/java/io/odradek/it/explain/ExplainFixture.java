@@ -80,8 +80,8 @@ final class ExplainFixture implements AutoCloseable {
                         .with("remote.log.manager.task.retry.backoff.max.ms", "1000")
                         .withEnvironment("AWS_EC2_METADATA_DISABLED", "true")
                         .withEnvironment(
-                                "KAFKA_OPTS", "-XX:TieredStopAtLevel=1 -Dodradek.disk=" + DegradedDisk.class.getName())
-                        .withEnvironment("CLASSPATH", classes(DegradedDisk.class) + ":" + classes(FailingDisk.class)),
+                                "KAFKA_OPTS", "-XX:TieredStopAtLevel=1 -Dodradek.disk=" + FailingDisk.class.getName())
+                        .withEnvironment("CLASSPATH", classes(FailingDisk.class)),
                 Distribution.underTest());
         for (NodeProcess node : cluster.nodes()) {
             configure(node, Map.of());
@@ -201,7 +201,7 @@ final class ExplainFixture implements AutoCloseable {
         cluster.awaitInSync(topic, size, TIMEOUT);
     }
 
-    /** Injects a fault of {@link DegradedDisk} into the log directory of partition 0. */
+    /** Injects a fault of {@link FailingDisk} into the log directory of partition 0. */
     void injectDiskFault(int node, String topic, String suffix, long value) throws IOException {
         Path marker = Files.writeString(Path.of(logDirectory(node, topic) + suffix), Long.toString(value));
         onScenarioEnd(() -> Files.deleteIfExists(marker));

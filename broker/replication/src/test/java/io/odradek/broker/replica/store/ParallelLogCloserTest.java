@@ -6,9 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.log.batch.BatchBuilder;
 import io.odradek.log.io.Disk;
-import io.odradek.log.io.DiskFile;
 import io.odradek.log.io.NioDisk;
-import io.odradek.log.io.WrappedDisk;
+import io.odradek.log.io.SimDisk;
 import io.odradek.log.partition.LogConfig;
 import io.odradek.log.partition.OpenInfo;
 import io.odradek.log.partition.PartitionLog;
@@ -17,6 +16,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.SplittableRandom;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
@@ -56,36 +56,14 @@ class ParallelLogCloserTest {
 
     @Test
     void failedFsyncOfOneLogDoesNotAffectTheOthers() throws IOException {
-        var failing = new FailingDisk();
+        var failing = new SimDisk(new SplittableRandom(1));
         PartitionLog broken = written(failing, "broken-0");
         PartitionLog healthy = written(new NioDisk(), "sound-0");
-        failing.fails = true;
+        failing.failNext(SimDisk.Operation.SYNC, 1);
 
         CompletableFuture<Boolean> closed = ParallelLogCloser.closeAll(Stream.of(broken, healthy), true, Runnable::run);
 
         assertFalse(closed.join());
         assertEquals(1, healthy.recoveryPoint());
-    }
-
-    /** Accepts writes, but every fsync fails once it is told to. */
-    private static final class FailingDisk extends WrappedDisk {
-        private boolean fails;
-
-        FailingDisk() {
-            super(new NioDisk());
-        }
-
-        @Override
-        public DiskFile open(Path path, Mode mode) throws IOException {
-            return new File(super.open(path, mode)) {
-                @Override
-                public void sync() throws IOException {
-                    if (fails) {
-                        throw new IOException("sync failed in this test");
-                    }
-                    super.sync();
-                }
-            };
-        }
     }
 }

@@ -19,29 +19,20 @@ final class ReservedSpaceDiskTest {
     private static final int KIB = 1024;
     private static final Path PARTITION = Path.of("/logs/t-0");
 
-    /** A disk of 160 KiB, of which 1/16 is reserved. */
-    private static final class SmallDisk extends WrappedDisk {
-        private final SimDisk files;
-        private long others;
+    /** 1/16 of it is reserved. */
+    private static final int TOTAL_BYTES = 160 * KIB;
 
-        SmallDisk(SimDisk files) {
-            super(files);
-            this.files = files;
-        }
-
+    private final SimDisk small = new SimDisk(new SplittableRandom(1));
+    private final Disk disk = new ReservedSpaceDisk(new WrappedDisk(small) {
         @Override
         public long totalBytes(Path path) {
-            return 160 * KIB;
+            return TOTAL_BYTES;
         }
+    });
 
-        @Override
-        public long usableBytes(Path path) {
-            return 160 * KIB - others - files.usedBytes();
-        }
+    ReservedSpaceDiskTest() {
+        small.capacity(TOTAL_BYTES);
     }
-
-    private final SmallDisk small = new SmallDisk(new SimDisk(new SplittableRandom(1)));
-    private final Disk disk = new ReservedSpaceDisk(small);
 
     /** Writes 1 KiB at a time; returns how many writes succeeded. */
     private static int fill(DiskFile file, int reservedKib) throws IOException {
@@ -86,7 +77,7 @@ final class ReservedSpaceDiskTest {
         disk.createDirectories(PARTITION);
         DiskFile log = disk.open(PARTITION.resolve("00000000000000000000.log"), Disk.Mode.CREATE);
         log.write(ByteBuffer.allocate(KIB), 0);
-        small.others = 60 * KIB;
+        small.capacity(TOTAL_BYTES - 60 * KIB);
         assertEquals(89, fill(log, 10));
         log.close();
     }
