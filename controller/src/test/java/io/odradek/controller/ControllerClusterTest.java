@@ -59,13 +59,13 @@ final class ControllerClusterTest {
     @TempDir
     Path directory;
 
-    private TestCluster cluster;
+    private ControllerQuorum cluster;
     private final List<ServerSocket> listeners = new ArrayList<>();
     private final List<FakeBroker> brokers = new ArrayList<>();
 
     @BeforeEach
     void startControllers() throws Exception {
-        cluster = new TestCluster(directory, 3);
+        cluster = new ControllerQuorum(directory, 3);
         cluster.awaitAllInSync();
     }
 
@@ -203,7 +203,9 @@ final class ControllerClusterTest {
         assertTrue(again.snapshots.isEmpty(), "recent changes suffice");
         assertEquals(0, create(again, "later", 1, 2).errorCode());
         cluster.start(old);
-        Eventually.await("controller " + old + " to catch up", () -> cluster.node(old).image().get().topic("later").isPresent());
+        Eventually.await(
+                "controller " + old + " to catch up",
+                () -> cluster.node(old).image().get().topic("later").isPresent());
     }
 
     @Test
@@ -230,7 +232,7 @@ final class ControllerClusterTest {
     @Test
     void aKilledControllerFencesNoBroker() throws Exception {
         cluster.close();
-        cluster = new TestCluster(directory.resolve("lone"), 1);
+        cluster = new ControllerQuorum(directory.resolve("lone"), 1);
         join(11);
         join(12);
         cluster.kill(1);
@@ -433,8 +435,7 @@ final class ControllerClusterTest {
         Eventually.await(
                 "a vote request of controller 3", () -> System.nanoTime() > until + TimeUnit.SECONDS.toNanos(2));
         cluster.start(2);
-        Eventually.await(
-                "all have the original metadata", () -> hasKeptTopic(1) && hasKeptTopic(2) && hasKeptTopic(3));
+        Eventually.await("all have the original metadata", () -> hasKeptTopic(1) && hasKeptTopic(2) && hasKeptTopic(3));
     }
 
     private boolean hasKeptTopic(int id) {

@@ -72,7 +72,7 @@ final class FakeBroker implements AutoCloseable {
         ControlServiceGrpc.newStub(channel)
                 .metadata(
                         MetadataRequest.newBuilder()
-                                .setClusterId(TestCluster.CLUSTER_ID)
+                                .setClusterId(ControllerQuorum.CLUSTER_ID)
                                 .setNodeId(id)
                                 .setAfterOffset(image.offset())
                                 .build(),
@@ -137,7 +137,7 @@ final class FakeBroker implements AutoCloseable {
     SessionResponse register() throws InterruptedException {
         session.onNext(SessionRequest.newBuilder()
                 .setRegister(Register.newBuilder()
-                        .setClusterId(TestCluster.CLUSTER_ID)
+                        .setClusterId(ControllerQuorum.CLUSTER_ID)
                         .setBrokerId(id)
                         .setIncarnationId(Uuids.toProto(incarnation))
                         .addEndpoints(Endpoint.newBuilder()
@@ -145,7 +145,7 @@ final class FakeBroker implements AutoCloseable {
                                 .setHost("127.0.0.1")
                                 .setPort(listenerPort)
                                 .setSecurityProtocol("PLAINTEXT"))
-                        .setSessionTimeoutMs(TestCluster.SESSION_TIMEOUT_MS)
+                        .setSessionTimeoutMs(ControllerQuorum.SESSION_TIMEOUT_MS)
                         .setPreviousBrokerEpoch(epoch))
                 .build());
         SessionResponse response = response();
@@ -179,7 +179,9 @@ final class FakeBroker implements AutoCloseable {
         if (!registered.hasRegistered()) {
             throw new AssertionError(registered);
         }
-        Eventually.await("broker " + id + " to be unfenced", () -> !heartbeat(false).getHeartbeatAck().getFenced());
+        Eventually.await(
+                "broker " + id + " to be unfenced",
+                () -> !heartbeat(false).getHeartbeatAck().getFenced());
         return this;
     }
 

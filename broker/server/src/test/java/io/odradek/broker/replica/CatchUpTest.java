@@ -56,7 +56,7 @@ final class CatchUpTest {
     }
 
     private void run(Script script) throws Exception {
-        try (var cluster = new TestCluster(directory, 2, Durability.PAGE_CACHE);
+        try (var cluster = new DataPathCluster(directory, 2, Durability.PAGE_CACHE);
                 var client = new RawKafkaClient(cluster.broker(1).port())) {
             UUID topic = cluster.createTopic("spool", 2, List.of(1, 2), Map.of("min.insync.replicas", "1"));
             cluster.setLeader(topic, LIVE, 1);
@@ -75,7 +75,7 @@ final class CatchUpTest {
         }
     }
 
-    private static void awaitAtLeader(TestCluster cluster, PartitionKey key, List<Integer> isr) throws Exception {
+    private static void awaitAtLeader(DataPathCluster cluster, PartitionKey key, List<Integer> isr) throws Exception {
         Eventually.holds(
                 () -> cluster.broker(1)
                         .query(

@@ -45,10 +45,10 @@ final class ColdDiskTest {
     private Path directory;
 
     private final long startMs = System.currentTimeMillis();
-    private @Nullable TestCluster started;
+    private @Nullable DataPathCluster started;
     private UUID topic = new UUID(0, 0);
 
-    private TestCluster cluster() {
+    private DataPathCluster cluster() {
         return Objects.requireNonNull(started);
     }
 
@@ -61,7 +61,7 @@ final class ColdDiskTest {
         Map<String, String> settings = new HashMap<>(more);
         settings.put("log.retention.check.interval.ms", "20");
         settings.put("log.cleaner.backoff.ms", "20");
-        started = new TestCluster(directory, 2, Durability.PAGE_CACHE, settings);
+        started = new DataPathCluster(directory, 2, Durability.PAGE_CACHE, settings);
         topic = createAndFill("spool", SMALL_SEGMENTS);
         cluster().stop(1);
         cluster().start(1);

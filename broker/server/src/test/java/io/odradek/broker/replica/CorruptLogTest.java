@@ -31,7 +31,7 @@ final class CorruptLogTest {
     @TempDir
     private Path directory;
 
-    private @Nullable TestCluster started;
+    private @Nullable DataPathCluster started;
 
     @AfterEach
     void stop() {
@@ -60,7 +60,7 @@ final class CorruptLogTest {
                 response.responses().getFirst().partitionResponses().getFirst().errorCode());
     }
 
-    private static long end(TestCluster cluster, int broker, UUID topic) throws Exception {
+    private static long end(DataPathCluster cluster, int broker, UUID topic) throws Exception {
         return cluster.broker(broker)
                 .query(new PartitionKey(topic, 0), a -> a.log().logEndOffset())
                 .orElse(-1L);
@@ -88,7 +88,7 @@ final class CorruptLogTest {
     @Test
     void corruptFollowerIsRebuilt() throws Exception {
         // Recovery would repair the batch from the journal.
-        TestCluster cluster = new TestCluster(directory, 2, Durability.SYNC, Map.of("log.journal.bytes", "0"));
+        DataPathCluster cluster = new DataPathCluster(directory, 2, Durability.SYNC, Map.of("log.journal.bytes", "0"));
         started = cluster;
         UUID topic = cluster.createTopic("spool", 1, List.of(1, 2), Map.of());
         Eventually.holds(() -> end(cluster, 1, topic) == 0 && end(cluster, 2, topic) == 0, () -> "not open");
@@ -107,7 +107,7 @@ final class CorruptLogTest {
 
     @Test
     void scrubRestartsEvenIfTheLogGrowsFasterThanItIsRead() throws Exception {
-        TestCluster cluster = new TestCluster(
+        DataPathCluster cluster = new DataPathCluster(
                 directory,
                 2,
                 Durability.PAGE_CACHE,

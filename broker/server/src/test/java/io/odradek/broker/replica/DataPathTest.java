@@ -48,13 +48,13 @@ class DataPathTest {
     @TempDir
     private Path directory;
 
-    private @Nullable TestCluster started;
+    private @Nullable DataPathCluster started;
 
     private void start(int size, Durability durability) throws Exception {
-        started = new TestCluster(directory, size, durability);
+        started = new DataPathCluster(directory, size, durability);
     }
 
-    private TestCluster cluster() {
+    private DataPathCluster cluster() {
         return Objects.requireNonNull(started);
     }
 
@@ -549,7 +549,8 @@ class DataPathTest {
         for (int p = 0; p < 4; p++) {
             cluster().setLeader(id, p, last);
             int partition = p;
-            try (RawKafkaClient client = new RawKafkaClient(cluster().broker(last).port())) {
+            try (RawKafkaClient client =
+                    new RawKafkaClient(cluster().broker(last).port())) {
                 Eventually.holds(
                         () -> records(fetched(client, fetch(id, partition, 0).build())) == 1,
                         () -> "the record is missing");

@@ -33,7 +33,7 @@ class DeleteRecordsTest {
     @TempDir
     private Path directory;
 
-    private @Nullable TestCluster started;
+    private @Nullable DataPathCluster started;
 
     @AfterEach
     void stop() {
@@ -43,7 +43,7 @@ class DeleteRecordsTest {
     }
 
     private UUID topic(int brokers, Map<String, String> configs) throws Exception {
-        started = new TestCluster(directory, brokers, Durability.SYNC);
+        started = new DataPathCluster(directory, brokers, Durability.SYNC);
         List<Integer> replicas = List.of(1, 2, 3).subList(0, brokers);
         UUID id = started.createTopic("spool", 1, replicas, configs);
         for (int broker : replicas) {
@@ -52,7 +52,7 @@ class DeleteRecordsTest {
         return id;
     }
 
-    private TestCluster cluster() {
+    private DataPathCluster cluster() {
         return Objects.requireNonNull(started);
     }
 

@@ -19,15 +19,22 @@ import java.util.Objects;
 import java.util.UUID;
 
 /** Sends fetch requests to broker 1 as broker 2, and produces records to broker 1. */
-record FakeFollower(TestCluster cluster, UUID topic) {
+record FakeFollower(DataPathCluster cluster, UUID topic) {
     /** Produces one small record with acks=1. */
     void write(int partition) throws Exception {
         try (RawKafkaClient client = new RawKafkaClient(cluster.broker(1).port())) {
             var batch = new BatchBuilder().add(1000, null, ByteBuffer.allocate(10));
             var records = new PartitionProduceData(partition, new ByteRecords(batch.build()));
-            var request = new ProduceRequest(null, (short) 1, 5000, List.of(new TopicProduceData("", topic, List.of(records))));
+            var request = new ProduceRequest(
+                    null, (short) 1, 5000, List.of(new TopicProduceData("", topic, List.of(records))));
             ProduceResponse response = client.call(request, 13, ProduceResponse.class);
-            assertEquals(0, response.responses().getFirst().partitionResponses().getFirst().errorCode());
+            assertEquals(
+                    0,
+                    response.responses()
+                            .getFirst()
+                            .partitionResponses()
+                            .getFirst()
+                            .errorCode());
         }
     }
 
@@ -46,7 +53,8 @@ record FakeFollower(TestCluster cluster, UUID topic) {
                 .build();
     }
 
-    FetchResponse fetch(RawKafkaClient follower, int session, int sessionEpoch, int waitMs, FetchPartition... partitions)
+    FetchResponse fetch(
+            RawKafkaClient follower, int session, int sessionEpoch, int waitMs, FetchPartition... partitions)
             throws Exception {
         return fetchAs(epoch(), follower, session, sessionEpoch, waitMs, partitions);
     }
@@ -57,7 +65,12 @@ record FakeFollower(TestCluster cluster, UUID topic) {
     }
 
     FetchResponse fetchAs(
-            long epoch, RawKafkaClient follower, int session, int sessionEpoch, int waitMs, FetchPartition... partitions)
+            long epoch,
+            RawKafkaClient follower,
+            int session,
+            int sessionEpoch,
+            int waitMs,
+            FetchPartition... partitions)
             throws Exception {
         return follower.call(
                 FetchRequest.builder()

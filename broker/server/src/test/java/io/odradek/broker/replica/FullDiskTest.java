@@ -20,7 +20,7 @@ class FullDiskTest {
     @TempDir
     private Path directory;
 
-    private @Nullable TestCluster started;
+    private @Nullable DataPathCluster started;
 
     @AfterEach
     void stop() {
@@ -29,7 +29,7 @@ class FullDiskTest {
         }
     }
 
-    private TestCluster cluster() {
+    private DataPathCluster cluster() {
         return Objects.requireNonNull(started);
     }
 
@@ -49,7 +49,7 @@ class FullDiskTest {
 
     @Test
     void followerResumesOnceSpaceIsFree() throws Exception {
-        started = new TestCluster(directory, 2, Durability.SYNC);
+        started = new DataPathCluster(directory, 2, Durability.SYNC);
         UUID topic = started.createTopic("spool", 1, List.of(1, 2), Map.of());
         Eventually.holds(() -> end(1, topic) == 0 && end(2, topic) == 0, () -> "not open");
         FaultInjectingDisk disk = started.broker(2).disk();
@@ -62,7 +62,7 @@ class FullDiskTest {
 
     @Test
     void partitionThatCouldNotBeCreatedIsCreatedOnceSpaceIsFree() throws Exception {
-        started = new TestCluster(directory, 1, Durability.SYNC);
+        started = new DataPathCluster(directory, 1, Durability.SYNC);
         FaultInjectingDisk disk = started.broker(1).disk();
         disk.setFull(true);
         UUID topic = started.createTopic("spool", 1, List.of(1), Map.of());

@@ -28,7 +28,7 @@ final class LateFetchTest {
 
     @Test
     void aSessionThatIsOpenedLateDoesNotEndReplication() throws Exception {
-        try (TestCluster cluster = new TestCluster(directory, 2, Durability.SYNC)) {
+        try (DataPathCluster cluster = new DataPathCluster(directory, 2, Durability.SYNC)) {
             FakeFollower follower = new FakeFollower(cluster, createTopic(cluster));
             writeUntilCommitted(follower, 1);
             try (RawKafkaClient old = new RawKafkaClient(cluster.broker(1).port())) {
@@ -41,7 +41,7 @@ final class LateFetchTest {
 
     @Test
     void sessionOfAPreviousIncarnationDoesNotReplaceTheCurrentOne() throws Exception {
-        try (TestCluster cluster = new TestCluster(directory, 2, Durability.SYNC)) {
+        try (DataPathCluster cluster = new DataPathCluster(directory, 2, Durability.SYNC)) {
             FakeFollower follower = new FakeFollower(cluster, createTopic(cluster));
             writeUntilCommitted(follower, 1);
             try (RawKafkaClient old = new RawKafkaClient(cluster.broker(1).port())) {
@@ -56,7 +56,7 @@ final class LateFetchTest {
     /** Without new records, nothing else would make the leader revisit that session. */
     @Test
     void replacedSessionReceivesAnError() throws Exception {
-        try (TestCluster cluster = new TestCluster(directory, 2, Durability.SYNC)) {
+        try (DataPathCluster cluster = new DataPathCluster(directory, 2, Durability.SYNC)) {
             cluster.killUnnoticed(2);
             FakeFollower follower = new FakeFollower(cluster, createTopic(cluster));
             try (RawKafkaClient current = new RawKafkaClient(cluster.broker(1).port());
@@ -78,7 +78,7 @@ final class LateFetchTest {
                         .toList());
     }
 
-    private static UUID createTopic(TestCluster cluster) throws Exception {
+    private static UUID createTopic(DataPathCluster cluster) throws Exception {
         UUID topic = cluster.createTopic("spool", 1, List.of(1, 2), Map.of());
         Eventually.holds(
                 () -> cluster.broker(1)

@@ -23,7 +23,7 @@ final class LogSettingsTest {
 
     @Test
     void everyReplicaFlushesBeforeItAcknowledgesTheLastOfFlushMessages() throws Exception {
-        try (var cluster = new TestCluster(directory, 2, Durability.PAGE_CACHE)) {
+        try (var cluster = new DataPathCluster(directory, 2, Durability.PAGE_CACHE)) {
             var topic = TestTopic.create(cluster, "t", List.of(1, 2), Map.of("flush.messages", "2"));
             for (int slow : List.of(1, 2)) {
                 long end = 2L * slow;
@@ -48,7 +48,7 @@ final class LogSettingsTest {
     @Test
     void theFlushIntervalOfTheBrokerAppliesUnlessTheTopicHasOne() throws Exception {
         try (var cluster =
-                new TestCluster(directory, 1, Durability.PAGE_CACHE, Map.of("log.flush.interval.ms", "20"))) {
+                new DataPathCluster(directory, 1, Durability.PAGE_CACHE, Map.of("log.flush.interval.ms", "20"))) {
             var lazy = TestTopic.create(cluster, "lazy", List.of(1), Map.of("flush.ms", "600000"));
             var eager = TestTopic.create(cluster, "eager", List.of(1), Map.of());
             lazy.put("a", "1");
@@ -67,7 +67,7 @@ final class LogSettingsTest {
                 "20",
                 "log.initial.task.delay.ms",
                 "300000");
-        try (var cluster = new TestCluster(directory, 1, Durability.SYNC, settings)) {
+        try (var cluster = new DataPathCluster(directory, 1, Durability.SYNC, settings)) {
             var topic = TestTopic.create(cluster, "t", List.of(1), Map.of());
             topic.produce(new BatchBuilder().producer(7, (short) 0, 0).add(1000, null, null));
             topic.await(1, "has no producers", log -> log.producerCount() == 0);
@@ -76,7 +76,7 @@ final class LogSettingsTest {
 
     @Test
     void retentionKeepsRecordsThatAreNotDue() throws Exception {
-        try (var cluster = new TestCluster(
+        try (var cluster = new DataPathCluster(
                 directory,
                 1,
                 Durability.SYNC,

@@ -33,13 +33,13 @@ class MovingPartitionsTest {
     @TempDir
     private Path directory;
 
-    private @Nullable TestCluster started;
+    private @Nullable DataPathCluster started;
 
     private void start(int size) throws Exception {
-        started = new TestCluster(directory, size, Durability.SYNC);
+        started = new DataPathCluster(directory, size, Durability.SYNC);
     }
 
-    private TestCluster cluster() {
+    private DataPathCluster cluster() {
         return Objects.requireNonNull(started);
     }
 

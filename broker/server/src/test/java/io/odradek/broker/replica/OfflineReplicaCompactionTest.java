@@ -16,8 +16,8 @@ final class OfflineReplicaCompactionTest {
     @TempDir
     private Path directory;
 
-    private TestCluster cluster() throws Exception {
-        return new TestCluster(
+    private DataPathCluster cluster() throws Exception {
+        return new DataPathCluster(
                 directory,
                 3,
                 Durability.SYNC,
@@ -25,7 +25,7 @@ final class OfflineReplicaCompactionTest {
     }
 
     /** Broker 3 has the value at offset 0, and misses the tombstone at offset 1. */
-    private static TestTopic deleteWhileOffline(TestCluster cluster) throws Exception {
+    private static TestTopic deleteWhileOffline(DataPathCluster cluster) throws Exception {
         var topic = TestTopic.create(
                 cluster,
                 "state",

@@ -55,12 +55,12 @@ final class OldClientsTest {
     @TempDir
     private Path directory;
 
-    private @Nullable TestCluster started;
+    private @Nullable DataPathCluster started;
     private @Nullable RawKafkaClient connected;
 
     @BeforeEach
     void start() throws Exception {
-        started = new TestCluster(directory, 1, Durability.PAGE_CACHE);
+        started = new DataPathCluster(directory, 1, Durability.PAGE_CACHE);
         connected = new RawKafkaClient(started.broker(1).port());
     }
 
@@ -75,7 +75,7 @@ final class OldClientsTest {
     }
 
     private UUID topic(String name, Map<String, String> configs) throws Exception {
-        TestCluster cluster = Objects.requireNonNull(started);
+        DataPathCluster cluster = Objects.requireNonNull(started);
         UUID id = cluster.createTopic(name, 1, List.of(1), configs);
         Eventually.holds(
                 () -> cluster.broker(1)

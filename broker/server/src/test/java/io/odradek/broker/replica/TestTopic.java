@@ -24,10 +24,10 @@ import java.util.UUID;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** A topic of one partition in a {@link TestCluster}. */
-record TestTopic(TestCluster cluster, UUID id) {
+/** A topic of one partition in a {@link DataPathCluster}. */
+record TestTopic(DataPathCluster cluster, UUID id) {
 
-    static TestTopic create(TestCluster cluster, String name, List<Integer> replicas, Map<String, String> configs)
+    static TestTopic create(DataPathCluster cluster, String name, List<Integer> replicas, Map<String, String> configs)
             throws Exception {
         var topic = new TestTopic(cluster, cluster.createTopic(name, 1, replicas, configs));
         for (int broker : replicas) {

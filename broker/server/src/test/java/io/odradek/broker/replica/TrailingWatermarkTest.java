@@ -32,13 +32,13 @@ final class TrailingWatermarkTest {
     @TempDir
     private Path directory;
 
-    private @Nullable TestCluster started;
+    private @Nullable DataPathCluster started;
     private UUID topic = new UUID(0, 0);
 
     /** Broker 1 leads; the test acts as broker 2, and broker 3 is down. */
     @BeforeEach
     void start() throws Exception {
-        started = new TestCluster(directory, 3, Durability.SYNC);
+        started = new DataPathCluster(directory, 3, Durability.SYNC);
         topic = cluster().createTopic("spool", PARTITIONS, List.of(1, 2, 3), Map.of());
         for (int i = 0; i < PARTITIONS; i++) {
             PartitionKey key = new PartitionKey(topic, i);
@@ -59,7 +59,7 @@ final class TrailingWatermarkTest {
         cluster().close();
     }
 
-    private TestCluster cluster() {
+    private DataPathCluster cluster() {
         return Objects.requireNonNull(started);
     }
 

@@ -1,7 +1,7 @@
 package io.odradek.testkit.node;
 
-import static io.odradek.testkit.node.TestCluster.assertConsumes;
-import static io.odradek.testkit.node.TestCluster.send;
+import static io.odradek.testkit.node.HostedCluster.assertConsumes;
+import static io.odradek.testkit.node.HostedCluster.send;
 import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -56,7 +56,7 @@ final class ClusterHostTest {
 
     @Test
     void settingsReachTheirNodes() throws Exception {
-        try (var cluster = new TestCluster(
+        try (var cluster = new HostedCluster(
                         "brokers=2",
                         "config. num.partitions = 7 ",
                         "config.queued.max.requests=5",
@@ -83,7 +83,8 @@ final class ClusterHostTest {
 
     @Test
     void movesAreVisibleToClientsAtOnce() throws Exception {
-        try (var cluster = new TestCluster("brokers=3", "topic.0.name=one", "topic.0.replicas=1", "topic.1.name=all");
+        try (var cluster =
+                        new HostedCluster("brokers=3", "topic.0.name=one", "topic.0.replicas=1", "topic.1.name=all");
                 Admin admin = Admin.create(cluster.clientConfig())) {
             Map<String, Object> noRetries = cluster.clientConfig("retries=0", "enable.idempotence=false");
             for (int id = 1; id <= 3; id++) {
@@ -139,7 +140,7 @@ final class ClusterHostTest {
     void portAndDataSurviveRestartsInAnyLocale() throws Exception {
         Locale locale = Locale.getDefault(Locale.Category.FORMAT);
         Locale.setDefault(Locale.Category.FORMAT, Locale.forLanguageTag("ar-EG-u-nu-arab"));
-        try (var cluster = new TestCluster("topic.0.name=t")) {
+        try (var cluster = new HostedCluster("topic.0.name=t")) {
             Map<String, Object> config = cluster.clientConfig();
             int port = Integer.parseInt(cluster.get("broker.1.port"));
             send(config, "t", "a");
@@ -147,7 +148,7 @@ final class ClusterHostTest {
             cluster.call("stop-broker", "broker=1");
             assertEquals(Map.of("state", "STOPPED"), cluster.call("broker-state", "broker=1"));
             assertThrows(ConnectException.class, () -> new Socket(InetAddress.getLoopbackAddress(), port).close());
-            assertFails(IllegalStateException.class, "another test cluster", () -> new TestCluster("ports=" + port));
+            assertFails(IllegalStateException.class, "another test cluster", () -> new HostedCluster("ports=" + port));
             assertFails(IllegalStateException.class, "fenced", () -> cluster.call("create-topic", "name=u"));
             cluster.call("start-broker", "broker=1");
             send(config, "t", "b");
@@ -160,7 +161,7 @@ final class ClusterHostTest {
             cluster.close();
             assertFalse(Files.exists(Path.of(cluster.get("directory"))));
             assertFails(IllegalStateException.class, "closed", () -> cluster.call("topics"));
-            try (var next = new TestCluster("ports= " + port)) {
+            try (var next = new HostedCluster("ports= " + port)) {
                 assertEquals(cluster.get("bootstrap.servers"), next.get("bootstrap.servers"));
             }
         } finally {
@@ -170,8 +171,8 @@ final class ClusterHostTest {
 
     @Test
     void fatalErrorStopsOnlyItsBrokerAndReachesOnlyItsLog() throws Exception {
-        try (var other = new TestCluster();
-                var cluster = new TestCluster("brokers=2", "topic.0.name=t")) {
+        try (var other = new HostedCluster();
+                var cluster = new HostedCluster("brokers=2", "topic.0.name=t")) {
             ThreadGroup group = Thread.getAllStackTraces().keySet().stream()
                     .flatMap(thread -> Stream.ofNullable(thread.getThreadGroup()))
                     .filter(candidate -> candidate.getName().equals("odradek-broker-2"))
@@ -200,7 +201,7 @@ final class ClusterHostTest {
     @Test
     void interruptedCallerHarmsNothing() {
         Thread.currentThread().interrupt();
-        try (var cluster = new TestCluster("topic.0.name=t")) {
+        try (var cluster = new HostedCluster("topic.0.name=t")) {
             cluster.call("restart-broker", "broker=1");
             assertEquals(1, cluster.broker("leader", "topic=t", "partition=0"));
         } finally {
@@ -210,7 +211,7 @@ final class ClusterHostTest {
 
     @Test
     void mistakesInCommandsAreNamed() {
-        try (var cluster = new TestCluster("topic.0.name=t")) {
+        try (var cluster = new HostedCluster("topic.0.name=t")) {
             List<Executable> checks = new ArrayList<>();
             for (String line : List.of(
                     "already exists|create-topic|name=t",
@@ -254,14 +255,14 @@ final class ClusterHostTest {
                 "log level|log.level=loud")) {
             String[] parts = line.split("\\|", 2);
             String[] arguments = (parts[1] + "|directory=" + parent).split("\\|", -1);
-            checks.add(() -> assertFails(IllegalArgumentException.class, parts[0], () -> new TestCluster(arguments)));
+            checks.add(() -> assertFails(IllegalArgumentException.class, parts[0], () -> new HostedCluster(arguments)));
         }
         assertAll(checks);
         try (var busy = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             assertFails(
                     IllegalStateException.class,
                     "Cannot listen on 127.0.0.1:" + busy.getLocalPort(),
-                    () -> new TestCluster("brokers=2", "ports=0," + busy.getLocalPort(), "directory=" + parent));
+                    () -> new HostedCluster("brokers=2", "ports=0," + busy.getLocalPort(), "directory=" + parent));
         }
         try (Stream<Path> left = Files.list(parent)) {
             assertEquals(List.of(), left.toList());

@@ -66,15 +66,16 @@ final class ClusterLeakTest {
         if (scenario == Scenario.FAILED_START) {
             assertThrows(
                     IllegalArgumentException.class,
-                    () -> new TestCluster(directory, "broker.1.config.authorizer.audit.only=true"));
+                    () -> new HostedCluster(directory, "broker.1.config.authorizer.audit.only=true"));
             return;
         }
         String brokers = scenario == Scenario.KILL_AND_PAUSE ? "brokers=3" : "brokers=1";
-        try (var cluster = new TestCluster(directory, brokers, "tls=" + (scenario == Scenario.TLS), "topic.0.name=t")) {
+        try (var cluster =
+                new HostedCluster(directory, brokers, "tls=" + (scenario == Scenario.TLS), "topic.0.name=t")) {
             Map<String, Object> config = cluster.clientConfig();
             String value = "x".repeat(100_000);
-            TestCluster.send(config, "t", value);
-            TestCluster.assertConsumes(config, "g", "t", value);
+            HostedCluster.send(config, "t", value);
+            HostedCluster.assertConsumes(config, "g", "t", value);
             if (scenario == Scenario.KILL_AND_PAUSE) {
                 cluster.call("kill-broker", "broker=1");
                 cluster.call("pause-broker", "broker=2", "wait=false");

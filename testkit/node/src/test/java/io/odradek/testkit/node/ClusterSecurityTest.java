@@ -1,7 +1,7 @@
 package io.odradek.testkit.node;
 
-import static io.odradek.testkit.node.TestCluster.assertConsumes;
-import static io.odradek.testkit.node.TestCluster.send;
+import static io.odradek.testkit.node.HostedCluster.assertConsumes;
+import static io.odradek.testkit.node.HostedCluster.send;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -42,7 +42,7 @@ final class ClusterSecurityTest {
 
     @Test
     void usersAuthenticateWithEveryMechanismAndNeedAcls() throws Exception {
-        try (var cluster = new TestCluster(
+        try (var cluster = new HostedCluster(
                 "brokers=2",
                 "sasl= scram_sha_512",
                 "tls=true",
@@ -90,7 +90,7 @@ final class ClusterSecurityTest {
 
     @Test
     void clientCertificateIsRequiredAndIdentifiesASuperUser() throws Exception {
-        try (var cluster = new TestCluster("tls.client.auth=true", AUTHORIZER, "topic.0.name=t")) {
+        try (var cluster = new HostedCluster("tls.client.auth=true", AUTHORIZER, "topic.0.name=t")) {
             Map<String, Object> config = cluster.clientConfig();
             send(config, "t", "signed");
             assertConsumes(config, "g", "t", "signed");
@@ -102,7 +102,7 @@ final class ClusterSecurityTest {
 
     @Test
     void saslWithoutUsersHasAnAdministrator() throws Exception {
-        try (var cluster = new TestCluster("sasl=plain", "topic.0.name=t")) {
+        try (var cluster = new HostedCluster("sasl=plain", "topic.0.name=t")) {
             assertEquals("SASL_PLAINTEXT", cluster.clientConfig().get("security.protocol"));
             send(cluster.clientConfig(), "t", "admin");
             assertEquals(cluster.call("client-config"), cluster.call("client-config", "user=admin"));

@@ -46,7 +46,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 
 /** Brokers in one process with real ports, logs and replication, and a minimal stub controller under one lock. */
-final class TestCluster implements AutoCloseable {
+final class DataPathCluster implements AutoCloseable {
     private final Path directory;
     private final Durability durability;
     private final Map<String, String> settings;
@@ -55,11 +55,11 @@ final class TestCluster implements AutoCloseable {
     private long offset;
     private long nextBrokerEpoch = 1;
 
-    TestCluster(Path directory, int size, Durability durability) throws Exception {
+    DataPathCluster(Path directory, int size, Durability durability) throws Exception {
         this(directory, size, durability, Map.of());
     }
 
-    TestCluster(Path directory, int size, Durability durability, Map<String, String> settings) throws Exception {
+    DataPathCluster(Path directory, int size, Durability durability, Map<String, String> settings) throws Exception {
         this.settings = settings;
         this.directory = directory;
         this.durability = durability;
@@ -265,7 +265,7 @@ final class TestCluster implements AutoCloseable {
     private final class FakeController implements ControlTransport {
         @Override
         public CompletableFuture<AlterPartitionResponse> alterPartition(AlterPartitionRequest request) {
-            synchronized (TestCluster.this) {
+            synchronized (DataPathCluster.this) {
                 AlterPartitionResponse.Builder response = AlterPartitionResponse.newBuilder();
                 for (AlterPartitionItem item : request.getPartitionsList()) {
                     response.addPartitions(alter(request.getBrokerId(), item));

@@ -17,12 +17,12 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
 /** A started {@link ClusterHost} with its log. Arguments are written as {@code key=value}. */
-final class TestCluster implements AutoCloseable {
+final class HostedCluster implements AutoCloseable {
     final ConcurrentLinkedQueue<String> log = new ConcurrentLinkedQueue<>();
     private final ClusterHost host = new ClusterHost(log::add);
     private final Map<String, String> started;
 
-    TestCluster(String... arguments) {
+    HostedCluster(String... arguments) {
         started = call("start", arguments);
     }
 

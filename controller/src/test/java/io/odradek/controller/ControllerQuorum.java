@@ -19,7 +19,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /** Real controllers on loopback ports with files in a temporary directory. */
-final class TestCluster implements AutoCloseable {
+final class ControllerQuorum implements AutoCloseable {
     static final String CLUSTER_ID = "5L6g3nShT-eMCtK--X86sw";
     static final int SESSION_TIMEOUT_MS = 600_000;
 
@@ -28,7 +28,7 @@ final class TestCluster implements AutoCloseable {
     private final Map<Integer, ControllerNode> nodes = new TreeMap<>();
     final List<Throwable> fatal = new CopyOnWriteArrayList<>();
 
-    TestCluster(Path root, int size) throws IOException {
+    ControllerQuorum(Path root, int size) throws IOException {
         this.root = root;
         List<ServerSocket> reserved = new ArrayList<>();
         for (int id = 1; id <= size; id++) {
