@@ -22,7 +22,7 @@ import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * Runs Apache Kafka's own command-line tools as processes, on a different kafka-clients version from the one our tools
+ * Runs Apache Kafka's own command-line tools on a different kafka-clients version from the one our tools
  * use. ConsumerPerformance needs a consumer group, so {@link GroupsIT} runs it; here {@link AssignedReader} reads with
  * the same libraries and no group.
  */
@@ -97,7 +97,7 @@ final class ApacheToolsIT {
                 IntStream.range(0, 6).mapToObj(p -> "perf:" + p).collect(Collectors.toSet()),
                 offsets.lines().map(l -> l.replaceAll(":\\d+$", "")).collect(Collectors.toSet()));
 
-        var read = Command.java(
+        var read = Command.isolated(
                 List.of(JARS + "/*", classes()), AssignedReader.class.getName(), cluster.bootstrap(), "perf", "6");
         String counted = read.run().ok();
         assertTrue(counted.startsWith(RECORDS + " records with kafka-clients-4.4.0.jar"), counted);
@@ -153,7 +153,7 @@ final class ApacheToolsIT {
             all.addAll(List.of(args));
             all.addAll(List.of("--bootstrap-server", cluster.bootstrap()));
         }
-        return Command.java(List.of(JARS + "/*"), "org.apache.kafka.tools." + simpleName, all.toArray(String[]::new));
+        return Command.apacheTool(simpleName, all.toArray(String[]::new));
     }
 
     private static String classes() {

@@ -8,16 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.odradek.it.cluster.Await;
 import io.odradek.it.cluster.ClusterSpec;
 import io.odradek.it.cluster.Command;
+import io.odradek.it.cluster.Distribution;
 import io.odradek.it.cluster.NodeProcess;
 import io.odradek.it.cluster.ProcessCluster;
-import io.odradek.tools.acls.AclsCommand;
-import io.odradek.tools.cluster.ClusterCommand;
-import io.odradek.tools.cluster.MetadataQuorumCommand;
-import io.odradek.tools.configs.ConfigsCommand;
-import io.odradek.tools.partitions.LeaderElectionCommand;
-import io.odradek.tools.partitions.ReassignPartitionsCommand;
-import io.odradek.tools.storage.FeaturesCommand;
-import io.odradek.tools.topics.TopicsCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,7 +19,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
 import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.admin.NewTopic;
@@ -51,9 +43,13 @@ final class BootstrapControllerIT {
     }
 
     /** {@code $C} stands for {@code --bootstrap-controller} and its address. */
-    private List<String> words(String line) {
-        return List.of(
-                line.replace("$C", "--bootstrap-controller " + controller).split(" "));
+    private String[] words(String line) {
+        return line.replace("$C", "--bootstrap-controller " + controller).split(" ", -1);
+    }
+
+    private Command.Result run(String tool, String line) {
+        return Command.tool(Distribution.underTest(), "kafka-" + tool + ".sh", words(line))
+                .run();
     }
 
     private void expect(int status, String regex, Command.Result result) {
@@ -65,21 +61,17 @@ final class BootstrapControllerIT {
                 () -> "expected %d and /%s/: %s".formatted(status, regex, result)));
     }
 
-    private void succeeds(Callable<Integer> command, String line, String regex) {
-        expect(0, regex, InProcessCommand.run(command, words(line)));
+    private void succeeds(String tool, String line, String regex) {
+        expect(0, regex, run(tool, line));
     }
 
-    private void fails(Callable<Integer> command, String line, String regex) {
-        expect(1, regex, InProcessCommand.run(command, words(line)));
+    private void fails(String tool, String line, String regex) {
+        expect(1, regex, run(tool, line));
     }
 
-    private void printsAsApaches(Callable<Integer> command, String apacheClass, String line) {
-        Command.Result ours = InProcessCommand.run(command, words(line));
-        Command.Result apache = Command.java(
-                        List.of(System.getProperty("it.kafkaTools", "kafka-tools/target/libs") + "/*"),
-                        "org.apache.kafka.tools." + apacheClass,
-                        words(line).toArray(String[]::new))
-                .run();
+    private void printsAsApaches(String tool, String apacheClass, String line) {
+        Command.Result ours = run(tool, line);
+        Command.Result apache = Command.apacheTool(apacheClass, words(line)).run();
         checks.add(() -> assertEquals(apache.ok(), ours.ok()));
     }
 
@@ -103,7 +95,7 @@ final class BootstrapControllerIT {
                     .all()
                     .get();
             fails(
-                    new ClusterCommand(),
+                    "cluster",
                     "cluster-id -C " + cluster.node(kept).config().kafkaAddress(),
                     "is a broker's");
             cluster.node(gone).kill();
@@ -122,7 +114,7 @@ final class BootstrapControllerIT {
 
             active.kill();
             succeeds(
-                    new ConfigsCommand(),
+                    "configs",
                     "$C --describe --broker-logger " + controllers.getLast().id(),
                     " audit=ERROR");
             assertAll(checks);
@@ -134,53 +126,49 @@ final class BootstrapControllerIT {
         Await.until(
                 "the second controller observes",
                 TIMEOUT,
-                () -> InProcessCommand.run(new MetadataQuorumCommand(), words("$C describe --replication"))
+                () -> run("metadata-quorum", "$C describe --replication")
                         .out()
                         .contains(added.directoryId()));
         succeeds(
-                new MetadataQuorumCommand(),
+                "metadata-quorum",
                 "$C --command-config " + added.config().file() + " add-controller",
                 "Added controller " + added.id());
         controller = "127.0.0.1:" + added.config().controllerPort();
         expect(
                 0,
                 "(?s)ClusterId: +%s\nLeaderId: +%d\n".formatted(cluster.clusterId(), active.id()),
-                Command.script(
-                                cluster.distribution(),
-                                "kafka-metadata-quorum.sh",
-                                words("$C describe --status").toArray(String[]::new))
-                        .run());
-        printsAsApaches(new ClusterCommand(), "ClusterTool", "list-endpoints $C");
+                run("metadata-quorum", "$C describe --status"));
+        printsAsApaches("cluster", "ClusterTool", "list-endpoints $C");
     }
 
     private void configs(int active, int standby, int broker) {
-        succeeds(new ConfigsCommand(), "$C --alter --topic wool --add-config retention.ms=77000", "Completed");
+        succeeds("configs", "$C --alter --topic wool --add-config retention.ms=77000", "Completed");
         printsAsApaches(
-                new ConfigsCommand(),
+                "configs",
                 "ConfigCommand",
                 "$C --alter --broker " + broker + " --add-config log.retention.ms=88000");
-        succeeds(new ConfigsCommand(), "$C --describe --topic wool", "retention.ms=77000");
-        succeeds(new ConfigsCommand(), "$C --describe --topic silk", "doesn't exist");
+        succeeds("configs", "$C --describe --topic wool", "retention.ms=77000");
+        succeeds("configs", "$C --describe --topic silk", "doesn't exist");
         succeeds(
-                new ConfigsCommand(),
+                "configs",
                 "$C --alter --group g --add-config consumer.session.timeout.ms=50000",
                 "Completed");
-        succeeds(new ConfigsCommand(), "$C --describe --group g", "consumer.session.timeout.ms=50000");
-        succeeds(new ConfigsCommand(), "$C --alter --broker-defaults --add-config max.connections=999", "Completed");
-        succeeds(new ConfigsCommand(), "$C --describe --broker-defaults", "max.connections=999");
-        succeeds(new ConfigsCommand(), "$C --describe --all --broker " + standby, " node.id=" + standby + " ");
+        succeeds("configs", "$C --describe --group g", "consumer.session.timeout.ms=50000");
+        succeeds("configs", "$C --alter --broker-defaults --add-config max.connections=999", "Completed");
+        succeeds("configs", "$C --describe --broker-defaults", "max.connections=999");
+        succeeds("configs", "$C --describe --all --broker " + standby, " node.id=" + standby + " ");
         succeeds(
-                new ConfigsCommand(),
+                "configs",
                 "$C --alter --broker-logger " + standby + " --add-config audit=ERROR",
                 "Completed");
-        succeeds(new ConfigsCommand(), "$C --describe --broker-logger " + standby, " audit=ERROR");
-        succeeds(new ConfigsCommand(), "$C --describe --broker-logger " + active, " audit=INFO");
+        succeeds("configs", "$C --describe --broker-logger " + standby, " audit=ERROR");
+        succeeds("configs", "$C --describe --broker-logger " + active, " audit=INFO");
         String store = "$C --alter --broker " + broker + " --%s-config listener.name.plaintext.ssl.keystore.location";
-        fails(new ConfigsCommand(), store.formatted("add") + "=/none", "cannot validate");
-        succeeds(new ConfigsCommand(), store.formatted("delete"), "Completed");
-        fails(new ConfigsCommand(), "$C --describe --broker " + broker, "not one of the controllers");
-        fails(new ConfigsCommand(), "$C --describe --entity-type topics", "does not list topics");
-        fails(new ConfigsCommand(), "$C --describe --user anna", "need a broker");
+        fails("configs", store.formatted("add") + "=/none", "cannot validate");
+        succeeds("configs", store.formatted("delete"), "Completed");
+        fails("configs", "$C --describe --broker " + broker, "not one of the controllers");
+        fails("configs", "$C --describe --entity-type topics", "does not list topics");
+        fails("configs", "$C --describe --user anna", "need a broker");
     }
 
     private void reassignment(int kept, int gone) throws IOException {
@@ -188,26 +176,26 @@ final class BootstrapControllerIT {
                 directory.resolve("plan.json"),
                 "{\"version\":1,\"partitions\":[{\"topic\":\"wool\",\"partition\":0,\"replicas\":[%d]}]}"
                         .formatted(gone));
-        succeeds(new ReassignPartitionsCommand(), "$C --list", "wool-0: .*adding: " + gone);
-        fails(new ReassignPartitionsCommand(), "$C --verify --reassignment-json-file " + plan, "can't be used");
+        succeeds("reassign-partitions", "$C --list", "wool-0: .*adding: " + gone);
+        fails("reassign-partitions", "$C --verify --reassignment-json-file " + plan, "can't be used");
         succeeds(
-                new ReassignPartitionsCommand(),
+                "reassign-partitions",
                 "$C --cancel --reassignment-json-file " + plan,
                 "(?s)Successfully cancelled.*throttles on brokers %d,%d.*topic wool".formatted(kept, gone));
-        succeeds(new ReassignPartitionsCommand(), "$C --list", "No partition reassignments");
+        succeeds("reassign-partitions", "$C --list", "No partition reassignments");
     }
 
     private void others(ProcessCluster cluster, int gone) {
-        succeeds(new AclsCommand(), "$C --add --allow-principal User:anna --operation Read --topic wool", "Adding");
-        printsAsApaches(new AclsCommand(), "AclCommand", "$C --list");
-        succeeds(new AclsCommand(), "$C --list", "User:anna");
-        succeeds(new FeaturesCommand(), "$C describe", "metadata.version.*FinalizedVersionLevel: 4");
-        succeeds(new FeaturesCommand(), "$C upgrade --feature group.version=1", "group.version");
-        succeeds(new ClusterCommand(), "api-versions $C", "DescribeQuorum\\(55\\): 0 to 2");
-        succeeds(new ClusterCommand(), "unregister $C --id " + gone, "no longer registered");
-        succeeds(new ClusterCommand(), "cluster-id $C", cluster.clusterId());
-        fails(new LeaderElectionCommand(), "$C --election-type preferred --all-topic-partitions", "needs a broker");
-        fails(new TopicsCommand(), "--list --bootstrap-server " + controller, "is a controller's");
+        succeeds("acls", "$C --add --allow-principal User:anna --operation Read --topic wool", "Adding");
+        printsAsApaches("acls", "AclCommand", "$C --list");
+        succeeds("acls", "$C --list", "User:anna");
+        succeeds("features", "$C describe", "metadata.version.*FinalizedVersionLevel: 4");
+        succeeds("features", "$C upgrade --feature group.version=1", "group.version");
+        succeeds("cluster", "api-versions $C", "DescribeQuorum\\(55\\): 0 to 2");
+        succeeds("cluster", "unregister $C --id " + gone, "no longer registered");
+        succeeds("cluster", "cluster-id $C", cluster.clusterId());
+        fails("leader-election", "$C --election-type preferred --all-topic-partitions", "needs a broker");
+        fails("topics", "--list --bootstrap-server " + controller, "is a controller's");
     }
 
     private void dump(ProcessCluster cluster, NodeProcess node) {

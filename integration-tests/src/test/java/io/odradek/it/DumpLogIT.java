@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.odradek.it.cluster.ClusterSpec;
 import io.odradek.it.cluster.Command;
 import io.odradek.it.cluster.ProcessCluster;
+import io.odradek.it.cluster.Tools;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -20,13 +21,8 @@ final class DumpLogIT {
     void theLogOfARunningNodeIsShown() throws Exception {
         try (var cluster = ProcessCluster.start(ClusterSpec.combined("dump-log", 1))) {
             cluster.createTopic("wool", 1, 1, Map.of());
-            Command.script(
-                            cluster.distribution(),
-                            "kafka-console-producer.sh",
-                            "--bootstrap-server",
-                            cluster.bootstrap(),
-                            "--topic",
-                            "wool")
+            Tools.of(cluster)
+                    .consoleProducer("--topic", "wool")
                     .input("a thread\nand another\n")
                     .run()
                     .ok();

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.it.cluster.Command;
+import io.odradek.it.cluster.Distribution;
 import io.odradek.log.batch.BatchBuilder;
-import io.odradek.tools.log.DumpLogCommand;
 import io.odradek.wire.codec.Message;
 import io.odradek.wire.codec.WireWriter;
 import io.odradek.wire.kraft.KraftBeginTransaction;
@@ -73,7 +73,8 @@ final class MetadataDumpIT {
     private static Command.Result dump(Path file, String... more) {
         List<String> args = new ArrayList<>(List.of(DECODER, "--files", file.toString()));
         args.addAll(List.of(more));
-        return InProcessCommand.run(new DumpLogCommand(), args);
+        return Command.tool(Distribution.underTest(), "kafka-dump-log.sh", args.toArray(String[]::new))
+                .run();
     }
 
     /** The positions of the printed entries. */
@@ -273,13 +274,7 @@ final class MetadataDumpIT {
             files.add(Files.write(log.resolve(name), kraftLog.toByteArray()).toString());
         }
         for (String option : List.of("--deep-iteration", "--skip-record-metadata")) {
-            String apache = Command.java(
-                            List.of(System.getProperty("it.kafkaTools", "kafka-tools/target/libs") + "/*"),
-                            "org.apache.kafka.tools.DumpLogSegments",
-                            DECODER,
-                            option,
-                            "--files",
-                            String.join(",", files))
+            String apache = Command.apacheTool("DumpLogSegments", DECODER, option, "--files", String.join(",", files))
                     .run()
                     .ok();
             assertTrue(apache.contains("hunter2") && apache.contains("\"YWJj\""), apache);

@@ -32,7 +32,7 @@ public final class OldClients {
                 .filter(jar -> !jar.getName().startsWith(otherLz4))
                 .forEach(jar -> classPath.add(jar.toString()));
         classPath.add(tests.toString());
-        return Command.java(classPath, OldClient.class.getName(), args)
+        return Command.isolated(classPath, OldClient.class.getName(), args)
                 .within(Duration.ofSeconds(90))
                 .run()
                 .ok()

@@ -34,7 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Clients that predate message format v2 share topics with current clients: kafka-clients 0.8.2, 0.9 and 0.10, each in
- * its own JVM, and kafka-python configured for the 0.9 and 0.10 protocols.
+ * its own class loader, and kafka-python configured for the 0.9 and 0.10 protocols.
  */
 @ExtendWith(LogTails.class)
 @TestInstance(Lifecycle.PER_CLASS)

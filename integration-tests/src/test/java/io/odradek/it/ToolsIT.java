@@ -34,7 +34,7 @@ final class ToolsIT {
 
     private final ProcessCluster cluster =
             ProcessCluster.formatted(ClusterSpec.combined("tools", 3), Distribution.underTest());
-    private final Tools tools = Tools.of(cluster);
+    private final Tools tools = Tools.scriptsOf(cluster);
 
     @BeforeAll
     void startEachNode() {

@@ -12,15 +12,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Runs an external command to completion, with arguments and standard input, and captures its exit status and output.
+ * Runs a command to completion, with arguments and standard input, and captures its exit status and output.
  */
 public final class Command {
     private final List<String> line;
     private final Map<String, String> environment = new HashMap<>();
     private String input = "";
     private Duration deadline = Duration.ofSeconds(60);
+    private @Nullable Supplier<JavaLaunch> inProcess;
 
     private Command(List<String> line) {
         this.line = line;
@@ -56,6 +59,39 @@ public final class Command {
     /** Runs a script from a distribution's {@code bin} directory. */
     public static Command script(Distribution dist, String name, String... args) {
         return of(dist.script(name).toString(), args).environment(dist.environment());
+    }
+
+    /**
+     * Runs a tool's {@link #script}, but the tool itself in this JVM, with the class path and arguments that the script
+     * chose. That saves a second of CPU time. The tool still gets a JVM of its own if the call has an environment, or the
+     * distribution is not the Odradek under test.
+     */
+    public static Command tool(Distribution dist, String script, String... args) {
+        Command command = script(dist, script, args);
+        if (dist.isOdradekUnderTest()) {
+            command.inProcess = () -> {
+                String printed = script(dist, script, args)
+                        .environment(JavaLaunch.DRY_RUN)
+                        .run()
+                        .ok();
+                List<String> words = List.of(printed.split("\0", -1));
+                return JavaLaunch.parse(words.subList(0, words.size() - 1));
+            };
+        }
+        return command;
+    }
+
+    /** Runs one of Apache Kafka's tools, such as {@code TopicCommand}, {@link #isolated}. */
+    public static Command apacheTool(String simpleName, String... args) {
+        String jars = System.getProperty("it.kafkaTools", "kafka-tools/target/libs") + "/*";
+        return isolated(List.of(jars), "org.apache.kafka.tools." + simpleName, args);
+    }
+
+    /** Like {@link #java}, but in a class loader of this JVM unless the call has an environment. It must not use SASL. */
+    public static Command isolated(List<String> classPath, String mainClass, String... args) {
+        Command command = java(classPath, mainClass, args);
+        command.inProcess = () -> JavaLaunch.parse(command.line);
+        return command;
     }
 
     /**
@@ -96,6 +132,9 @@ public final class Command {
     public Result run() {
         String shown = String.join(" ", line);
         try {
+            if (inProcess != null && environment.isEmpty()) {
+                return ToolProcess.run(inProcess.get(), shown, input, deadline);
+            }
             var builder = new ProcessBuilder(line);
             builder.environment().putAll(environment);
             Process process = builder.start();
@@ -106,8 +145,7 @@ public final class Command {
                 feed(process);
                 if (!process.waitFor(deadline.toMillis(), TimeUnit.MILLISECONDS)) {
                     process.destroyForcibly().waitFor();
-                    throw new AssertionError(
-                            "still running after " + deadline + ": " + shown + "\n" + out.join() + err.join());
+                    throw stillRunning(deadline, shown, out.join() + err.join());
                 }
                 return new Result(shown, process.exitValue(), out.join(), err.join());
             } finally {
@@ -120,6 +158,10 @@ public final class Command {
             Thread.currentThread().interrupt();
             throw new AssertionError("interrupted: " + shown, e);
         }
+    }
+
+    static AssertionError stillRunning(Duration deadline, String shown, String output) {
+        return new AssertionError("still running after " + deadline + ": " + shown + "\n" + output);
     }
 
     /** Ignores a broken pipe: a command that exits before reading all its input is judged by its exit status. */

@@ -17,14 +17,21 @@ public record Distribution(Path home) {
 
     /** The distribution named by {@code -Dit.dist}, or by default the one built in deploy. */
     public static Distribution underTest() {
-        var given = Path.of(System.getProperty("it.dist", "../deploy/target/odradek"));
-        var dist = new Distribution(given);
+        var dist = selected();
         if (!Files.isExecutable(dist.script("kafka-server-start.sh"))) {
             throw new IllegalStateException("No distribution in "
                     + dist.home
                     + ": build it with 'mvn -DskipTests package', or select another with -Dit.dist=FOLDER.");
         }
         return dist;
+    }
+
+    private static Distribution selected() {
+        return new Distribution(Path.of(System.getProperty("it.dist", "../deploy/target/odradek")));
+    }
+
+    boolean isOdradekUnderTest() {
+        return isOdradek() && equals(selected());
     }
 
     public Path script(String name) {

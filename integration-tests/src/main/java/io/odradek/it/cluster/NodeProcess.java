@@ -58,12 +58,12 @@ public final class NodeProcess {
         return running().pid();
     }
 
-    /** Runs {@code kafka-storage.sh format} as a user does, and returns its output. */
+    /** Runs {@code kafka-storage.sh format} and returns its output. */
     public String format(String clusterId, String... more) {
         var args = new ArrayList<>(List.of("format", "-t", clusterId));
         args.addAll(List.of("-c", config.file().toString()));
         args.addAll(List.of(more));
-        return Command.script(dist, "kafka-storage.sh", args.toArray(String[]::new))
+        return Command.tool(dist, "kafka-storage.sh", args.toArray(String[]::new))
                 .run()
                 .ok();
     }

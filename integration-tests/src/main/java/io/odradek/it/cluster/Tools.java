@@ -4,8 +4,20 @@ import io.odradek.it.cluster.Command.Result;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A distribution's command-line tools, pointed at a cluster. */
-public record Tools(Distribution dist, String bootstrap) {
+/**
+ * A distribution's command-line tools, pointed at a cluster.
+ *
+ * @param throughScripts whether every call gets a JVM of its own, as for a user; see {@link Command#tool}
+ */
+public record Tools(Distribution dist, String bootstrap, boolean throughScripts) {
+    public Tools(Distribution dist, String bootstrap) {
+        this(dist, bootstrap, false);
+    }
+
+    public static Tools scriptsOf(ProcessCluster cluster) {
+        return new Tools(cluster.distribution(), cluster.bootstrap(), true);
+    }
+
     public static Tools of(ProcessCluster cluster) {
         return new Tools(cluster.distribution(), cluster.bootstrap());
     }
@@ -29,6 +41,7 @@ public record Tools(Distribution dist, String bootstrap) {
     public Command command(String script, String... args) {
         var all = new ArrayList<>(List.of("--bootstrap-server", bootstrap));
         all.addAll(List.of(args));
-        return Command.script(dist, script, all.toArray(String[]::new));
+        String[] line = all.toArray(String[]::new);
+        return throughScripts ? Command.script(dist, script, line) : Command.tool(dist, script, line);
     }
 }

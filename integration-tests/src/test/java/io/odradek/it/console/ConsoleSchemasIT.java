@@ -347,7 +347,7 @@ final class ConsoleSchemasIT {
         all.addAll(List.of(
                 script.contains("producer") ? "--reader-config" : "--formatter-config", registryProperties.toString()));
         all.addAll(List.of(args));
-        return Tools.of(cluster.nodes()).command(script, all.toArray(String[]::new));
+        return Tools.scriptsOf(cluster.nodes()).command(script, all.toArray(String[]::new));
     }
 
     @Test

@@ -22,9 +22,9 @@ import io.odradek.it.SideBySide;
 import io.odradek.it.Soak;
 import io.odradek.it.cluster.Await;
 import io.odradek.it.cluster.ClusterSpec;
-import io.odradek.it.cluster.Command;
 import io.odradek.it.cluster.NodeProcess;
 import io.odradek.it.cluster.ProcessCluster;
+import io.odradek.it.cluster.Tools;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.URI;
@@ -148,14 +148,8 @@ final class HttpConsumeIT {
         assertEquals(204, consumer.delete("").status());
         assertError(40403, "not found", consumer.get("/records"));
 
-        String described = Command.script(
-                        cluster.distribution(),
-                        "kafka-consumer-groups.sh",
-                        "--bootstrap-server",
-                        cluster.bootstrap(),
-                        "--describe",
-                        "--group",
-                        "manual")
+        String described = Tools.of(cluster)
+                .command("kafka-consumer-groups.sh", "--describe", "--group", "manual")
                 .run()
                 .ok();
         assertTrue(described.matches("(?s).*manual +orders +0 +7 +10 +3 .*"), described);
