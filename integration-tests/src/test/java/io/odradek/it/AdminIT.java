@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.it.cluster.Await;
-import io.odradek.it.cluster.ClusterSpec;
 import io.odradek.it.cluster.ProcessCluster;
 import java.time.Duration;
 import java.util.List;
@@ -56,7 +55,7 @@ import org.junit.jupiter.api.function.Executable;
 final class AdminIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(15);
 
-    private final ProcessCluster cluster = ProcessCluster.start(ClusterSpec.combined("admin", 3));
+    private final ProcessCluster cluster = ProcessCluster.shared(3);
     private final Admin admin = cluster.admin();
 
     @AfterAll

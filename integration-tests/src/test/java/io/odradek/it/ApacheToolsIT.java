@@ -3,7 +3,6 @@ package io.odradek.it;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.odradek.it.cluster.ClusterSpec;
 import io.odradek.it.cluster.Command;
 import io.odradek.it.cluster.Command.Result;
 import io.odradek.it.cluster.ProcessCluster;
@@ -33,7 +32,7 @@ final class ApacheToolsIT {
     private static final Path JARS = Path.of(System.getProperty("it.kafkaTools", "kafka-tools/target/libs"));
     private static final int RECORDS = 50_000;
 
-    private final ProcessCluster cluster = ProcessCluster.start(ClusterSpec.combined("apache-tools", 3));
+    private final ProcessCluster cluster = ProcessCluster.shared(3);
     private final Tools ours = Tools.of(cluster);
 
     @AfterAll

@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.it.cluster.Await;
-import io.odradek.it.cluster.ClusterSpec;
 import io.odradek.it.cluster.ProcessCluster;
 import io.odradek.it.oracle.TopicReader;
 import io.odradek.log.batch.RecordBatchView;
@@ -56,7 +55,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class ClientApiIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
-    private final ProcessCluster cluster = ProcessCluster.start(ClusterSpec.combined("clients", 3));
+    private final ProcessCluster cluster = ProcessCluster.shared(3);
 
     @AfterAll
     void stop() {

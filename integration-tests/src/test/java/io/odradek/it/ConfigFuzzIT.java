@@ -9,6 +9,8 @@ import io.odradek.it.cluster.ClusterSpec;
 import io.odradek.it.cluster.NodeProcess;
 import io.odradek.it.cluster.ProcessCluster;
 import io.odradek.it.oracle.TopicReader;
+import io.odradek.testing.Effort;
+import io.odradek.testing.Seeds;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -43,7 +45,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /**
  * Sets every configuration key to random valid and malformed values, through every way of setting it. Each value is
  * either accepted or rejected, and three brokers still serve afterwards, also after a restart.
- * {@code -Dconfigured.seed} repeats a run.
+ * {@code -Dodradek.seed} repeats a run.
  */
 @ExtendWith(LogTails.class)
 @TestInstance(Lifecycle.PER_CLASS)
@@ -68,7 +70,7 @@ final class ConfigFuzzIT {
     /** Thousands of changes are submitted at once, and the last one waits for all the others. */
     private static final int CHANGE_TIMEOUT_MS = 240_000;
 
-    private final long seed = Long.getLong("configured.seed", Long.getLong("odradek.firstSeed", 1));
+    private final long seed = Seeds.first();
     private final SplittableRandom random = new SplittableRandom(seed);
     private final ProcessCluster cluster = ProcessCluster.start(ClusterSpec.combined("configured", 3));
     private final Admin admin = cluster.admin();
@@ -141,7 +143,7 @@ final class ConfigFuzzIT {
 
     private void awaitService(String name) throws Exception {
         // Just after a restart the controller briefly acts on the brokers' previous configuration.
-        Await.until("a topic can be created on three brokers, configured.seed=" + seed, Duration.ofSeconds(60), () -> {
+        Await.until("a topic can be created on three brokers, odradek.seed=" + seed, Duration.ofSeconds(60), () -> {
             cluster.createTopic(name, 3, 3, SANE);
             return true;
         });
@@ -177,11 +179,11 @@ final class ConfigFuzzIT {
 
     @Test
     void threeBrokersServeWhateverIsConfigured() throws Exception {
-        System.out.println("configured.seed=" + seed);
+        System.out.println("odradek.seed=" + seed);
         cluster.createTopic("target", 3, 3, Map.of());
         List<KafkaFuture<Void>> futures = new ArrayList<>();
         int created = 0;
-        for (int round = 0; round < 4; round++) {
+        for (int round = 0; round < Effort.scale(4); round++) {
             for (ConfigEntry entry : keysOf(topic("target"))) {
                 var configs = Map.of(entry.name(), randomValue(entry));
                 var born = new NewTopic("born" + created++, 1, (short) 3).configs(configs);

@@ -8,6 +8,7 @@ import io.odradek.it.cluster.Await;
 import io.odradek.it.cluster.ClusterSpec;
 import io.odradek.it.cluster.NodeProcess;
 import io.odradek.it.cluster.ProcessCluster;
+import io.odradek.testing.Seeds;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -45,7 +46,7 @@ final class DamagedDiskIT {
     private static final int RECORDS = 3_000;
     private static final TopicPartition PARTITION = new TopicPartition("spool", 0);
 
-    private final long seed = Long.getLong("odradek.firstSeed", 1);
+    private final long seed = Seeds.first();
     private final Random random = new Random(seed);
     private final ProcessCluster cluster = ProcessCluster.start(ClusterSpec.combined("damage", 3)
             .with("log.scrub.interval.ms", "2000")

@@ -3,7 +3,6 @@ package io.odradek.it;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.odradek.it.cluster.ClusterSpec;
 import io.odradek.it.cluster.Command;
 import io.odradek.it.cluster.ProcessCluster;
 import io.odradek.it.cluster.Tools;
@@ -19,7 +18,7 @@ final class DumpLogIT {
 
     @Test
     void theLogOfARunningNodeIsShown() throws Exception {
-        try (var cluster = ProcessCluster.start(ClusterSpec.combined("dump-log", 1))) {
+        try (var cluster = ProcessCluster.shared(1)) {
             cluster.createTopic("wool", 1, 1, Map.of());
             Tools.of(cluster)
                     .consoleProducer("--topic", "wool")

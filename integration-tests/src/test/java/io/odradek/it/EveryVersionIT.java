@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.it.cluster.Await;
-import io.odradek.it.cluster.ClusterSpec;
 import io.odradek.it.cluster.ProcessCluster;
 import io.odradek.it.cluster.RawConnection;
 import java.nio.charset.StandardCharsets;
@@ -76,7 +75,7 @@ final class EveryVersionIT {
     private static final String MARKER_TOPIC = "marked";
     private static final int RECORDS = 10;
 
-    private final ProcessCluster cluster = ProcessCluster.start(ClusterSpec.combined("every-version", 1));
+    private final ProcessCluster cluster = ProcessCluster.shared(1);
     private Uuid topicId = Uuid.ZERO_UUID;
 
     private interface Call {

@@ -65,7 +65,7 @@ final class OldProtocolsIT {
             print('round trip of 300 records')
             """;
 
-    private final ProcessCluster cluster = ProcessCluster.start(ClusterSpec.combined("old-protocols", 3));
+    private final ProcessCluster cluster = ProcessCluster.start(ClusterSpec.combined("old-protocols", 3).withFastCoordinators());
 
     /** The Java 0.9 consumer looks up a group coordinator even with manually assigned partitions. */
     @BeforeAll
@@ -148,7 +148,8 @@ final class OldProtocolsIT {
         for (int p = 0; p < 3; p++) {
             int partition = p;
             writers.add(CompletableFuture.supplyAsync(
-                    () -> produce(versions.get(partition), topic, partition, codecs.get(partition), "all", 2_000, 5)));
+                    () -> produce(versions.get(partition), topic, partition, codecs.get(partition), "all", 2_000, 5),
+                    Thread.ofPlatform().daemon()::start));
         }
         for (int p = 0; p < 3; p++) {
             awaitRecords(topic, p, 100);

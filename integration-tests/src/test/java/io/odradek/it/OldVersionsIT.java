@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.it.cluster.Await;
-import io.odradek.it.cluster.ClusterSpec;
 import io.odradek.it.cluster.ProcessCluster;
 import io.odradek.wire.api.ApiKey;
 import io.odradek.wire.api.ErrorCode;
@@ -55,7 +54,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 final class OldVersionsIT {
     private static final String TOPIC = "old";
 
-    private final ProcessCluster cluster = ProcessCluster.start(ClusterSpec.combined("old-versions", 1));
+    private final ProcessCluster cluster = ProcessCluster.shared(1);
 
     @BeforeAll
     void createTopic() throws Exception {

@@ -11,6 +11,7 @@ import io.odradek.it.cluster.NodeProcess;
 import io.odradek.it.cluster.ProcessCluster;
 import io.odradek.it.cluster.Tools;
 import io.odradek.it.oracle.TopicReader;
+import io.odradek.testing.Effort;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -34,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Runs Apache Kafka's unmodified word count demo on its own libraries, with a group, a repartition topic and a
  * changelog topic. A restart continues where the last run ended; later runs use exactly-once processing while brokers
- * and instances are killed, and the last uses a streams group. {@code -Dstreams.kills=5} increases the number of kills.
+ * and instances are killed, and the last uses a streams group.
  */
 @ExtendWith(LogTails.class)
 @TestInstance(Lifecycle.PER_CLASS)
@@ -45,10 +46,13 @@ final class StreamsIT {
     private static final String INPUT = "streams-plaintext-input";
     private static final String OUTPUT = "streams-wordcount-output";
     private static final Duration TIMEOUT = Duration.ofSeconds(90);
-    private static final int KILLS = Integer.getInteger("streams.kills", 2);
+
+    /** At least one broker and one instance. */
+    private static final int KILLS = Math.max(2, Effort.scale(2));
+
     private static final int LINES = 500;
 
-    private final ProcessCluster cluster = ProcessCluster.start(ClusterSpec.combined("streams", 3));
+    private final ProcessCluster cluster = ProcessCluster.start(ClusterSpec.combined("streams", 3).withFastCoordinators());
 
     @AfterAll
     void stop() {

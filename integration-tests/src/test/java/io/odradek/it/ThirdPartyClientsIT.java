@@ -3,7 +3,6 @@ package io.odradek.it;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.odradek.it.cluster.ClusterSpec;
 import io.odradek.it.cluster.Command;
 import io.odradek.it.cluster.ProcessCluster;
 import java.util.ArrayList;
@@ -48,7 +47,7 @@ final class ThirdPartyClientsIT {
             print('round trip of', sum(ends.values()), 'records')
             """;
 
-    private final ProcessCluster cluster = ProcessCluster.start(ClusterSpec.combined("foreign", 3));
+    private final ProcessCluster cluster = ProcessCluster.shared(3);
 
     @AfterAll
     void stop() {

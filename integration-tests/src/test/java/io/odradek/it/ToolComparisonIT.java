@@ -134,11 +134,10 @@ final class ToolComparisonIT {
     void ourShareAndStreamsGroupToolsMatchApacheKafkasOutput() throws Exception {
         List<Situation> situations = situations("group-tool-situations.txt");
         List<List<ToolOutput>> outputs = new ArrayList<>();
-        var spec = ClusterSpec.combined("group-tool-words", 1)
+        var spec = ClusterSpec.combined("group-tool-words", 1).withFastCoordinators()
                 .with("offsets.topic.replication.factor", "1")
                 .with("share.coordinator.state.topic.replication.factor", "1")
-                .with("share.coordinator.state.topic.min.isr", "1")
-                .with("group.streams.initial.rebalance.delay.ms", "0");
+                .with("share.coordinator.state.topic.min.isr", "1");
         try (var cluster = ProcessCluster.start(spec)) {
             List<String> jars = List.of(JARS + "/*", cluster.distribution().home() + "/libs/*");
             for (int side = 0; side < jars.size(); side++) {

@@ -3,9 +3,7 @@ package io.odradek.it;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.odradek.it.cluster.ClusterSpec;
 import io.odradek.it.cluster.Command.Result;
-import io.odradek.it.cluster.Distribution;
 import io.odradek.it.cluster.NodeProcess;
 import io.odradek.it.cluster.ProcessCluster;
 import io.odradek.it.cluster.Tools;
@@ -16,7 +14,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
@@ -32,15 +29,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 final class ToolsIT {
     private static final Pattern UUID = Pattern.compile("[A-Za-z0-9_-]{22}");
 
-    private final ProcessCluster cluster =
-            ProcessCluster.formatted(ClusterSpec.combined("tools", 3), Distribution.underTest());
+    private final ProcessCluster cluster = ProcessCluster.shared(3);
     private final Tools tools = Tools.scriptsOf(cluster);
-
-    @BeforeAll
-    void startEachNode() {
-        cluster.nodes().forEach(NodeProcess::start);
-        cluster.awaitWhole();
-    }
 
     @AfterAll
     void stop() {

@@ -65,6 +65,18 @@ public record ClusterSpec(
         return new ClusterSpec(name, brokers, controllers, quorum, more, environment, sites);
     }
 
+    /**
+     * Gives the coordinators' topics 3 partitions instead of 50, and lets new groups form without a delay. Keys that are
+     * set elsewhere take precedence.
+     */
+    public ClusterSpec withFastCoordinators() {
+        return withDefault("offsets.topic.num.partitions", "3")
+                .withDefault("transaction.state.log.num.partitions", "3")
+                .withDefault("share.coordinator.state.topic.num.partitions", "3")
+                .withDefault("group.initial.rebalance.delay.ms", "0")
+                .withDefault("group.streams.initial.rebalance.delay.ms", "0");
+    }
+
     ClusterSpec withDefault(String key, String value) {
         return with(key, config.getOrDefault(key, value));
     }

@@ -10,7 +10,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
@@ -31,7 +32,7 @@ public final class ProcessCluster implements AutoCloseable {
     private static final Map<String, String> ADMIN_SETTINGS =
             Map.of("request.timeout.ms", "5000", "default.api.timeout.ms", "20000");
 
-    private static final List<ProcessCluster> open = new CopyOnWriteArrayList<>();
+    private static final Set<ProcessCluster> open = new CopyOnWriteArraySet<>();
 
     private final ClusterSpec spec;
     private final Distribution dist;
@@ -65,6 +66,16 @@ public final class ProcessCluster implements AutoCloseable {
             cluster.end();
             throw e;
         }
+    }
+
+    /**
+     * A cluster of combined nodes {@linkplain ClusterSpec#withFastCoordinators with fast coordinators}, which outlives
+     * the test class: {@link #close} empties it for the next one. For tests that inject no fault.
+     */
+    public static ProcessCluster shared(int nodes) {
+        ProcessCluster cluster = SharedClusters.lease(nodes);
+        open.add(cluster);
+        return cluster;
     }
 
     /** Formats the nodes without starting them. */
@@ -250,10 +261,22 @@ public final class ProcessCluster implements AutoCloseable {
         nodes.forEach(n -> System.out.println(n.logTail()));
     }
 
-    /** Kills every node, and fails if any logged a blocked event loop or a buffer leak. */
+    /** Kills every node unless the cluster can be shared, and fails if any logged a blocked event loop or a buffer leak. */
     @Override
     public void close() {
-        end();
+        if (!SharedClusters.reset(this)) {
+            end();
+        }
+        try {
+            checkLogs();
+        } catch (AssertionError e) {
+            end();
+            throw e;
+        }
+        open.remove(this);
+    }
+
+    private void checkLogs() {
         List<String> blocked = nodes.stream()
                 .flatMap(n -> BlockedLoops.in(n.logFile()).stream())
                 .toList();
