@@ -48,7 +48,7 @@ final class ConnectIT {
     private static final Pattern RUNNING_TASK =
             Pattern.compile("\"tasks\":\\[\\{[^}]*\"state\":\"RUNNING\"[^}]*\"worker_id\":\"127.0.0.1:(\\d+)\"");
 
-    private final ProcessCluster cluster = ProcessCluster.start(ClusterSpec.combined("connect", 3).withFastCoordinators());
+    private final ProcessCluster cluster = ProcessCluster.start(ClusterSpec.combined("connect", 3));
 
     @AfterAll
     void stop() {

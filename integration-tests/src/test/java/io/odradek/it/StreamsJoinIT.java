@@ -49,9 +49,10 @@ final class StreamsJoinIT {
     private static final int CUSTOMERS = 40;
     private static final String HOLDS_STANDBY = "copies paid";
 
-    private final ProcessCluster cluster = ProcessCluster.start(ClusterSpec.combined("streams-join", 3).withFastCoordinators()
+    private final ProcessCluster cluster = ProcessCluster.start(ClusterSpec.combined("streams-join", 3)
             .with("group.streams.session.timeout.ms", "6000")
             .with("group.streams.heartbeat.interval.ms", "1000")
+            .with("group.streams.initial.rebalance.delay.ms", "0")
             .with("group.streams.num.standby.replicas", "1"));
 
     @AfterEach

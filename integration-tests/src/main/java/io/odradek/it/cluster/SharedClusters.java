@@ -4,9 +4,12 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ConfigEntry;
@@ -20,18 +23,25 @@ import org.apache.kafka.common.quota.ClientQuotaFilter;
  * The clusters that this JVM's test classes use in turn, one of each size. Between two classes a
  * cluster's topics, groups and quotas are deleted, so their names cannot collide; one that has lost a
  * node or has another broker configuration is replaced. The {@link Reaper} ends the clusters
- * with the JVM. Confined to the test's thread.
+ * with the JVM. Thread-safe, by the class's monitor.
  */
 final class SharedClusters {
+    /** Three idle nodes use 4 % of a core, so after some minutes they have cost more than a new start. */
+    private static final Duration IDLE_LIMIT = Duration.ofMinutes(2);
+
     private static final Duration RESET_DEADLINE = Duration.ofSeconds(30);
     private static final Map<Integer, ProcessCluster> clusters = new HashMap<>();
 
     /** By cluster id. A new cluster already has a dynamic min.insync.replicas. */
     private static final Map<String, Set<ConfigEntry>> initialConfigs = new HashMap<>();
 
+    /** How often the cluster of each size was leased. */
+    private static final Map<Integer, Integer> leases = new HashMap<>();
+
     private SharedClusters() {}
 
-    static ProcessCluster lease(int nodes) {
+    static synchronized ProcessCluster lease(int nodes) {
+        leases.merge(nodes, 1, Integer::sum);
         ProcessCluster cluster = clusters.get(nodes);
         // One that is still open belonged to a class whose setup failed.
         if (cluster != null && (ProcessCluster.allOpen().contains(cluster) || !allAlive(cluster))) {
@@ -48,13 +58,14 @@ final class SharedClusters {
     }
 
     /** Prepares a cluster for the next class. Returns false if it is not shared, or must be replaced. */
-    static boolean reset(ProcessCluster cluster) {
+    static synchronized boolean reset(ProcessCluster cluster) {
         if (!clusters.containsValue(cluster) || !allAlive(cluster)) {
             return false;
         }
         try {
             cluster.awaitWhole();
             deleteContents(cluster.admin());
+            endWhenIdle(cluster);
             return dynamicConfig(cluster).equals(initialConfigs.get(cluster.clusterId()));
         } catch (ExecutionException | AssertionError e) {
             System.out.println("Failed to reset the shared cluster; replacing it: " + e);
@@ -63,6 +74,19 @@ final class SharedClusters {
             Thread.currentThread().interrupt();
             return false;
         }
+    }
+
+    private static void endWhenIdle(ProcessCluster cluster) {
+        int nodes = cluster.nodes().size();
+        Integer lastLease = leases.get(nodes);
+        CompletableFuture.delayedExecutor(IDLE_LIMIT.toMillis(), TimeUnit.MILLISECONDS)
+                .execute(() -> {
+                    synchronized (SharedClusters.class) {
+                        if (Objects.equals(lastLease, leases.get(nodes))) {
+                            cluster.end();
+                        }
+                    }
+                });
     }
 
     private static boolean allAlive(ProcessCluster cluster) {

@@ -63,7 +63,7 @@ final class TransferSteps {
     }
 
     static Command.Result step(String verb, ProcessCluster from, NodeProcess node, String... more) {
-        return Command.tool(
+        return Command.script(
                         Distribution.underTest(),
                         "kafka-storage.sh",
                         arguments(verb, from, node, more).toArray(String[]::new))
@@ -119,7 +119,7 @@ final class TransferSteps {
                                 "--same-offsets"),
                         Stream.of(more))
                 .toArray(String[]::new);
-        System.out.println(Command.tool(Distribution.underTest(), "kafka-verify-mirror.sh", line)
+        System.out.println(Command.script(Distribution.underTest(), "kafka-verify-mirror.sh", line)
                 .within(TIMEOUT)
                 .run()
                 .ok());
