@@ -94,10 +94,7 @@ final class BootstrapControllerIT {
                     .createTopics(List.of(new NewTopic("wool", Map.of(0, List.of(kept)))))
                     .all()
                     .get();
-            fails(
-                    "cluster",
-                    "cluster-id -C " + cluster.node(kept).config().kafkaAddress(),
-                    "is a broker's");
+            fails("cluster", "cluster-id -C " + cluster.node(kept).config().kafkaAddress(), "is a broker's");
             cluster.node(gone).kill();
             var move = Optional.of(new NewPartitionReassignment(List.of(gone)));
             cluster.admin()
@@ -126,9 +123,7 @@ final class BootstrapControllerIT {
         Await.until(
                 "the second controller observes",
                 TIMEOUT,
-                () -> run("metadata-quorum", "$C describe --replication")
-                        .out()
-                        .contains(added.directoryId()));
+                () -> run("metadata-quorum", "$C describe --replication").out().contains(added.directoryId()));
         succeeds(
                 "metadata-quorum",
                 "$C --command-config " + added.config().file() + " add-controller",
@@ -144,23 +139,15 @@ final class BootstrapControllerIT {
     private void configs(int active, int standby, int broker) {
         succeeds("configs", "$C --alter --topic wool --add-config retention.ms=77000", "Completed");
         printsAsApaches(
-                "configs",
-                "ConfigCommand",
-                "$C --alter --broker " + broker + " --add-config log.retention.ms=88000");
+                "configs", "ConfigCommand", "$C --alter --broker " + broker + " --add-config log.retention.ms=88000");
         succeeds("configs", "$C --describe --topic wool", "retention.ms=77000");
         succeeds("configs", "$C --describe --topic silk", "doesn't exist");
-        succeeds(
-                "configs",
-                "$C --alter --group g --add-config consumer.session.timeout.ms=50000",
-                "Completed");
+        succeeds("configs", "$C --alter --group g --add-config consumer.session.timeout.ms=50000", "Completed");
         succeeds("configs", "$C --describe --group g", "consumer.session.timeout.ms=50000");
         succeeds("configs", "$C --alter --broker-defaults --add-config max.connections=999", "Completed");
         succeeds("configs", "$C --describe --broker-defaults", "max.connections=999");
         succeeds("configs", "$C --describe --all --broker " + standby, " node.id=" + standby + " ");
-        succeeds(
-                "configs",
-                "$C --alter --broker-logger " + standby + " --add-config audit=ERROR",
-                "Completed");
+        succeeds("configs", "$C --alter --broker-logger " + standby + " --add-config audit=ERROR", "Completed");
         succeeds("configs", "$C --describe --broker-logger " + standby, " audit=ERROR");
         succeeds("configs", "$C --describe --broker-logger " + active, " audit=INFO");
         String store = "$C --alter --broker " + broker + " --%s-config listener.name.plaintext.ssl.keystore.location";

@@ -65,7 +65,8 @@ final class OldProtocolsIT {
             print('round trip of 300 records')
             """;
 
-    private final ProcessCluster cluster = ProcessCluster.start(ClusterSpec.combined("old-protocols", 3).withFastCoordinators());
+    private final ProcessCluster cluster =
+            ProcessCluster.start(ClusterSpec.combined("old-protocols", 3).withFastCoordinators());
 
     /** The Java 0.9 consumer looks up a group coordinator even with manually assigned partitions. */
     @BeforeAll

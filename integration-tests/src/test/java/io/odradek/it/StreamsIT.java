@@ -52,7 +52,7 @@ final class StreamsIT {
 
     private static final int LINES = 500;
 
-    private final ProcessCluster cluster = ProcessCluster.start(ClusterSpec.combined("streams", 3).withFastCoordinators());
+    private final ProcessCluster cluster = ProcessCluster.start(ClusterSpec.combined("streams", 3));
 
     @AfterAll
     void stop() {

@@ -134,7 +134,8 @@ final class ToolComparisonIT {
     void ourShareAndStreamsGroupToolsMatchApacheKafkasOutput() throws Exception {
         List<Situation> situations = situations("group-tool-situations.txt");
         List<List<ToolOutput>> outputs = new ArrayList<>();
-        var spec = ClusterSpec.combined("group-tool-words", 1).withFastCoordinators()
+        var spec = ClusterSpec.combined("group-tool-words", 1)
+                .withFastCoordinators()
                 .with("offsets.topic.replication.factor", "1")
                 .with("share.coordinator.state.topic.replication.factor", "1")
                 .with("share.coordinator.state.topic.min.isr", "1");

@@ -47,7 +47,8 @@ final class TransactionsIT {
     private static final int PARTITIONS = 3;
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
-    private final ProcessCluster cluster = ProcessCluster.start(ClusterSpec.combined("transactions", 3).withFastCoordinators());
+    private final ProcessCluster cluster =
+            ProcessCluster.start(ClusterSpec.combined("transactions", 3).withFastCoordinators());
     private final AtomicInteger copied = new AtomicInteger();
 
     @AfterAll

@@ -49,8 +49,8 @@ final class SharedClusters {
             cluster = null;
         }
         if (cluster == null) {
-            cluster = ProcessCluster.start(
-                    ClusterSpec.combined("shared-%d-lane-%d".formatted(nodes, Fork.INDEX), nodes).withFastCoordinators());
+            cluster = ProcessCluster.start(ClusterSpec.combined("shared-%d-lane-%d".formatted(nodes, Fork.INDEX), nodes)
+                    .withFastCoordinators());
             clusters.put(nodes, cluster);
             initialConfigs.put(cluster.clusterId(), dynamicConfig(cluster));
         }
@@ -96,7 +96,8 @@ final class SharedClusters {
     private static void deleteContents(Admin admin) throws ExecutionException, InterruptedException {
         var groups = admin.listGroups().all().get().stream().map(GroupListing::groupId);
         admin.deleteConsumerGroups(groups.toList()).all().get();
-        var quotas = admin.describeClientQuotas(ClientQuotaFilter.all()).entities().get();
+        var quotas =
+                admin.describeClientQuotas(ClientQuotaFilter.all()).entities().get();
         for (var quota : quotas.entrySet()) {
             var removals = quota.getValue().keySet().stream()
                     .map(key -> new ClientQuotaAlteration.Op(key, null))

@@ -67,7 +67,8 @@ final class ToolLoader extends URLClassLoader {
                 throw new UncheckedIOException("cannot read " + entry, e);
             }
         }
-        String client = Admin.class.getProtectionDomain().getCodeSource().getLocation().getPath();
+        String client =
+                Admin.class.getProtectionDomain().getCodeSource().getLocation().getPath();
         sharesClient = classPath.contains(client.substring(client.lastIndexOf('/')));
     }
 
@@ -106,7 +107,8 @@ final class ToolLoader extends URLClassLoader {
                     .noneMatch(entry -> entry instanceof MemberRefEntry member && replacement(member) != null)) {
                 return super.findClass(name);
             }
-            byte[] bytes = classFiles.transformClass(model, ClassTransform.transformingMethodBodies(ToolLoader::redirect));
+            byte[] bytes =
+                    classFiles.transformClass(model, ClassTransform.transformingMethodBodies(ToolLoader::redirect));
             URL source = connection instanceof JarURLConnection jar ? jar.getJarFileURL() : url;
             return defineClass(name, bytes, 0, bytes.length, new CodeSource(source, new CodeSigner[0]));
         } catch (IOException e) {
@@ -120,23 +122,24 @@ final class ToolLoader extends URLClassLoader {
     }
 
     private static void redirect(CodeBuilder code, CodeElement element) {
-        Method method =
-                switch (element) {
-                    case FieldInstruction field -> replacement(field.field());
-                    case InvokeInstruction call -> replacement(call.method());
-                    default -> null;
-                };
+        Method method = switch (element) {
+            case FieldInstruction field -> replacement(field.field());
+            case InvokeInstruction call -> replacement(call.method());
+            default -> null;
+        };
         if (method == null) {
             code.with(element);
         } else {
             var type = MethodType.methodType(method.getReturnType(), method.getParameterTypes());
-            code.invokestatic(TOOL_PROCESS, method.getName(), type.describeConstable().orElseThrow());
+            code.invokestatic(
+                    TOOL_PROCESS, method.getName(), type.describeConstable().orElseThrow());
         }
     }
 
     private static @Nullable Method replacement(MemberRefEntry member) {
         String descriptor = member.type().stringValue();
         String parameters = descriptor.substring(0, descriptor.indexOf(')') + 1);
-        return REPLACEMENTS.get(member.owner().asInternalName() + "." + member.name().stringValue() + parameters);
+        return REPLACEMENTS.get(
+                member.owner().asInternalName() + "." + member.name().stringValue() + parameters);
     }
 }
