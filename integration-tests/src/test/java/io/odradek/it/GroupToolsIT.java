@@ -19,7 +19,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -40,14 +39,14 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(LogTails.class)
 @TestInstance(Lifecycle.PER_CLASS)
 @SideBySide
-// GroupTextTest and GroupDryRunTest check the output, and TutorialCommandsIT runs the tool.
-@Soak
 final class GroupToolsIT {
-    private static final Path JARS = Path.of(System.getProperty("it.kafkaTools", "kafka-tools/target/libs"));
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final int RECORDS = 60;
 
-    private final ProcessCluster cluster = ProcessCluster.start(ClusterSpec.combined("group-tools", 3));
+    private final ProcessCluster cluster = ProcessCluster.start(LongTimeouts.of(ClusterSpec.combined("group-tools", 3))
+            .withFastCoordinators()
+            .with("group.consumer.heartbeat.interval.ms", "300")
+            .with("group.consumer.min.heartbeat.interval.ms", "300"));
     private final Tools ours = new Tools(scripts(cluster.distribution()), cluster.bootstrap());
     private final List<GroupMember> members = new ArrayList<>();
 
@@ -87,6 +86,9 @@ final class GroupToolsIT {
         settings.put("client.id", client);
         settings.put("auto.offset.reset", "earliest");
         settings.put("auto.commit.interval.ms", "200");
+        if (protocol.equals("classic")) {
+            settings.put("heartbeat.interval.ms", "300");
+        }
         return new GroupMember(cluster.client(settings), List.of("wool", "thread"));
     }
 
@@ -239,20 +241,10 @@ final class GroupToolsIT {
                 .toString();
     }
 
-    private record ResultPair(Result theirs, Result ours) {}
-
-    /** Runs both commands concurrently, because most of their time is JVM startup. */
-    private ResultPair runBoth(String... args) {
-        var theirs = CompletableFuture.supplyAsync(() -> apache("consumer.group.ConsumerGroupCommand", args));
-        Result ours = groups(args);
-        return new ResultPair(theirs.join(), ours);
-    }
-
     /** Asserts equal stdout, stderr and exit status, and returns our stdout. */
     private String assertSame(String... args) {
-        ResultPair results = runBoth(args);
-        Result theirs = results.theirs;
-        Result ours = results.ours;
+        Result theirs = apache("consumer.group.ConsumerGroupCommand", args);
+        Result ours = groups(args);
         assertEquals(sorted(theirs.out()), sorted(ours.out()), ours::toString);
         assertEquals(sorted(theirs.err()), sorted(ours.err()), ours::toString);
         assertEquals(theirs.status(), ours.status(), ours::toString);
@@ -261,9 +253,8 @@ final class GroupToolsIT {
 
     /** Compares only stdout and the exit status, because Apache's tool adds a stack trace on stderr. */
     private void assertSameOut(String... args) {
-        ResultPair results = runBoth(args);
-        Result theirs = results.theirs;
-        Result ours = results.ours;
+        Result theirs = apache("consumer.group.ConsumerGroupCommand", args);
+        Result ours = groups(args);
         assertEquals(sorted(theirs.out()), sorted(ours.out()), ours::toString);
         assertEquals(theirs.status(), ours.status(), ours::toString);
     }
@@ -283,7 +274,6 @@ final class GroupToolsIT {
     private Result apache(String tool, String... args) {
         var all = new ArrayList<>(List.of("--bootstrap-server", cluster.bootstrap()));
         all.addAll(List.of(args));
-        return Command.java(List.of(JARS + "/*"), "org.apache.kafka.tools." + tool, all.toArray(String[]::new))
-                .run();
+        return Command.apacheTool(tool, all.toArray(String[]::new)).run();
     }
 }

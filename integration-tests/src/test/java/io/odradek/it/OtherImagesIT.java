@@ -27,8 +27,6 @@ import org.testcontainers.containers.Network;
  * consumer group.
  */
 @SideBySide
-// ImageSettingsTest checks the settings that these variables give, and ComposeIT runs three containers.
-@Soak
 final class OtherImagesIT {
     private static final int NODES = 3;
     private static final Duration TIMEOUT = Duration.ofSeconds(60);

@@ -24,8 +24,6 @@ import org.testcontainers.utility.DockerImageName;
  * script, and waits for its own log line.
  */
 @SideBySide
-// ContainerIT and ImageEntrypointIT start the image in CI.
-@Soak
 final class TestcontainersKafkaIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final String TOPIC = "orders";

@@ -2,7 +2,7 @@ package io.odradek.it.explain;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.odradek.it.Soak;
+import io.odradek.it.SideBySide;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -18,8 +18,7 @@ import org.junit.jupiter.api.Test;
  * {@code -Dexplain.table=FILE} runs all and writes the results to that file; {@code -Dexplain.scenes=a,b} selects some,
  * and is the only way to run {@code large}.
  */
-// The rule tests in tools/operations, such as ClusterRulesTest, check the diagnoses in CI.
-@Soak
+@SideBySide
 final class ExplainIT {
     private static final String QUICK = "healthy,changes,poison,hidden,features,hidden-id,down,tiered,corrupt-object";
 

@@ -5,18 +5,17 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import io.odradek.it.SideBySide;
-import io.odradek.it.Soak;
 import io.odradek.it.cluster.Distribution;
 import io.odradek.it.differential.security.Prober.Access;
 import io.odradek.it.differential.security.Scenario.Listener;
 import io.odradek.it.migrate.ApacheKafka;
+import io.odradek.testing.Seeds;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.apache.kafka.common.utils.Utils;
 import org.junit.jupiter.api.DynamicTest;
@@ -24,12 +23,10 @@ import org.junit.jupiter.api.TestFactory;
 
 /**
  * Odradek starts where Apache Kafka starts, except for the refusals in docs/security.md, and admits the same clients to the same
- * operations. {@code -Dsecurity.seeds=N} runs N seeds from {@code odradek.firstSeed}; {@code -Dsecurity.examples=REGEX} selects
- * examples and mistakes by name. The nodes' files stay in {@code target/clusters/security}.
+ * operations. {@code -Dsecurity.examples=REGEX} selects examples and mistakes by name.
+ * The nodes' files stay in {@code target/clusters/security}.
  */
 @SideBySide
-// SecurityKeysIT, SaslIT, TlsIT and ApiAuthorizationIT check these settings in CI.
-@Soak
 final class SecurityDifferentialIT {
     private final Path work = Path.of(System.getProperty("it.work", "target/clusters"), "security")
             .toAbsolutePath();
@@ -45,11 +42,9 @@ final class SecurityDifferentialIT {
 
     @TestFactory
     Stream<DynamicTest> bothServersAdmitTheSameClients() throws IOException {
-        long firstSeed = Long.getLong("odradek.firstSeed", 1);
         String examples = System.getProperty("security.examples", "bitnami|unsigned-tokens");
         return Stream.concat(
-                        LongStream.range(firstSeed, firstSeed + Integer.getInteger("security.seeds", 2))
-                                .mapToObj(ScenarioGenerator::generate),
+                        Seeds.stream(2).mapToObj(ScenarioGenerator::generate),
                         Stream.concat(Examples.read().stream(), ScenarioGenerator.withMistakes())
                                 .filter(example -> example.name().matches(examples)))
                 .map(scenario -> dynamicTest(scenario.name(), () -> {
@@ -133,8 +128,8 @@ final class SecurityDifferentialIT {
     private String report(Scenario scenario, List<String> differences) {
         String name = scenario.name();
         String replay = name.startsWith("seed-")
-                ? "-Dsecurity.examples= -Dsecurity.seeds=1 -Dodradek.firstSeed=" + name.substring("seed-".length())
-                : "-Dsecurity.seeds=0 -Dsecurity.examples=" + name;
+                ? "-Dsecurity.examples= -Dodradek.seed=" + name.substring("seed-".length())
+                : "-Dsecurity.examples=" + name;
         return "%s\nSettings and logs: %s\nReplay: ./test integration-tests SecurityDifferentialIT %s"
                 .formatted(String.join("\n", differences), work.resolve(name), replay);
     }
