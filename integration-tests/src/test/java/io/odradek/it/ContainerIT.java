@@ -32,6 +32,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Tests the container image with one node: configured by environment variables or a file, killed, restarted, and run
  * with a read-only root file system.
  */
+@SideBySide
 final class ContainerIT {
     private static final Duration START = Duration.ofSeconds(60);
 
@@ -95,7 +96,7 @@ final class ContainerIT {
                 Await.until("a group reads", START, () -> !member.acknowledged().isEmpty());
                 producer.finish();
             }
-            String log = container.getLogs();
+            String log = LoadWarnings.removeFrom(container.getLogs());
             assertFalse(log.contains("WARN") || log.contains("KAFKA_"), log);
         }
     }

@@ -54,6 +54,7 @@ import org.junit.jupiter.api.io.TempDir;
  * client. {@code -Dstrangers=20000} sets the number of connections of each kind.
  */
 @ExtendWith(LogTails.class)
+@SideBySide
 final class MisbehavingClientsIT {
     private static final String TOPIC = "load";
     private static final String BOMB_TOPIC = "packed";

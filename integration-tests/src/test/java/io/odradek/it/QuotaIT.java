@@ -32,14 +32,15 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Clients with a quota of 1 MB/s transfer 15 MB: a burst of 10 MB, and the rest in 5 s. */
+/** Clients with a quota of 100 kB/s transfer 1.5 MB: a burst of 1 MB, and the rest in 5 s or more. */
 @ExtendWith(LogTails.class)
 @TestInstance(Lifecycle.PER_CLASS)
+@SideBySide
 final class QuotaIT {
     private static final String TOPIC = "load";
-    private static final double RATE = 1_000_000;
+    private static final double RATE = 100_000;
     private static final int RECORDS = 1_500;
-    private static final int RECORD_BYTES = 10_000;
+    private static final int RECORD_BYTES = 1_000;
 
     /** Less than 5 s, because the client does not wait out the last throttle time. */
     private static final double SECONDS_MIN = 4;
@@ -98,7 +99,13 @@ final class QuotaIT {
     @Test
     void addressAboveTheConnectionRateIsDisconnected() throws Exception {
         setQuota(ClientQuotaEntity.IP, "127.0.0.1", "connection_creation_rate", 1.0);
-        assertThrows(IOException.class, () -> connect(12));
+        long startNanos = System.nanoTime();
+        assertThrows(IOException.class, () -> {
+            // A burst of 10, and 1 more for each second.
+            for (int accepted = 0; accepted < 12 + (int) secondsSince(startNanos); accepted++) {
+                connect(1);
+            }
+        });
         setQuota(ClientQuotaEntity.IP, "127.0.0.1", "connection_creation_rate", null);
         connect(12);
     }
@@ -138,7 +145,8 @@ final class QuotaIT {
 
         setQuota(ClientQuotaEntity.CLIENT_ID, "reader", "consumer_byte_rate", RATE);
         startNanos = System.nanoTime();
-        var read = TopicReader.readAll(cluster.client(Map.of("client.id", "reader")), TOPIC, 1);
+        var read = TopicReader.readAll(
+                cluster.client(Map.of("client.id", "reader", "max.partition.fetch.bytes", "50000")), TOPIC, 1);
         double reading = secondsSince(startNanos);
         assertEquals(RECORDS + 1, read.getFirst().size());
         System.out.printf("QuotaIT: written in %.1f s, read in %.1f s%n", writing, reading);

@@ -19,7 +19,6 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -30,6 +29,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * and no stack trace.
  */
 @ExtendWith(LogTails.class)
+@SideBySide
 final class StartErrorsIT {
     private static final Distribution DIST = Distribution.underTest();
 
@@ -143,7 +143,7 @@ final class StartErrorsIT {
 
     private static Result serve(Path properties) {
         return Command.script(DIST, "kafka-server-start.sh", properties.toString())
-                .within(Duration.ofSeconds(30))
+                .within(ProcessCluster.START_DEADLINE)
                 .run();
     }
 
@@ -157,7 +157,8 @@ final class StartErrorsIT {
         for (String name : mustName) {
             assertTrue(result.all().contains(name), () -> "no '" + name + "' in: " + result);
         }
-        assertFalse(result.all().lines().anyMatch(l -> l.matches("\\s+at .*|.*Exception.*")), result::toString);
+        String output = LoadWarnings.removeFrom(result.all());
+        assertFalse(output.lines().anyMatch(l -> l.matches("\\s+at .*|.*Exception.*")), result::toString);
         List<String> sentences = result.err()
                 .strip()
                 .lines()

@@ -12,6 +12,7 @@ import io.odradek.config.RefusedKeys;
 import io.odradek.config.ResourceKey;
 import io.odradek.config.SaslKeys;
 import io.odradek.config.TopicKeys;
+import io.odradek.it.SideBySide;
 import io.odradek.wire.offline.OfflineController;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.Test;
  * Checks that every Apache Kafka configuration key is declared with the same definition, or that
  * {@code docs/configuration.md} explains the difference. Starts no node.
  */
+@SideBySide
 final class ConfigDefinitionsIT {
     @AutoClose
     private final ApacheDefinitions apache;

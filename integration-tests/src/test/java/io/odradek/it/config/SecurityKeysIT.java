@@ -12,6 +12,7 @@ import io.odradek.config.ConfigKey;
 import io.odradek.config.RefusedKeys;
 import io.odradek.config.SaslKeys;
 import io.odradek.config.SecurityKeyRules;
+import io.odradek.it.SideBySide;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -28,6 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Checks that every security key of Apache Kafka is either enforced or rejected, with every prefix. Starts no node. */
+@SideBySide
 final class SecurityKeysIT {
     /** Keys that name a class or mention security but do not affect access control. */
     private static final Set<String> NOT_SECURITY = Set.of(

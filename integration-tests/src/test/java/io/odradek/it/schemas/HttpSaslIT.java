@@ -18,6 +18,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.odradek.it.Certificates;
 import io.odradek.it.JwtIssuer;
 import io.odradek.it.LogTails;
+import io.odradek.it.SideBySide;
 import io.odradek.it.cluster.Await;
 import io.odradek.it.cluster.Tools;
 import java.io.IOException;
@@ -60,6 +61,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The schema registry and the REST proxy of a node with SASL_SSL and ACLs. Each test has users of its own. */
 @ExtendWith(LogTails.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@SideBySide
 final class HttpSaslIT {
     private static final String PASSWORD = "pa\"ss\\:${x} wö";
     private static final String PLAIN = "org.apache.kafka.common.security.plain.PlainLoginModule required ";
