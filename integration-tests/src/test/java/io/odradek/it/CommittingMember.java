@@ -24,7 +24,6 @@ public final class CommittingMember implements AutoCloseable {
     private final Thread thread;
     private volatile Set<TopicPartition> assigned = Set.of();
     private volatile boolean stopped;
-    private volatile long gapMs;
     private volatile @Nullable Throwable failure;
 
     public CommittingMember(Map<String, Object> client, String group, String protocol, String topic) {
@@ -41,7 +40,6 @@ public final class CommittingMember implements AutoCloseable {
     private void run(Map<String, Object> config, String topic) {
         try (var consumer = new KafkaConsumer<String, String>(config)) {
             consumer.subscribe(List.of(topic));
-            long last = 0;
             while (!stopped) {
                 ConsumerRecords<String, String> records = consumer.poll(Duration.ofMillis(100));
                 assigned = Set.copyOf(consumer.assignment());
@@ -55,30 +53,21 @@ public final class CommittingMember implements AutoCloseable {
                             new TopicPartition(record.topic(), record.partition()),
                             new OffsetAndMetadata(record.offset() + 1));
                 }
-                if (commit(consumer, next)) {
-                    long now = System.nanoTime();
-                    if (last != 0) {
-                        gapMs = Math.max(gapMs, (now - last) / 1_000_000);
-                    }
-                    last = now;
-                }
+                commit(consumer, next);
             }
         } catch (Throwable e) {
             failure = e;
         }
     }
 
-    /**
-     * Returns false if the partitions were reassigned to another member, which continues from the committed offsets.
-     */
-    private boolean commit(KafkaConsumer<String, String> consumer, Map<TopicPartition, OffsetAndMetadata> next) {
+    private void commit(KafkaConsumer<String, String> consumer, Map<TopicPartition, OffsetAndMetadata> next) {
         try {
             consumer.commitSync(next);
         } catch (KafkaException e) {
-            return false;
+            // The partitions were reassigned to another member, which continues from the committed offsets.
+            return;
         }
         next.forEach((partition, to) -> acknowledged.merge(partition, to.offset(), Math::max));
-        return true;
     }
 
     Set<TopicPartition> assigned() {
@@ -92,11 +81,6 @@ public final class CommittingMember implements AutoCloseable {
     /** The highest offset per partition whose commit was acknowledged. */
     public Map<TopicPartition, Long> acknowledged() {
         return acknowledged;
-    }
-
-    /** The longest time between two commits. */
-    long gapMs() {
-        return gapMs;
     }
 
     public @Nullable Throwable failure() {

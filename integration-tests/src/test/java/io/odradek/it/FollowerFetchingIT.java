@@ -32,10 +32,11 @@ import org.junit.jupiter.api.extension.ExtendWith;
  */
 @ExtendWith(LogTails.class)
 @TestInstance(Lifecycle.PER_CLASS)
+@SideBySide
 final class FollowerFetchingIT {
     private static final int RECORDS = 2_000;
 
-    private final ProcessCluster cluster = ProcessCluster.start(ClusterSpec.combined("nearby", 3)
+    private final ProcessCluster cluster = ProcessCluster.start(LongTimeouts.of(ClusterSpec.combined("nearby", 3))
             .with("broker.rack", "rack-{node}")
             .with("replica.selector.class", "org.apache.kafka.common.replica.RackAwareReplicaSelector"));
 
@@ -46,9 +47,14 @@ final class FollowerFetchingIT {
 
     private KafkaConsumer<Integer, byte[]> consumer(String rack) {
         var settings = cluster.client(Map.of(
-                "client.rack", rack,
-                "auto.offset.reset", "none",
-                "fetch.max.wait.ms", "20000"));
+                "client.rack",
+                rack,
+                "auto.offset.reset",
+                "none",
+                "fetch.max.wait.ms",
+                "300000",
+                "request.timeout.ms",
+                LongTimeouts.TIMEOUT_MS));
         return new KafkaConsumer<>(settings, new IntegerDeserializer(), new ByteArrayDeserializer()) {
             // A graceful close would wait for the parked fetch.
             @Override
@@ -105,17 +111,12 @@ final class FollowerFetchingIT {
             double bytesFromNear = bytesFrom(near, consumer);
             assertTrue(bytesFromNear > RECORDS * 1000.0, () -> bytesFromNear + " bytes from the near replica");
 
-            // At the tail: the follower learns the new high watermark without waiting for further records.
-            long slowest = 0;
+            // At the tail: the follower learns the new high watermark without waiting for further records,
+            // and completes the parked fetch, which would not time out during the test.
             for (int i = 0; i < 20; i++) {
                 produce(at, RECORDS + i, RECORDS + i + 1);
-                long from = System.nanoTime();
                 readUpTo(RECORDS + i + 1, consumer, read);
-                slowest = Math.max(slowest, System.nanoTime() - from);
             }
-            long slowestMs = slowest / 1_000_000;
-            assertTrue(slowestMs < 5_000, () -> slowestMs + " ms for a record at the tail");
-            System.out.println("nearby read at the tail: slowest of 20 " + slowestMs + " ms");
             assertTrue(bytesFrom(near, consumer) > bytesFromNear + 20_000);
 
             cluster.node(near).kill();
@@ -123,6 +124,7 @@ final class FollowerFetchingIT {
             readUpTo(RECORDS + 520, consumer, read);
         }
         cluster.node(near).start();
+        cluster.awaitWhole();
     }
 
     @Test

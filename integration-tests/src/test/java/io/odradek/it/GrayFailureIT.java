@@ -22,21 +22,24 @@ import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
+/** {@code LivenessSimulationTest} bounds the time for which a hung disk stalls writes. */
 @ExtendWith(LogTails.class)
+@SideBySide
 final class GrayFailureIT {
-    private static final Duration TIMEOUT = Duration.ofSeconds(25);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private final int port = Ports.free();
 
     @Test
     void aNodeWhoseFsyncHangsGivesUpItsPartitionsAndReportsIt() throws Exception {
-        ClusterSpec spec = ClusterSpec.combined("gray", 3)
+        ClusterSpec spec = LongTimeouts.of(ClusterSpec.combined("gray", 3))
+                .with("broker.slow.fsync.ms", "500")
                 .with("metrics.listener", "127.0.0.{node}:" + port)
-                .withEnvironment("KAFKA_OPTS", "-Dodradek.disk=" + FailingDisk.class.getName())
+                .withEnvironment("KAFKA_OPTS", "-XX:TieredStopAtLevel=1 -Dodradek.disk=" + FailingDisk.class.getName())
                 .withEnvironment("CLASSPATH", classesOf(FailingDisk.class));
         try (var cluster = ProcessCluster.start(spec);
-                var producer =
-                        new KafkaProducer<>(cluster.client(Map.of()), new StringSerializer(), new StringSerializer())) {
+                var producer = new KafkaProducer<>(
+                        cluster.client(LongTimeouts.CLIENT), new StringSerializer(), new StringSerializer())) {
             cluster.createTopic("t", 3, 3, Map.of("min.insync.replicas", "2"));
             writeToAll(producer);
             NodeProcess slowNode = cluster.activeController();

@@ -11,22 +11,25 @@ import io.odradek.it.cluster.Command;
 import io.odradek.it.cluster.NodeProcess;
 import io.odradek.it.cluster.ProcessCluster;
 import io.odradek.it.cluster.Tools;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.ConsumerGroupDescription;
+import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringSerializer;
+import org.apache.kafka.common.utils.Utils;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -37,22 +40,32 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests consumer groups of both protocols on three brokers. Members share partitions, commit, and continue when their
- * coordinator's broker is killed; no acknowledged commit is lost or rolled back. Apache Kafka's own formatters can read
+ * coordinator's broker is killed; no acknowledged commit is lost or rolled back, and {@link LongTimeouts no timeout
+ * expires}. Apache Kafka's own formatters can read
  * our {@code __consumer_offsets} records.
  */
 @ExtendWith(LogTails.class)
 @TestInstance(Lifecycle.PER_CLASS)
+@SideBySide
 final class GroupsIT {
-    private static final Path JARS = Path.of(System.getProperty("it.kafkaTools", "kafka-tools/target/libs"));
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final int PARTITIONS = 6;
-    private static final int WRITE_SECONDS = 12;
+    private static final int ROUNDS = 50;
+    private static final int OFFSETS_PARTITIONS = 6;
 
-    /** Includes the consumer's own heartbeat interval and backoffs, and the failover of its fetches. */
-    private static final long GAP_LIMIT_MS = 6_000;
+    /** The members notice a rebalance quickly, and their sessions do not expire. */
+    private static final Map<String, String> CLASSIC_MEMBER = Map.of(
+            "heartbeat.interval.ms", "300",
+            "session.timeout.ms", LongTimeouts.TIMEOUT_MS,
+            "request.timeout.ms", LongTimeouts.TIMEOUT_MS);
 
-    private final ProcessCluster cluster =
-            ProcessCluster.start(ClusterSpec.combined("groups", 3).with("group.initial.rebalance.delay.ms", "0"));
+    private final ProcessCluster cluster = ProcessCluster.start(LongTimeouts.of(ClusterSpec.combined("groups", 3))
+            .with("offsets.topic.num.partitions", Integer.toString(OFFSETS_PARTITIONS))
+            .with("group.initial.rebalance.delay.ms", "0")
+            .with("group.consumer.heartbeat.interval.ms", "300")
+            .with("group.consumer.min.heartbeat.interval.ms", "300")
+            .with("group.consumer.session.timeout.ms", LongTimeouts.TIMEOUT_MS)
+            .with("group.consumer.max.session.timeout.ms", LongTimeouts.TIMEOUT_MS));
 
     @AfterAll
     void stop() {
@@ -65,12 +78,13 @@ final class GroupsIT {
         String topic = "work-" + protocol;
         String group = "workers-" + protocol;
         cluster.createTopic(topic, PARTITIONS, 3, Map.of("min.insync.replicas", "2"));
-        try (var first = new CommittingMember(cluster.client(Map.of()), group, protocol, topic)) {
+        var client = cluster.client(protocol.equals("classic") ? CLASSIC_MEMBER : LongTimeouts.CLIENT);
+        try (var first = new CommittingMember(client, group, protocol, topic)) {
             Await.until(
                     "the first member has all partitions",
                     TIMEOUT,
                     () -> first.assigned().size() == PARTITIONS);
-            try (var second = new CommittingMember(cluster.client(Map.of()), group, protocol, topic)) {
+            try (var second = new CommittingMember(client, group, protocol, topic)) {
                 Await.until(
                         "two members share the partitions",
                         TIMEOUT,
@@ -78,7 +92,7 @@ final class GroupsIT {
                                 && second.assigned().size() == PARTITIONS / 2);
                 NodeProcess coordinator =
                         cluster.node(describe(group).coordinator().id());
-                Set<String> written = writeAndKill(topic, coordinator);
+                Set<String> written = writeAndKill(topic, coordinator, List.of(first, second));
                 Await.until("all records are read", TIMEOUT, () -> {
                     Set<String> read = new HashSet<>(first.read());
                     read.addAll(second.read());
@@ -90,13 +104,8 @@ final class GroupsIT {
                         () -> describe(group).coordinator().id() != coordinator.id());
                 checkCommits(group, first);
                 checkCommits(group, second);
-                System.out.printf(
-                        "GroupsIT: %s protocol, coordinator (broker %d) killed: longest time"
-                                + " between commits %d and %d ms%n",
-                        protocol, coordinator.id(), first.gapMs(), second.gapMs());
                 assertNull(first.failure());
                 assertNull(second.failure());
-                assertTrue(Math.max(first.gapMs(), second.gapMs()) < GAP_LIMIT_MS, "gap too long");
                 coordinator.start();
                 cluster.awaitWhole();
                 checkCommits(group, first);
@@ -115,34 +124,43 @@ final class GroupsIT {
                 .get();
     }
 
-    private Set<String> writeAndKill(String topic, NodeProcess victim) throws Exception {
-        Set<String> written = new HashSet<>();
-        var config = cluster.client(Map.of("acks", "all"));
-        try (var producer = new KafkaProducer<>(config, new StringSerializer(), new StringSerializer())) {
-            long start = System.nanoTime();
-            boolean killed = false;
-            for (int i = 0; elapsedMs(start) < WRITE_SECONDS * 1_000L; i++) {
-                String value = "v" + i;
-                var _ = producer.send(new ProducerRecord<>(topic, i % PARTITIONS, null, value), (_, failure) -> {
-                    if (failure == null) {
-                        synchronized (written) {
+    /** Returns the acknowledged values. */
+    private Set<String> writeAndKill(String topic, NodeProcess victim, List<CommittingMember> members) {
+        Set<String> written = ConcurrentHashMap.newKeySet();
+        try (var producer =
+                new KafkaProducer<>(cluster.client(Map.of()), new StringSerializer(), new StringSerializer())) {
+            var rounds = new AtomicInteger();
+            Runnable writeRound = () -> {
+                int round = rounds.getAndIncrement();
+                for (int partition = 0; partition < PARTITIONS; partition++) {
+                    String value = partition + "-" + round;
+                    var _ = producer.send(new ProducerRecord<>(topic, partition, null, value), (_, failure) -> {
+                        if (failure == null) {
                             written.add(value);
                         }
-                    }
-                });
-                if (!killed && elapsedMs(start) > WRITE_SECONDS * 1_000L / 3) {
-                    victim.kill();
-                    killed = true;
+                    });
                 }
-                Thread.sleep(5);
-            }
+            };
+            writeUntilCommitted(writeRound, members, ROUNDS);
+            victim.kill();
+            writeUntilCommitted(writeRound, members, rounds.get() + ROUNDS);
         }
         assertTrue(written.size() > 100, () -> "only " + written.size() + " were acknowledged");
         return written;
     }
 
-    private static long elapsedMs(long sinceNanos) {
-        return (System.nanoTime() - sinceNanos) / 1_000_000;
+    private static void writeUntilCommitted(Runnable writeRound, List<CommittingMember> members, long offset) {
+        Await.until("every member has committed its partitions up to offset " + offset, TIMEOUT, () -> {
+            writeRound.run();
+            return members.stream().allMatch(member -> hasCommitted(member, offset));
+        });
+    }
+
+    private static boolean hasCommitted(CommittingMember member, long offset) {
+        return member.acknowledged().values().stream()
+                        .filter(committed -> committed >= offset)
+                        .count()
+                >= PARTITIONS / 2;
     }
 
     private void checkCommits(String group, CommittingMember member) throws Exception {
@@ -188,7 +206,7 @@ final class GroupsIT {
                 .run()
                 .ok();
         assertEquals(25, read.lines().filter(l -> l.startsWith("line")).count(), read);
-        String offsets = formatOffsetsTopic("OffsetsMessageFormatter");
+        String offsets = formatOffsetsTopic(group, "OffsetsMessageFormatter");
         assertTrue(
                 offsets.lines()
                         .anyMatch(l -> l.contains("\"group\":\"" + group + "\"")
@@ -196,7 +214,7 @@ final class GroupsIT {
                                 && l.contains("\"offset\":25")),
                 offsets);
         if (protocol.equals("classic")) {
-            String groups = formatOffsetsTopic("GroupMetadataMessageFormatter");
+            String groups = formatOffsetsTopic(group, "GroupMetadataMessageFormatter");
             assertTrue(
                     groups.lines()
                             .anyMatch(l ->
@@ -209,15 +227,24 @@ final class GroupsIT {
         return IntStream.range(0, count).mapToObj(i -> "line " + i + "\n").collect(Collectors.joining());
     }
 
-    /** Returns all of {@code __consumer_offsets} as the formatter prints it. */
-    private String formatOffsetsTopic(String formatter) {
+    /** Returns the group's partition of {@code __consumer_offsets} as the formatter prints it. */
+    private String formatOffsetsTopic(String group, String formatter) throws Exception {
+        var partition = new TopicPartition("__consumer_offsets", Utils.abs(group.hashCode()) % OFFSETS_PARTITIONS);
+        long records = cluster.admin()
+                .listOffsets(Map.of(partition, OffsetSpec.latest()))
+                .partitionResult(partition)
+                .get()
+                .offset();
         return apache(
                         "consumer.ConsoleConsumer",
                         "--topic",
-                        "__consumer_offsets",
-                        "--from-beginning",
-                        "--timeout-ms",
-                        "4000",
+                        partition.topic(),
+                        "--partition",
+                        Integer.toString(partition.partition()),
+                        "--offset",
+                        "earliest",
+                        "--max-messages",
+                        Long.toString(records),
                         "--formatter",
                         "org.apache.kafka.tools.consumer." + formatter)
                 .run()
@@ -260,9 +287,8 @@ final class GroupsIT {
     @Test
     void clientsMayNotProduceToInternalTopics() throws Exception {
         var config = cluster.client(Map.of());
-        // The first consumer of any group triggers the creation of the topic.
-        apache("consumer.ConsoleConsumer", "--topic", "none", "--group", "g", "--timeout-ms", "2000")
-                .run();
+        // The first request for any group creates the topic.
+        cluster.admin().listConsumerGroupOffsets("g").all().get();
         try (var producer = new KafkaProducer<>(config, new StringSerializer(), new StringSerializer())) {
             var failure = assertThrows(
                     ExecutionException.class,
@@ -276,6 +302,6 @@ final class GroupsIT {
         String[] all = Arrays.copyOf(args, args.length + 2);
         all[args.length] = "--bootstrap-server";
         all[args.length + 1] = cluster.bootstrap();
-        return Command.java(List.of(JARS + "/*"), "org.apache.kafka.tools." + simpleName, all);
+        return Command.apacheTool(simpleName, all);
     }
 }

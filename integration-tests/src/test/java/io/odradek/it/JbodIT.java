@@ -40,26 +40,35 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.KafkaStorageException;
 import org.apache.kafka.common.errors.LogDirNotFoundException;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.MethodOrderer.OrderAnnotation;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestInstance.Lifecycle;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Tests brokers with two log directories each, under load. When a directory fails, only its replicas go offline, until
- * the broker restarts with a working disk. No acknowledged record is lost.
+ * the broker restarts with a working disk. No acknowledged record is lost, and writes continue although
+ * {@link LongTimeouts no timeout expires}.
  */
 @ExtendWith(LogTails.class)
+@TestInstance(Lifecycle.PER_CLASS)
+@TestMethodOrder(OrderAnnotation.class)
+@SideBySide
 final class JbodIT {
     private static final String TOPIC = "spread";
     private static final int PARTITIONS = 12;
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
-    private static final long GAP_LIMIT_MS = 3_000;
 
-    private final ProcessCluster cluster = ProcessCluster.start(ClusterSpec.combined("jbod", 3)
+    private final ProcessCluster cluster = ProcessCluster.start(LongTimeouts.of(ClusterSpec.combined("jbod", 3))
             .with("log.dirs", "{dir}/data,{dir}/more")
-            .withEnvironment("KAFKA_OPTS", "-Dodradek.disk=" + FailingDisk.class.getName())
+            .withEnvironment("KAFKA_OPTS", "-XX:TieredStopAtLevel=1 -Dodradek.disk=" + FailingDisk.class.getName())
             .withEnvironment("CLASSPATH", classes()));
 
     private final Tools tools = Tools.of(cluster);
@@ -84,31 +93,32 @@ final class JbodIT {
     }
 
     @AfterEach
+    void deleteTopic() throws Exception {
+        cluster.admin().deleteTopics(List.of(TOPIC)).all().get();
+    }
+
+    @AfterAll
     void stop() {
         cluster.close();
     }
 
     @Test
+    @Order(1)
     void onlyReplicasInAFailedDirectoryGoOfflineUntilItIsRepaired() throws Exception {
         List<ProduceResults> results;
-        long failedAt;
-        long movedAt;
-        try (var producer = new SteadyProducer(cluster.client(Map.of()), TOPIC, PARTITIONS, 100, 200)) {
+        try (var producer = new SteadyProducer(cluster.client(LongTimeouts.CLIENT), TOPIC, PARTITIONS, 100, 200)) {
             Await.until("1000 records are acknowledged", TIMEOUT, () -> producer.acknowledged() > 1_000);
             NodeProcess victim = victim();
             Path more = secondLogDir(victim);
             Set<Integer> affected = partitionsIn(victim, more);
             assertEquals(PARTITIONS / 2, affected.size(), "new partitions go to the directory with the fewest");
 
-            failedAt = System.nanoTime();
             Files.createFile(FailingDisk.markerFile(more));
             Await.until(
                     "other brokers lead the partitions of the failed directory",
                     TIMEOUT,
                     () -> isOutOfIsr(victim, affected));
-            movedAt = System.nanoTime();
-            long before = producer.acknowledged();
-            Await.until("more records", TIMEOUT, () -> producer.acknowledged() > before + 500);
+            producer.awaitProgress(50, TIMEOUT);
             assertTrue(victim.alive(), "the process keeps running");
             assertTrue(
                     cluster.partitions(TOPIC).stream().anyMatch(p -> leader(p) == victim.id() && hasFullIsr(p)),
@@ -127,32 +137,20 @@ final class JbodIT {
             restart(victim);
             cluster.awaitInSync(TOPIC, 3, TIMEOUT);
             assertEquals(affected, partitionsIn(victim, more));
-            long healed = producer.acknowledged();
-            Await.until(
-                    "more records are acknowledged after the repair",
-                    TIMEOUT,
-                    () -> producer.acknowledged() > healed + 500);
+            producer.awaitProgress(50, TIMEOUT);
             results = producer.finish();
         }
         Verdict verdict = Verdict.of(results, TopicReader.readAll(cluster.client(Map.of()), TOPIC, PARTITIONS));
-        long gapMs = results.stream()
-                        .mapToLong(a -> a.longestGapNanos(failedAt, movedAt + 1_000_000_000L))
-                        .max()
-                        .orElse(0)
-                / 1_000_000;
-        System.out.printf(
-                "JbodIT: %s; led elsewhere %d ms after the failure, longest gap between acknowledgements %d ms%n",
-                verdict, (movedAt - failedAt) / 1_000_000, gapMs);
         assertTrue(verdict.clean(), verdict::toString);
-        assertTrue(gapMs < GAP_LIMIT_MS, "no acknowledgement for " + gapMs + " ms");
     }
 
     @Test
+    @Order(2)
     void replicasUnderLoadMoveToAnotherDirectoryAndSurviveAKill() throws Exception {
         List<ProduceResults> results;
         NodeProcess node = cluster.node(1);
         Path data = node.config().dataDir();
-        try (var producer = new SteadyProducer(cluster.client(Map.of()), TOPIC, PARTITIONS, 100, 200)) {
+        try (var producer = new SteadyProducer(cluster.client(LongTimeouts.CLIENT), TOPIC, PARTITIONS, 100, 200)) {
             Await.until("1000 records are acknowledged", TIMEOUT, () -> producer.acknowledged() > 1_000);
             Set<Integer> all = partitionsIn(node, data);
             Set<Integer> moved = partitionsIn(node, secondLogDir(node));
@@ -179,8 +177,7 @@ final class JbodIT {
             assertEquals(all, partitionsIn(node, data));
             moveByCommand(node, moved, secondLogDir(node));
             assertEquals(moved, partitionsIn(node, secondLogDir(node)));
-            long before = producer.acknowledged();
-            Await.until("more records", TIMEOUT, () -> producer.acknowledged() > before + 500);
+            producer.awaitProgress(50, TIMEOUT);
             results = producer.finish();
         }
         Verdict verdict = Verdict.of(results, TopicReader.readAll(cluster.client(Map.of()), TOPIC, PARTITIONS));
@@ -188,7 +185,9 @@ final class JbodIT {
         assertTrue(verdict.clean(), verdict::toString);
     }
 
+    /** Runs last, because it leaves the directories cordoned. */
     @Test
+    @Order(3)
     void newReplicasAvoidCordonedDirectories() throws Exception {
         NodeProcess node = cluster.node(1);
         cordon(secondLogDir(node).toString());

@@ -18,6 +18,7 @@ import io.odradek.it.oracle.TopicReader;
 import io.odradek.it.oracle.Verdict;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -25,6 +26,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -46,19 +48,20 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * Tests other ways to lose a node than kill -9: a controlled shutdown, a frozen process, and too few in-sync replicas.
+ * {@code ClientPauseTest} bounds the pauses that the first two cause.
  */
 @ExtendWith(LogTails.class)
 @TestInstance(Lifecycle.PER_CLASS)
+@SideBySide
 final class NodeLossIT {
-    private static final Duration REJOIN_TIMEOUT = Duration.ofSeconds(30);
-
-    /** Well below the 9 s session timeout: a broker is fenced early while most other brokers still send heartbeats. */
-    private static final Duration FAILOVER_TIMEOUT = Duration.ofSeconds(7);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     /** The exit status after SIGTERM of a JVM that ran its shutdown hooks: 128 + 15. */
     private static final int TERMINATED = 143;
 
-    private final ProcessCluster cluster = ProcessCluster.start(ClusterSpec.combined("node-loss", 3));
+    /** Only the suspect timeout expires: a frozen broker is fenced early while the others still send heartbeats. */
+    private final ProcessCluster cluster = ProcessCluster.start(
+            LongTimeouts.of(ClusterSpec.combined("node-loss", 3)).with("broker.suspect.timeout.ms", "1500"));
 
     @BeforeEach
     void startStoppedNodes() {
@@ -74,25 +77,20 @@ final class NodeLossIT {
     @Test
     void controlledShutdownMovesLeadershipBeforeTheProcessExits() throws Exception {
         cluster.createTopic("clean", 3, 3, Map.of("min.insync.replicas", "2"));
-        try (var producer = new SteadyProducer(cluster.client(Map.of()), "clean", 3, 200, 100)) {
-            awaitProgress(producer);
+        try (var producer = new SteadyProducer(cluster.client(LongTimeouts.CLIENT), "clean", 3, 200, 100)) {
+            producer.awaitProgress(200, TIMEOUT);
             NodeProcess leader = cluster.leader(new TopicPartition("clean", 0));
-            long stopped = System.nanoTime();
-            int status = leader.stop(Duration.ofSeconds(30));
-            long gone = System.nanoTime();
-            assertEquals(TERMINATED, status, leader::logTail);
+            assertEquals(TERMINATED, leader.stop(TIMEOUT), leader::logTail);
             assertTrue(
                     cluster.leaders("clean").values().stream().noneMatch(l -> l == leader.id()),
                     "a stopped node is still listed as a leader");
-            awaitProgress(producer);
-            List<ProduceResults> results = producer.finish();
-            long gapMs = longestGapMs(results, stopped, gone);
-            System.out.printf(
-                    "clean stop of a leader took %d ms; longest gap between acknowledgements %d ms%n",
-                    (gone - stopped) / 1_000_000, gapMs);
-            assertNoLoss("clean", results);
+            producer.awaitProgress(200, TIMEOUT);
+            assertNoLoss("clean", producer.finish());
             if (Distribution.underTest().isOdradek()) {
-                assertTrue(gapMs < 1_000, "leadership did not move before the node exited");
+                // The node has logged the change itself, so it was still running.
+                var moved = Pattern.compile(
+                        "Changed the leader of clean-0 from " + leader.id() + " to \\d.*; cause: controlled-shutdown");
+                assertTrue(moved.matcher(Files.readString(leader.logFile())).find(), leader::logTail);
             }
         }
     }
@@ -115,7 +113,7 @@ final class NodeLossIT {
         // The client learns of the new leader while it still has requests in flight to the frozen one.
         Map<String, Object> client = cluster.client(Map.of("metadata.max.age.ms", "500"));
         try (var producer = new SteadyProducer(client, topic, 3, 200, 100)) {
-            awaitProgress(producer);
+            producer.awaitProgress(200, TIMEOUT);
             NodeProcess leader = cluster.brokers().stream()
                     .filter(which)
                     .filter(n -> cluster.leaders(topic).containsValue(n.id()))
@@ -125,25 +123,22 @@ final class NodeLossIT {
                     .filter(n -> n != leader)
                     .findFirst()
                     .orElseThrow();
-            long replacedMs;
-            long frozen = System.nanoTime();
             leader.pause();
             // Query a running node directly: an admin client might pick the frozen one and block.
             try (var awake = new RawConnection(other.config().kafkaPort())) {
                 Await.until(
                         "another node leads",
-                        FAILOVER_TIMEOUT,
+                        TIMEOUT,
                         () -> !leaders(awake, topic).contains(leader.id()));
-                replacedMs = (System.nanoTime() - frozen) / 1_000_000;
-                awaitProgress(producer);
+                // The partition with requests in flight to the frozen node may wait for the client's timeout.
+                long before = producer.acknowledged();
+                Await.until("400 more acknowledgements", TIMEOUT, () -> producer.acknowledged() >= before + 400);
             } finally {
                 leader.resume();
             }
-            cluster.awaitInSync(topic, 3, REJOIN_TIMEOUT);
-            awaitProgress(producer);
-            List<ProduceResults> results = producer.finish();
-            System.out.printf("frozen leader replaced after %d ms%n", replacedMs);
-            assertNoLoss(topic, results);
+            cluster.awaitInSync(topic, 3, TIMEOUT);
+            producer.awaitProgress(200, TIMEOUT);
+            assertNoLoss(topic, producer.finish());
         }
     }
 
@@ -177,17 +172,17 @@ final class NodeLossIT {
         // Disable retries, so that the first error is final and no timeout hides it.
         var settings = Map.of("retries", "0", "enable.idempotence", "false");
         try (var producer = new KafkaProducer<>(cluster.client(settings), bytes, bytes)) {
-            Await.until("the new leader accepts records", REJOIN_TIMEOUT, () -> isAccepted(producer, 0));
+            Await.until("the new leader accepts records", TIMEOUT, () -> isAccepted(producer, 0));
             follower.kill();
-            cluster.awaitInSync("strict", 2, REJOIN_TIMEOUT);
+            cluster.awaitInSync("strict", 2, TIMEOUT);
             // The leader may learn of the smaller ISR slightly later, and has then already appended the record.
             int rejected = IntStream.range(1, 100)
                     .filter(i -> isRejectedBeforeAppend(producer, i))
                     .findFirst()
                     .orElseThrow();
             follower.start();
-            cluster.awaitInSync("strict", 3, REJOIN_TIMEOUT);
-            Await.until("records are accepted again", REJOIN_TIMEOUT, () -> isAccepted(producer, 101));
+            cluster.awaitInSync("strict", 3, TIMEOUT);
+            Await.until("records are accepted again", TIMEOUT, () -> isAccepted(producer, 101));
 
             var found = new HashSet<Integer>();
             TopicReader.readAll(cluster.client(Map.of()), "strict", 1)
@@ -221,20 +216,6 @@ final class NodeLossIT {
 
     private static ProducerRecord<byte[], byte[]> numbered(int i) {
         return new ProducerRecord<>("strict", 0, null, new byte[] {(byte) i});
-    }
-
-    private static void awaitProgress(SteadyProducer producer) {
-        long before = producer.acknowledged();
-        Await.until(
-                "2000 more acknowledgements", Duration.ofSeconds(30), () -> producer.acknowledged() >= before + 2_000);
-    }
-
-    private static long longestGapMs(List<ProduceResults> results, long from, long to) {
-        return results.stream()
-                        .mapToLong(a -> a.longestGapNanos(from, to))
-                        .max()
-                        .orElse(0)
-                / 1_000_000;
     }
 
     private void assertNoLoss(String topic, List<ProduceResults> results) {

@@ -18,9 +18,7 @@ import io.odradek.it.cluster.Tools;
 import io.odradek.it.oracle.SteadyMetadataWriter;
 import java.net.InetAddress;
 import java.net.Socket;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,6 +44,7 @@ import org.apache.kafka.common.errors.InvalidRequestException;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Tests the dynamic controller quorum (KIP-853) as an operator uses it. It grows and shrinks under load, with our
@@ -53,21 +52,24 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * until its members' host names resolve.
  */
 @ExtendWith(LogTails.class)
+@SideBySide
 final class QuorumIT {
-    private static final Path APACHE_TOOLS = Path.of(System.getProperty("it.kafkaTools", "kafka-tools/target/libs"));
-    private static final Duration TIMEOUT = Duration.ofSeconds(20);
-    private static final int KILLS = 10;
-    private static final long MEDIAN_LIMIT_MS = 500;
-    private static final long UNRESOLVED_MS = Long.getLong("quorum.nameless.ms", 8_000);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
+    private static final int KILLS = 3;
+
+    /** After a reset connection, followers wait for at most a twentieth of this. */
+    private static final Duration ELECTION_TIMEOUT = Duration.ofSeconds(30);
+
+    /** With a cache of failed lookups or a growing backoff, a node would make far fewer within {@link #TIMEOUT}. */
+    private static final int FAILED_LOOKUPS = 20;
 
     @Test
     void aQuorumOfOneGrowsToThreeAndShrinksToOneWhileTopicsAreCreated() throws Exception {
-        var spec = ClusterSpec.combined("quorum-grows", 3).with(ClusterSpec.Quorum.STANDALONE);
-        try (var cluster = ProcessCluster.start(spec)) {
-            Admin admin = cluster.admin();
+        var spec = LongTimeouts.of(ClusterSpec.combined("quorum-grows", 3)).with(ClusterSpec.Quorum.STANDALONE);
+        try (var cluster = ProcessCluster.start(spec);
+                Admin admin = Admin.create(cluster.client(LongTimeouts.CLIENT))) {
             assertEquals(Set.of(1), voters(admin).keySet());
             awaitObservers(admin, Set.of(2, 3));
-            long from = System.nanoTime();
             try (var creator = creator(admin)) {
                 Await.until("the first topic", TIMEOUT, () -> creator.count() > 0);
                 NodeProcess second = cluster.node(2);
@@ -112,17 +114,12 @@ final class QuorumIT {
                 assertEquals(1, lastOne.status(), lastOne::toString);
 
                 creator.finish();
-                long to = System.nanoTime();
                 assertEquals(List.of(), creator.failures());
                 assertEquals(
                         IntStream.range(0, creator.count())
                                 .mapToObj(i -> "t-" + i)
                                 .collect(Collectors.toSet()),
                         admin.listTopics().names().get());
-                System.out.printf(
-                        "quorum of 1 to 3 to 1: %d topics created, one a second, none failed; longest"
-                                + " time between two %d ms%n",
-                        creator.count(), creator.longestGapMs(from, to));
             }
             // Stop the only bootstrap controller. The other nodes have discovered the remaining ones.
             NodeProcess former = cluster.node(1);
@@ -151,41 +148,33 @@ final class QuorumIT {
         assertInstanceOf(expected, failure.getCause());
     }
 
+    /** {@code ClientPauseTest} bounds the pause, with the default election timeout. */
     @Test
-    void metadataIsWrittenAgainWithinHalfASecondOfALeadersDeath() throws Exception {
-        var spec = ClusterSpec.separate("quorum-kills", 1, 3).with(ClusterSpec.Quorum.INITIAL);
-        try (var cluster = ProcessCluster.start(spec)) {
-            Admin admin = cluster.admin();
+    void metadataIsWrittenAgainAfterALeadersDeathWithoutAnElectionTimeout() throws Exception {
+        var spec = LongTimeouts.of(ClusterSpec.separate("quorum-kills", 1, 3))
+                .with("controller.quorum.election.timeout.ms", Long.toString(ELECTION_TIMEOUT.toMillis()))
+                .with(ClusterSpec.Quorum.INITIAL);
+        try (var cluster = ProcessCluster.start(spec);
+                Admin admin = Admin.create(cluster.client(LongTimeouts.CLIENT))) {
             cluster.createTopic("written", 1, 1, Map.of());
-            var gaps = new ArrayList<Long>();
             try (var writer = writer(admin, "written")) {
                 for (int i = 0; i < KILLS; i++) {
                     awaitCaughtUp(admin, 3);
                     NodeProcess leader = cluster.node(leader(admin));
                     int before = writer.count();
                     Await.until("writes", TIMEOUT, () -> writer.count() > before + 20);
-                    long killed = System.nanoTime();
                     leader.kill();
                     int after = writer.count();
-                    Await.until("writes succeed again", TIMEOUT, () -> writer.count() > after + 20);
-                    gaps.add(writer.longestGapMs(killed, System.nanoTime()));
+                    Await.until(
+                            "writes succeed before the election timeout",
+                            ELECTION_TIMEOUT.dividedBy(2),
+                            () -> writer.count() > after + 1);
                     leader.start();
                 }
                 assertEquals(List.of(), writer.failures());
             }
             controllerThatLostItsDiskRejoinsWithANewDirectoryId(cluster);
-            long median = median(gaps);
-            System.out.printf(
-                    "active controller killed %d times: longest metadata-write gap of each %s ms," + " median %d ms%n",
-                    KILLS, gaps, median);
-            assertTrue(median < MEDIAN_LIMIT_MS, "median of " + gaps);
         }
-    }
-
-    private static long median(List<Long> values) {
-        List<Long> sorted = values.stream().sorted().toList();
-        int half = sorted.size() / 2;
-        return (sorted.get(half - 1) + sorted.get(half)) / 2;
     }
 
     private static void controllerThatLostItsDiskRejoinsWithANewDirectoryId(ProcessCluster cluster) throws Exception {
@@ -219,42 +208,26 @@ final class QuorumIT {
     }
 
     @Test
-    void quorumFormsAsSoonAsItsHostNamesResolve() throws Exception {
-        Path hosts = Files.createDirectories(Path.of("target/clusters")).resolve("quorum-hosts");
-        Files.writeString(hosts, "127.0.0.1 localhost\n");
-        var spec = ClusterSpec.separate("quorum-names", 1, 3)
-                .with(ClusterSpec.Quorum.NAMED)
-                .withEnvironment("KAFKA_OPTS", "-Djdk.net.hosts.file=" + hosts.toAbsolutePath());
+    void quorumFormsAsSoonAsItsHostNamesResolve(@TempDir Path directory) throws Exception {
+        var dns = new FileDns(directory);
+        dns.set(0, Map.of("*", ""));
+        var spec = dns.installIn(ClusterSpec.separate("quorum-names", 1, 3).with(ClusterSpec.Quorum.NAMED));
         try (var cluster = ProcessCluster.formatted(spec, Distribution.underTest())) {
             cluster.nodes().forEach(NodeProcess::start);
             cluster.nodes().forEach(QuorumIT::awaitListening);
-            long unresolvedSince = System.nanoTime();
-            Await.until(
-                    "the period without DNS entries has passed",
-                    Duration.ofMillis(UNRESOLVED_MS + 1_000),
-                    () -> System.nanoTime() - unresolvedSince > UNRESOLVED_MS * 1_000_000);
+            for (NodeProcess node : cluster.nodes()) {
+                String peer = NodeConfig.controllerName(node.id() == 101 ? 102 : 101);
+                Await.until(
+                        "node " + node.id() + " keeps looking up " + peer,
+                        TIMEOUT,
+                        () -> FileDns.lookups(node, peer) >= FAILED_LOOKUPS);
+            }
             assertTrue(cluster.nodes().stream().allMatch(NodeProcess::alive));
-            var names = new StringBuilder("127.0.0.1 localhost\n");
-            cluster.nodes()
-                    .forEach(n -> names.append("127.0.0.1 ")
-                            .append(NodeConfig.controllerName(n.id()))
-                            .append('\n'));
-            Path prepared = hosts.resolveSibling("quorum-hosts.new");
-            Files.writeString(prepared, names);
-            long resolvableAt = System.nanoTime();
-            Files.move(prepared, hosts, StandardCopyOption.ATOMIC_MOVE);
-            try (Admin admin = Admin.create(cluster.client(Map.of("request.timeout.ms", "1000")))) {
+            dns.set(0, Map.of("*", "127.0.0.1"));
+            try (Admin admin = Admin.create(cluster.client(Map.of()))) {
                 Await.until("an active controller", TIMEOUT, () -> leader(admin) > 100);
-                long formed = (System.nanoTime() - resolvableAt) / 1_000_000;
-                admin.createTopics(List.of(new NewTopic("named", 1, (short) 1)))
-                        .all()
-                        .get();
-                long created = (System.nanoTime() - resolvableAt) / 1_000_000;
-                System.out.printf(
-                        "host names resolved after %d ms: quorum known to a client %d ms later, a topic"
-                                + " created %d ms later%n",
-                        UNRESOLVED_MS, formed, created);
-                assertTrue(formed < 5_000, "formed after " + formed + " ms");
+                cluster.awaitWhole();
+                cluster.createTopic("named", 1, 1, Map.of());
                 assertRejected(
                         UnsupportedVersionException.class,
                         admin.removeRaftVoter(101, Uuid.randomUuid()).all());
@@ -360,10 +333,7 @@ final class QuorumIT {
     private static Command.Result runApacheTool(ProcessCluster cluster, List<String> options, String... verb) {
         var args = new ArrayList<>(List.of("--bootstrap-server", cluster.bootstrap()));
         args.addAll(List.of(line(options, verb)));
-        return Command.java(
-                        List.of(APACHE_TOOLS + "/*"),
-                        "org.apache.kafka.tools.MetadataQuorumCommand",
-                        args.toArray(String[]::new))
+        return Command.apacheTool("MetadataQuorumCommand", args.toArray(String[]::new))
                 .run();
     }
 

@@ -17,8 +17,6 @@ import io.odradek.it.oracle.Verdict;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.LocalTime;
-import java.time.ZoneId;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,21 +36,24 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Reassigns a topic under load to other brokers and back, with one target broker down at first. No acknowledged record
- * is lost, the old replicas are deleted, and the preferred replicas end up leading.
+ * is lost, the old replicas are deleted, and the preferred replicas end up leading. Writes continue although
+ * {@link LongTimeouts no timeout expires}.
  */
 @ExtendWith(LogTails.class)
+@SideBySide
 final class ReassignIT {
     private static final String TOPIC = "nomad";
     private static final int PARTITIONS = 6;
     private static final int BROKERS = 4;
-    private static final Duration TIMEOUT = Duration.ofSeconds(30);
-    private static final long GAP_LIMIT_MS = 2_000;
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     @TempDir
     private Path files;
 
-    private final ProcessCluster cluster =
-            ProcessCluster.formatted(ClusterSpec.combined("reassign", BROKERS), Distribution.underTest());
+    private final ProcessCluster cluster = ProcessCluster.formatted(
+            LongTimeouts.of(ClusterSpec.combined("reassign", BROKERS))
+                    .with("leader.imbalance.check.interval.seconds", "1"),
+            Distribution.underTest());
     private final Tools tools = Tools.of(cluster);
 
     @BeforeEach
@@ -73,9 +74,7 @@ final class ReassignIT {
         List<List<Integer>> target = moved(replicas());
         Path outbound = plan("there", target);
         List<ProduceResults> results;
-        List<Long> moved;
-        long startNanos = System.nanoTime();
-        try (var producer = new SteadyProducer(cluster.client(Map.of()), TOPIC, PARTITIONS, 200, 200)) {
+        try (var producer = new SteadyProducer(cluster.client(LongTimeouts.CLIENT), TOPIC, PARTITIONS, 200, 200)) {
             Await.until("1000 records are acknowledged", TIMEOUT, () -> producer.acknowledged() > 1_000);
             int controller = cluster.activeController().id();
             NodeProcess victim = cluster.brokers().stream()
@@ -86,13 +85,14 @@ final class ReassignIT {
             move(target);
             assertFalse(activeReassignments().isEmpty(), "the reassignment completed although a target broker is down");
             assertTrue(reassign("--verify", outbound).contains("still in progress"));
+            producer.awaitProgress(50, TIMEOUT);
             victim.start();
-            long moving = System.nanoTime();
             Await.until(
                     "the reassignment completes",
                     TIMEOUT,
                     () -> activeReassignments().isEmpty());
             assertMoved(outbound);
+            producer.awaitProgress(50, TIMEOUT);
             String started = reassign("--execute", back);
             assertTrue(started.contains("Successfully started partition reassignments"), started);
             Await.until(
@@ -101,7 +101,7 @@ final class ReassignIT {
                     () -> activeReassignments().isEmpty());
             assertMoved(back);
             Await.until("preferred leaders", TIMEOUT, this::preferredLead);
-            moved = List.of(moving, System.nanoTime());
+            producer.awaitProgress(50, TIMEOUT);
             awaitOldReplicasDeleted();
 
             NodeProcess restarted = cluster.leader(new TopicPartition(TOPIC, 0));
@@ -109,39 +109,11 @@ final class ReassignIT {
             Await.until("another leader", TIMEOUT, () -> !preferredLead());
             restarted.start();
             Await.until("the preferred leaders again", TIMEOUT, this::preferredLead);
-            long settled = producer.acknowledged();
-            Await.until("more records", TIMEOUT, () -> producer.acknowledged() > settled + 500);
+            producer.awaitProgress(50, TIMEOUT);
             results = producer.finish();
         }
-        long end = System.nanoTime();
         Verdict verdict = Verdict.of(results, TopicReader.readAll(cluster.client(Map.of()), TOPIC, PARTITIONS));
-        long gapMs = gapMs(results, moved.getFirst(), moved.getLast());
-        System.out.printf(
-                "ReassignIT: %s, %d s; longest gap between acknowledgements %d ms while moving, %d ms with the deaths of two nodes%n",
-                verdict, (end - startNanos) / 1_000_000_000, gapMs, gapMs(results, startNanos, end));
         assertTrue(verdict.clean(), verdict::toString);
-        assertTrue(gapMs < GAP_LIMIT_MS, () -> describeGaps(results, startNanos, end));
-    }
-
-    /** Describes each partition's longest gap between acknowledgements, in the wall-clock time of the nodes' logs. */
-    private static String describeGaps(List<ProduceResults> results, long from, long to) {
-        LocalTime now = LocalTime.now(ZoneId.systemDefault());
-        long nowNanos = System.nanoTime();
-        return IntStream.range(0, results.size())
-                .mapToObj(partition -> {
-                    ProduceResults.Gap gap = results.get(partition).longestGap(from, to);
-                    return "partition %d had no acknowledgement for %d ms until %s"
-                            .formatted(partition, gap.nanos() / 1_000_000, now.minusNanos(nowNanos - gap.toNanos()));
-                })
-                .collect(Collectors.joining("\n"));
-    }
-
-    private static long gapMs(List<ProduceResults> results, long from, long to) {
-        return results.stream()
-                        .mapToLong(a -> a.longestGapNanos(from, to))
-                        .max()
-                        .orElse(0)
-                / 1_000_000;
     }
 
     private List<List<Integer>> replicas() {

@@ -23,10 +23,12 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** Tests a cluster of controller-only and broker-only nodes. */
 @ExtendWith(LogTails.class)
 @TestInstance(Lifecycle.PER_CLASS)
+@SideBySide
 final class SeparateRolesIT {
-    private static final Duration TIMEOUT = Duration.ofSeconds(20);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
-    private final ProcessCluster cluster = ProcessCluster.start(ClusterSpec.separate("separate", 2, 3));
+    private final ProcessCluster cluster =
+            ProcessCluster.start(LongTimeouts.of(ClusterSpec.separate("separate", 2, 3)));
 
     @AfterAll
     void stop() {
@@ -36,31 +38,28 @@ final class SeparateRolesIT {
     @Test
     void writersDoNotNoticeThatTheActiveControllerDies() throws Exception {
         cluster.createTopic("before", 2, 2, Map.of());
-        try (var producer = new SteadyProducer(cluster.client(Map.of()), "before", 2, 200, 100)) {
-            Await.until("1000 acknowledgements", TIMEOUT, () -> producer.acknowledged() > 1_000);
+        try (var producer = new SteadyProducer(cluster.client(LongTimeouts.CLIENT), "before", 2, 200, 100)) {
+            producer.awaitProgress(100, TIMEOUT);
             NodeProcess controller = cluster.activeController();
             assertTrue(controller.id() > 100, "a broker leads the metadata quorum");
-            long lost = System.nanoTime();
-            controller.kill();
+            // While a second controller is frozen, none can be elected.
+            NodeProcess standby = cluster.node(controller.id() == 101 ? 102 : 101);
+            standby.pause();
+            try {
+                controller.kill();
+                producer.awaitProgress(400, TIMEOUT);
+            } finally {
+                standby.resume();
+            }
             cluster.createTopic("after", 2, 2, Map.of());
-            long done = System.nanoTime();
             controller.start();
             Await.until(
                     "the restarted controller follows the log",
                     TIMEOUT,
                     () -> cluster.admin().describeMetadataQuorum().quorumInfo().get().voters().stream()
                             .allMatch(v -> v.lastCaughtUpTimestamp().orElse(-1) > 0));
+            producer.awaitProgress(100, TIMEOUT);
             var results = producer.finish();
-            long gapMs = results.stream()
-                            .mapToLong(a -> a.longestGapNanos(lost, done))
-                            .max()
-                            .orElse(0)
-                    / 1_000_000;
-            System.out.printf(
-                    "active controller killed: next topic created and led after %d ms; longest gap"
-                            + " between acknowledgements %d ms%n",
-                    (done - lost) / 1_000_000, gapMs);
-            assertTrue(gapMs < 2_000, "writers waited " + gapMs + " ms for a controller");
             var verdict = Verdict.of(results, TopicReader.readAll(cluster.client(Map.of()), "before", 2));
             assertTrue(verdict.clean(), verdict::toString);
         }

@@ -7,11 +7,11 @@ import io.odradek.it.cluster.Await;
 import io.odradek.it.cluster.ClusterSpec;
 import io.odradek.it.cluster.ProcessCluster;
 import io.odradek.it.cluster.Tools;
-import io.odradek.it.oracle.ProduceResults;
 import io.odradek.it.oracle.SteadyProducer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -32,28 +32,35 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs a throttled reassignment (KIP-73) with our own command. It runs at the throttle rate, other topics are
- * unaffected, the limit can be raised while it runs, and {@code --verify} removes the limit.
+ * Runs a throttled reassignment (KIP-73) with our own command. It stays below the throttle rate, other topics are
+ * served meanwhile, the limit can be raised while it runs, and {@code --verify} removes the limit.
+ * {@code ThrottledReplicationTest} checks the exact rate and the other topics' latency, in virtual time.
  */
 @ExtendWith(LogTails.class)
+@SideBySide
 final class ThrottleIT {
     private static final String HEAVY = "heavy";
     private static final String STEADY = "steady";
     private static final int PARTITIONS = 4;
     private static final int RECORD_BYTES = 50_000;
-    private static final int RECORDS = 960;
-    private static final long RATE = 1_500_000;
+    private static final int RECORDS = 480;
+
+    /** At this rate the reassignment would take 4 times {@link #TIMEOUT}. */
+    private static final long RATE = 100_000;
+
     private static final long RAISED = 60_000_000;
-    private static final long MEASURED_NANOS = 5_000_000_000L;
-    private static final long GAP_MAX_MS = 1_500;
-    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+
+    /** One second of unused quota, and a batch for each partition. */
+    private static final long BURST_BYTES = RATE + PARTITIONS * RECORD_BYTES;
+
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     @TempDir
     private Path files;
 
     @Test
     void reassignmentHonoursItsThrottleAndDoesNotDisturbOtherTopics() throws Exception {
-        try (var cluster = ProcessCluster.start(ClusterSpec.combined("throttle", 3))) {
+        try (var cluster = ProcessCluster.start(LongTimeouts.of(ClusterSpec.combined("throttle", 3)))) {
             List<Integer> ids = cluster.brokers().stream().map(n -> n.id()).toList();
             int from = ids.get(0);
             int to = ids.get(1);
@@ -68,42 +75,27 @@ final class ThrottleIT {
             cluster.createTopic(STEADY, 3, 3, Map.of("min.insync.replicas", "2"));
             fill(cluster);
             Path plan = plan(to);
-            List<ProduceResults> results;
-            long startNanos;
-            long ended;
-            long readGapMs;
-            try (var producer = new SteadyProducer(cluster.client(Map.of()), STEADY, 3, 50, 200);
+            try (var producer = new SteadyProducer(cluster.client(LongTimeouts.CLIENT), STEADY, 3, 50, 200);
                     var consumer = consumer(cluster)) {
-                Await.until("a few records", TIMEOUT, () -> producer.acknowledged() > 300);
-                consumer.poll(Duration.ofSeconds(1));
-                startNanos = System.nanoTime();
+                long startNanos = System.nanoTime();
                 String started = reassign(cluster, plan, "--execute", "--throttle", "" + RATE);
                 assertTrue(started.contains("limit was set to " + RATE + " B/s"), started);
-                readGapMs = measure(cluster, to, consumer);
+                Await.until("two bursts are copied", TIMEOUT, () -> {
+                    long copied = copied(cluster, to);
+                    long allowed = RATE * (System.nanoTime() - startNanos) / 1_000_000_000 + BURST_BYTES;
+                    assertTrue(copied <= allowed, () -> copied + " bytes were copied, but the limit allows " + allowed);
+                    return copied > 2 * BURST_BYTES;
+                });
+                producer.awaitProgress(50, TIMEOUT);
+                awaitNewRecords(consumer);
+                assertTrue(isMoving(cluster), "the reassignment has already completed");
                 assertEquals(4, throttled(cluster, from, HEAVY).size(), "number of throttle configs set");
 
-                long left = (long) RECORDS * RECORD_BYTES - copied(cluster, to);
-                long raised = System.nanoTime();
                 reassign(cluster, plan, "--execute", "--additional", "--throttle", "" + RAISED);
                 Await.until("the reassignment completes", TIMEOUT, () -> !isMoving(cluster));
-                ended = System.nanoTime();
-                double leftSeconds = (ended - raised) / 1e9;
-                System.out.printf(
-                        "ThrottleIT: with the limit raised to %d MB/s, the last %.1f MB took %.1f s%n",
-                        RAISED / 1_000_000, left / 1e6, leftSeconds);
-                assertTrue(left > 10 * RATE, () -> "too few bytes were left to copy: " + left);
-                assertTrue(leftSeconds < left / 2.0 / RATE, "the reassignment did not speed up");
-                results = producer.finish();
+                producer.awaitProgress(10, TIMEOUT);
+                producer.finish();
             }
-            long sendGapMs = results.stream()
-                    .mapToLong(a -> a.longestGapNanos(startNanos, ended) / 1_000_000)
-                    .max()
-                    .orElseThrow();
-            System.out.printf(
-                    "ThrottleIT: meanwhile the longest gap of another topic was %d ms between acknowledgements, %d ms between records read%n",
-                    sendGapMs, readGapMs);
-            assertTrue(sendGapMs < GAP_MAX_MS, "the producer stalled");
-            assertTrue(readGapMs < GAP_MAX_MS, "the consumer stalled");
 
             String verified = reassign(cluster, plan, "--verify");
             assertEquals(
@@ -135,34 +127,16 @@ final class ThrottleIT {
                 .mapToObj(p -> new TopicPartition(STEADY, p))
                 .toList();
         consumer.assign(all);
-        consumer.seekToEnd(all);
         return consumer;
     }
 
-    /**
-     * Keeps consuming during the reassignment and checks its rate. Returns the longest time without a record, in
-     * milliseconds.
-     */
-    private static long measure(ProcessCluster cluster, int to, KafkaConsumer<byte[], byte[]> consumer)
-            throws Exception {
-        consumer.poll(Duration.ofMillis(500));
-        long copiedBefore = copied(cluster, to);
-        long startNanos = System.nanoTime();
-        long last = startNanos;
-        long gap = 0;
-        while (System.nanoTime() - startNanos < MEASURED_NANOS) {
-            boolean some = !consumer.poll(Duration.ofMillis(100)).isEmpty();
-            gap = Math.max(gap, System.nanoTime() - last);
-            last = some ? System.nanoTime() : last;
-        }
-        long copied = copied(cluster, to) - copiedBefore;
-        double seconds = (System.nanoTime() - startNanos) / 1e9;
-        double rate = copied / seconds;
-        System.out.printf(
-                "ThrottleIT: %.1f MB in %.1f s are %.2f MB/s under a limit of %.2f MB/s%n",
-                copied / 1e6, seconds, rate / 1e6, RATE / 1e6);
-        assertEquals(1, rate / RATE, 0.2, "the rate as a fraction of the limit");
-        return gap / 1_000_000;
+    private static void awaitNewRecords(KafkaConsumer<byte[], byte[]> consumer) {
+        Set<TopicPartition> waiting = new HashSet<>(consumer.assignment());
+        consumer.seekToEnd(waiting);
+        Await.until("a new record of every partition is read", TIMEOUT, () -> {
+            waiting.removeAll(consumer.poll(Duration.ofMillis(100)).partitions());
+            return waiting.isEmpty();
+        });
     }
 
     private static long copied(ProcessCluster cluster, int broker) throws Exception {

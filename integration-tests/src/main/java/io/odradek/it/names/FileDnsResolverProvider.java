@@ -11,19 +11,27 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Replaces a node's DNS resolver. At each lookup it rereads the file named by {@code -Dit.names}. Each line has the
+ * Replaces a node's DNS resolver. During each lookup it rereads the file named by {@code -Dit.names}. Each line has the
  * lookup delay in milliseconds, a host name ({@code *} for all unlisted names), and its addresses; a name without
  * addresses does not exist.
  */
 public final class FileDnsResolverProvider extends InetAddressResolverProvider {
+    /** Printed, with the host name, when a lookup starts. */
+    public static final String LOOKUP_LINE = "Test resolver: looking up ";
+
+    private static final long POLL_MS = 50;
 
     @Override
     public InetAddressResolver get(Configuration configuration) {
         return new InetAddressResolver() {
             @Override
             public Stream<InetAddress> lookupByName(String host, LookupPolicy policy) throws UnknownHostException {
+                System.out.println(LOOKUP_LINE + host);
                 String[] line = line(host);
-                pause(Long.parseLong(line[0]));
+                for (long waitedMs = 0; waitedMs < Long.parseLong(line[0]); waitedMs += POLL_MS) {
+                    pause(POLL_MS);
+                    line = line(host);
+                }
                 if (line.length < 3) {
                     throw new UnknownHostException(host + ": listed without an address");
                 }

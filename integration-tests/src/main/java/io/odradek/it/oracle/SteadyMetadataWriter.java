@@ -4,16 +4,17 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Repeats a metadata write at a fixed interval, and records when each write completed and which failed. A write starts
+ * Repeats a metadata write at a fixed interval, and counts the completed writes and records the failed ones. A write starts
  * at its scheduled time, or as soon as the previous one completes. Thread-safe.
  */
 public final class SteadyMetadataWriter implements AutoCloseable {
     private final Write write;
     private final long intervalNanos;
-    private final List<Long> completionTimes = Collections.synchronizedList(new ArrayList<>());
+    private final AtomicInteger completed = new AtomicInteger();
     private final List<String> failures = Collections.synchronizedList(new ArrayList<>());
     private final Thread thread;
     private volatile boolean stopped;
@@ -34,7 +35,7 @@ public final class SteadyMetadataWriter implements AutoCloseable {
         for (int number = 0; !stopped; number++) {
             try {
                 write.run(number);
-                completionTimes.add(System.nanoTime());
+                completed.incrementAndGet();
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
                 return;
@@ -49,24 +50,11 @@ public final class SteadyMetadataWriter implements AutoCloseable {
     }
 
     public int count() {
-        return completionTimes.size();
+        return completed.get();
     }
 
     public List<String> failures() {
         return List.copyOf(failures);
-    }
-
-    /** The longest time without a completed write between {@code from} and {@code to}, in milliseconds. */
-    public long longestGapMs(long from, long to) {
-        long longest = 0;
-        long last = from;
-        for (long at : List.copyOf(completionTimes)) {
-            if (at > from && at <= to) {
-                longest = Math.max(longest, at - last);
-                last = at;
-            }
-        }
-        return TimeUnit.NANOSECONDS.toMillis(Math.max(longest, to - last));
     }
 
     @Override

@@ -1,11 +1,14 @@
 package io.odradek.it.oracle;
 
+import io.odradek.it.cluster.Await;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -20,6 +23,9 @@ import org.jspecify.annotations.Nullable;
  * then may the results be read.
  */
 public final class SteadyProducer implements AutoCloseable {
+    /** The client's default delivery timeout. It also ends a failed test whose producer has a longer one. */
+    private static final Duration CLOSE_TIMEOUT = Duration.ofMinutes(2);
+
     private final KafkaProducer<byte[], byte[]> producer;
     private final String topic;
     private final List<ProduceResults> results;
@@ -27,6 +33,8 @@ public final class SteadyProducer implements AutoCloseable {
     private final int valueSize;
     private final Thread sender;
     private final AtomicLong acknowledged = new AtomicLong();
+    private final AtomicIntegerArray lastAcknowledged;
+    private volatile int nextNumber;
     private volatile boolean stopping;
     private volatile @Nullable RuntimeException failure;
 
@@ -41,6 +49,7 @@ public final class SteadyProducer implements AutoCloseable {
         this.producer = new KafkaProducer<>(all, new ByteArraySerializer(), new ByteArraySerializer());
         this.topic = topic;
         this.results = Stream.generate(ProduceResults::new).limit(partitions).toList();
+        this.lastAcknowledged = new AtomicIntegerArray(partitions);
         this.intervalNanos = Duration.ofSeconds(1).toNanos() / roundsPerSecond;
         this.valueSize = valueSize;
         this.sender = Thread.ofPlatform().name("steady-producer").start(this::send);
@@ -50,6 +59,7 @@ public final class SteadyProducer implements AutoCloseable {
         try {
             long due = System.nanoTime();
             for (int number = 0; !stopping; number++) {
+                nextNumber = number + 1;
                 for (int partition = 0; partition < results.size(); partition++) {
                     send(partition, number);
                 }
@@ -69,6 +79,7 @@ public final class SteadyProducer implements AutoCloseable {
             if (error == null) {
                 partitionResults.acknowledged(number, metadata.offset(), System.nanoTime());
                 acknowledged.incrementAndGet();
+                lastAcknowledged.set(partition, number);
             } else if (!(error instanceof RetriableException)) {
                 partitionResults.rejected(number);
             }
@@ -79,6 +90,15 @@ public final class SteadyProducer implements AutoCloseable {
     /** How many records are acknowledged so far. */
     public long acknowledged() {
         return acknowledged.get();
+    }
+
+    /** Waits until every partition has acknowledged {@code records} records that were sent after this call. */
+    public void awaitProgress(int records, Duration deadline) {
+        int last = nextNumber + records - 1;
+        Await.until(
+                "every partition of " + topic + " acknowledges " + records + " new records",
+                deadline,
+                () -> IntStream.range(0, results.size()).allMatch(p -> lastAcknowledged.get(p) >= last));
     }
 
     /** Stops sending, waits for every response, and returns the results, one entry per partition. */
@@ -99,6 +119,6 @@ public final class SteadyProducer implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        producer.close();
+        producer.close(CLOSE_TIMEOUT);
     }
 }
