@@ -1,9 +1,8 @@
 package io.odradek.it.released;
 
-import static org.junit.jupiter.api.Assumptions.abort;
-
 import io.odradek.it.cluster.Command;
 import io.odradek.it.cluster.Distribution;
+import io.odradek.testing.Prerequisite;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
@@ -17,15 +16,12 @@ final class Releases {
 
     private Releases() {}
 
-    /** Builds the release unless that was done before. Skips the test if it cannot be built. */
+    /** Builds the release unless that was done before. The test has it as a {@link Prerequisite}. */
     static Distribution distribution(String commit) {
         var built = Command.of(HOME.resolve("distribution").toAbsolutePath().toString(), commit)
                 .within(Duration.ofMinutes(15))
                 .run();
-        if (built.status() == CANNOT_BUILD) {
-            System.out.println("\n*** SKIPPED: " + built.err() + " ***\n");
-            abort(built.err());
-        }
+        Prerequisite.require(built.status() != CANNOT_BUILD, built.err());
         return new Distribution(Path.of(built.ok().strip()));
     }
 
