@@ -6,9 +6,8 @@ maven() (
     # shellcheck source=/dev/null
     . "${BASH_SOURCE[0]%/*}/src/bin/odradek-env.sh"
     java=$(find_java javac) || exit 1
-    export JAVA_HOME=${java%/bin/java}
     # The last two options silence JDK 25's warnings about Maven's own libraries.
-    export MAVEN_OPTS="${MAVEN_OPTS:--XX:+UseParallelGC -Xms512m} --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow"
+    options="${MAVEN_OPTS:--XX:+UseParallelGC -Xms512m} --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow"
     # Four threads even on two cores: the modules that only download overlap with those that compile.
-    exec mvn -B -T 4 "$@"
+    exec env JAVA_HOME="${java%/bin/java}" MAVEN_OPTS="$options" mvn -B -T 4 "$@"
 )

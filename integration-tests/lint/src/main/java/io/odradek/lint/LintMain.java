@@ -48,14 +48,18 @@ public final class LintMain {
         for (Path pom : files) {
             Path classPath = pom.resolveSibling("target/test-class-path");
             if (pom.endsWith("pom.xml") && Files.exists(classPath)) {
-                List<Path> own = sources.stream()
-                        .filter(file -> file.startsWith(pom.resolveSibling("src/main/java"))
-                                || file.startsWith(pom.resolveSibling("src/test/java")))
-                        .toList();
-                // Generated classes come from target/classes.
-                String classes = pom.resolveSibling("target/classes") + File.pathSeparator;
-                problems.addAll(StaticAnalysis.check(own, classes + Files.readString(classPath)));
-                System.out.println("Analyzed " + own.size() + " files of " + pom.getParent());
+                String classes =
+                        pom.resolveSibling("target/classes") + File.pathSeparator + Files.readString(classPath);
+                for (String name : List.of("src/main/java", "src/test/java")) {
+                    Path directory = pom.resolveSibling(name);
+                    List<Path> own = sources.stream()
+                            .filter(file -> file.startsWith(directory))
+                            .toList();
+                    if (!own.isEmpty()) {
+                        problems.addAll(StaticAnalysis.check(own, classes));
+                        System.out.println("Analyzed " + own.size() + " files in " + directory);
+                    }
+                }
                 modules++;
             }
         }

@@ -38,7 +38,7 @@ final class ClientPauseTest {
     private static final List<SimPartition> PARTITIONS =
             IntStream.range(0, 4).mapToObj(p -> new SimPartition("t", p)).toList();
 
-    private enum Victim {
+    enum Victim {
         ACTIVE_CONTROLLER,
         OTHER_NODE;
 
@@ -190,7 +190,7 @@ final class ClientPauseTest {
         return PARTITIONS.stream().anyMatch(at -> cluster.partition(at).leader() == host.id());
     }
 
-    private static boolean isActiveController(SimHost host) {
+    static boolean isActiveController(SimHost host) {
         ControllerCore controller = host.controller();
         return controller != null && controller.active();
     }

@@ -2,7 +2,6 @@ package io.odradek.sim;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.odradek.controller.ControllerCore;
 import io.odradek.sim.check.ReplicaInspector;
 import io.odradek.sim.node.BugHooks;
 import io.odradek.sim.node.SimHost;
@@ -59,7 +58,7 @@ final class FailoverTimeTest {
 
     private SimHost activeController() {
         return cluster.hosts.stream()
-                .filter(host -> host.controller() instanceof ControllerCore controller && controller.active())
+                .filter(ClientPauseTest::isActiveController)
                 .findFirst()
                 .orElseThrow();
     }

@@ -26,7 +26,7 @@ import org.apache.kafka.common.errors.TopicExistsException;
  * signals and Apache Kafka's AdminClient. Confined to the test's thread.
  */
 public final class ProcessCluster implements AutoCloseable {
-    public static final Duration START_DEADLINE = Duration.ofSeconds(120);
+    public static final Duration START_DEADLINE = Duration.ofMinutes(2);
 
     /** Short timeouts, so that one request to a frozen node does not use up the caller's whole deadline. */
     private static final Map<String, String> ADMIN_SETTINGS =
