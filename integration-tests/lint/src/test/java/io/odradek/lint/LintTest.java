@@ -17,7 +17,7 @@ final class LintTest {
     void nullAwayErrorsAndErrorProneWarningsAreFindings(@TempDir Path directory) throws IOException {
         assertEquals("[]", analyze(directory, "String name() { return \"a\"; }"));
         assertTrue(analyze(directory, "String name() { return null; }").contains("[NullAway]"));
-        assertTrue(analyze(directory, "private void unused() {}").contains("[UnusedMethod]"));
+        assertTrue(analyze(directory, "private int idle;").contains("[UnusedVariable]"));
     }
 
     @Test
