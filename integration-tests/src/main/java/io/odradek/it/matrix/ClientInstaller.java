@@ -18,7 +18,7 @@ import java.util.concurrent.Executors;
  */
 final class ClientInstaller {
     /** Long, because CI compiles the clients at idle priority. */
-    private static final Duration DEADLINE = Duration.ofMinutes(60);
+    private static final Duration DEADLINE = Duration.ofHours(2);
 
     /** Two clients compile librdkafka, which would take twice as long in sequence. */
     private static final int PARALLEL_INSTALLS = 2;
