@@ -338,7 +338,8 @@ public final class ControllerNode implements AutoCloseable {
         });
         await(stopped, "closing the metadata log");
         if (peers != null) {
-            var _ = peers.loops.shutdownGracefully(0, 1, TimeUnit.SECONDS);
+            // Without a quiet period, a loop that is running a task now would end without closing its connections.
+            var _ = peers.loops.shutdownGracefully(100, 1_000, TimeUnit.MILLISECONDS);
         }
         network.shutdownNow();
         disk.shutdown();
