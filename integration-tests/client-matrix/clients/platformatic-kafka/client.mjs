@@ -84,6 +84,9 @@ async function consume () {
       stream.on('data', m => console.log(`read ${m.partition} ${m.offset} ${m.value}`))
       // A commit that a rebalance overtook ends the stream: the program joins again.
       stream.on('error', broken)
+      // After the coordinator has moved, every commit fails, and only this event says so.
+      const rejoin = broken
+      stream.on('autocommit', error => error && rejoin(error))
       await Promise.race([end, failure])
       await stream.close()
       await consumer.close()
