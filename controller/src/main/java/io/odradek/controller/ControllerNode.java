@@ -338,8 +338,7 @@ public final class ControllerNode implements AutoCloseable {
         });
         await(stopped, "closing the metadata log");
         if (peers != null) {
-            // Without a quiet period, a loop that is running a task now would end without closing its connections.
-            var _ = peers.loops.shutdownGracefully(100, 1_000, TimeUnit.MILLISECONDS);
+            var _ = peers.loops.shutdownGracefully(0, 1, TimeUnit.SECONDS);
         }
         network.shutdownNow();
         disk.shutdown();
