@@ -2,6 +2,7 @@ package io.odradek.testing.queue;
 
 import java.nio.file.Path;
 import java.util.Locale;
+import java.util.Optional;
 
 /** A unit of work of the queue. */
 sealed interface Job {
@@ -33,6 +34,14 @@ sealed interface Job {
      * @param tags a JUnit tag expression
      */
     record TestClass(Suite group, String className, String methods, String tags, Sharing sharing) implements Job {
+        /** This class with the methods of a {@code CLASS[#METHOD]} pattern, unless the pattern names another class. */
+        Optional<TestClass> chosenBy(String pattern) {
+            String[] parts = pattern.split("#", 2);
+            return className.matches("(.*\\.)?" + parts[0].replace("*", "[^.]*"))
+                    ? Optional.of(new TestClass(group, className, parts.length > 1 ? parts[1] : "*", tags, sharing))
+                    : Optional.empty();
+        }
+
         @Override
         public String name() {
             return group.module() + " " + className.substring(className.lastIndexOf('.') + 1);

@@ -24,18 +24,21 @@ final class Lane {
     private final boolean spare;
     private final List<String> properties;
     private final Duration limit;
+    private final CompletableFuture<?> hasCpu;
     private @Nullable WorkerProcess worker;
 
     /**
      * @param id {@code INDEX/COUNT}; jobs find it in ODRADEK_TEST_LANE, and derive their ports from it
      * @param properties the -D options of the workers
      * @param limit the time after which a job is killed
+     * @param hasCpu completes when other lanes can no longer starve this one; a job's time counts from then
      */
-    Lane(String id, boolean spare, List<String> properties, Duration limit) {
+    Lane(String id, boolean spare, List<String> properties, Duration limit, CompletableFuture<?> hasCpu) {
         this.id = id;
         this.spare = spare;
         this.properties = properties;
         this.limit = limit;
+        this.hasCpu = hasCpu;
     }
 
     void drain(JobQueue queue, Report report) throws IOException, InterruptedException {
@@ -59,11 +62,9 @@ final class Lane {
         Process process = launcher(List.of("bash", "-c", step.command()))
                 .redirectOutput(step.log().toFile())
                 .start();
-        if (!process.waitFor(limit.toSeconds(), TimeUnit.SECONDS)) {
-            kill(process.toHandle());
-            return killed(step);
-        }
-        return Outcome.of(process.exitValue() == 0);
+        var killer = killAtTheLimit(process);
+        int status = process.waitFor();
+        return killer.cancel(false) ? Outcome.of(status == 0) : killed(step);
     }
 
     private Outcome run(Job.TestClass test) throws IOException, InterruptedException {
@@ -71,8 +72,7 @@ final class Lane {
             worker = new WorkerProcess(test.group(), launcher(java(test.group())));
         }
         Process process = worker.process();
-        var deadline = CompletableFuture.delayedExecutor(limit.toSeconds(), TimeUnit.SECONDS);
-        var killer = CompletableFuture.runAsync(() -> kill(process.toHandle()), deadline);
+        var killer = killAtTheLimit(process);
         Optional<Outcome> outcome = worker.run(test);
         boolean inTime = killer.cancel(false);
         if (outcome.isPresent()) {
@@ -80,6 +80,16 @@ final class Lane {
         }
         closeWorker();
         return inTime ? failed(test, "the JVM exited with status " + process.waitFor()) : killed(test);
+    }
+
+    /** The result completes before the process is killed, and cancelling it spares the process. */
+    private CompletableFuture<?> killAtTheLimit(Process process) {
+        var expired = new CompletableFuture<Boolean>();
+        var _ = hasCpu.thenRun(() -> {
+            var _ = expired.completeOnTimeout(true, limit.toSeconds(), TimeUnit.SECONDS);
+        });
+        var _ = expired.thenRun(() -> kill(process.toHandle()));
+        return expired;
     }
 
     private Outcome killed(Job job) throws IOException {

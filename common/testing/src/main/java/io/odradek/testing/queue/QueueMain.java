@@ -6,9 +6,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorCompletionService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * Runs the queue in the repository's root, after Maven has built the modules. {@code ./test} passes these arguments:
@@ -17,7 +19,7 @@ import java.util.concurrent.Executors;
  *   <li>{@code --all}, {@code --module=DIRECTORY} and {@code --changed=FILE}, a list of files, choose modules;
  *   <li>{@code --class=CLASS[#METHOD]} chooses among their classes;
  *   <li>{@code --step=SHARING:NAME:COMMAND} adds a {@link Job.Step};
- *   <li>{@code --limit=SECONDS} kills a job, other than a spare one, that takes longer;
+ *   <li>{@code --limit=SECONDS} kills a job that takes longer; a spare job's time counts from the end of the others;
  *   <li>{@code -DNAME=VALUE} is a system property of the tests; {@code it.tags} also chooses the cluster tests.
  * </ul>
  */
@@ -47,18 +49,24 @@ public final class QueueMain {
         int foreground = CORES + 1;
         var lanes = new ExecutorCompletionService<Lane>(
                 Executors.newThreadPerTaskExecutor(Thread.ofPlatform().daemon().factory()));
+        var foregroundLeft = new AtomicInteger(foreground);
+        var foregroundEnded = new CompletableFuture<Boolean>();
         for (int index = 0; index < foreground + CORES; index++) {
             boolean spare = index >= foreground;
-            var lane = new Lane(index + "/" + foreground, spare, properties, spare ? NO_LIMIT : limit);
+            var hasCpu = spare ? foregroundEnded : CompletableFuture.completedFuture(true);
+            var lane = new Lane(index + "/" + foreground, spare, properties, limit, hasCpu);
             var _ = lanes.submit(() -> {
                 lane.drain(queue, report);
+                if (!spare && foregroundLeft.decrementAndGet() == 0) {
+                    foregroundEnded.complete(true);
+                }
                 return lane;
             });
         }
         for (int ended = 0; ended < foreground + CORES; ended++) {
             lanes.take().get();
         }
-        System.exit(report.summarize(Duration.ofNanos(System.nanoTime() - began)));
+        System.exit(report.summarize(Duration.ofNanos(System.nanoTime() - began), values(options, "--class=")));
     }
 
     private static List<Job> jobs(List<String> options) throws IOException {

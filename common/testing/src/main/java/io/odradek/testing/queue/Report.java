@@ -51,8 +51,12 @@ final class Report {
         }
     }
 
-    /** Prints the closing lines, and returns the exit status: 1 if a test failed, and 2 if none ran. */
-    synchronized int summarize(Duration time) {
+    /**
+     * Prints the closing lines, and returns the exit status: 1 if a test failed, and 2 if none ran.
+     *
+     * @param named {@code CLASS[#METHOD]} patterns; the status is also 2 if one of them chose no test
+     */
+    synchronized int summarize(Duration time, List<String> named) {
         List<Entry> classes = entries.stream()
                 .filter(entry -> entry.job() instanceof Job.TestClass)
                 .sorted(Comparator.comparing(Entry::time).reversed())
@@ -79,11 +83,18 @@ final class Report {
         out.printf(
                 "Tests run: %d, Failures: %d, Errors: 0, Skipped: %d, in %s%n",
                 passed + failed + skipped, failed, skipped, seconds(time));
+        List<String> unmatched = named.stream().filter(pattern -> !ran(pattern)).toList();
+        unmatched.forEach(pattern -> out.println("No test matches " + pattern + "."));
         if (entries.isEmpty()) {
             out.println("No test ran.");
-            return 2;
         }
-        return failed > 0 ? 1 : 0;
+        return entries.isEmpty() || !unmatched.isEmpty() ? 2 : failed > 0 ? 1 : 0;
+    }
+
+    private boolean ran(String pattern) {
+        return entries.stream()
+                .anyMatch(entry -> entry.job() instanceof Job.TestClass test
+                        && test.chosenBy(pattern).filter(test::equals).isPresent());
     }
 
     private static String seconds(Duration time) {

@@ -40,14 +40,9 @@ final class TestClasses {
             Sharing sharing = has(model, "VirtualTime")
                     ? Sharing.SPARE
                     : cluster && !has(model, "SideBySide") ? Sharing.ALONE : Sharing.SHARED;
-            if (named.isEmpty()) {
-                jobs.add(new Job.TestClass(suite, name, "*", cluster ? clusterTags : ALL_TAGS, sharing));
-            }
-            for (String pattern : named) {
-                String[] parts = pattern.split("#", 2);
-                if (name.matches("(.*\\.)?" + parts[0].replace("*", "[^.]*"))) {
-                    jobs.add(new Job.TestClass(suite, name, parts.length > 1 ? parts[1] : "*", ALL_TAGS, sharing));
-                }
+            var job = new Job.TestClass(suite, name, "*", cluster && named.isEmpty() ? clusterTags : ALL_TAGS, sharing);
+            for (String pattern : named.isEmpty() ? List.of("*") : named) {
+                job.chosenBy(pattern).ifPresent(jobs::add);
             }
         }
         return jobs;

@@ -92,7 +92,15 @@ final class QueueMainTest {
     @Test
     void aClassOrStepThatHangsIsKilled() throws Exception {
         add(Hangs.class);
-        assertContains(run(1, "--limit=1", "--step=shared:hangs:sleep 600"), "killed after 1 s", "Failures: 2,");
+        String output = run(1, "--limit=1", "--step=shared:hangs:sleep 600", "--step=spare:too:sleep 40");
+        assertContains(output, "killed after 1 s", "Failures: 3,");
+    }
+
+    @Test
+    void theTimeOfASpareJobCountsFromTheEndOfTheOthers() throws Exception {
+        String slow = "sleep 2; echo >> ended";
+        String starved = "--step=spare:starved:touch ended; until [ $(wc -l < ended) = 3 ]; do sleep 0.1; done";
+        run(0, "--limit=5", "--step=alone:a:" + slow, "--step=alone:b:" + slow, "--step=alone:c:" + slow, starved);
     }
 
     @Test
@@ -100,6 +108,8 @@ final class QueueMainTest {
         add(Mixed.class);
         assertContains(run(0, "-Dsample=given", "--class=*Mixed#pass*"), "Tests run: 1, Failures: 0,");
         assertContains(run(2, "--class=*Mixed#pases"), "No test ran");
+        String output = run(2, "-Dsample=given", "--class=*Mixed#passes", "--class=*Mixd", "--class=*Mixed#fials");
+        assertContains(output, "Tests run: 1,", "No test matches *Mixd.", "No test matches *Mixed#fials.");
     }
 
     @Test
