@@ -79,31 +79,17 @@ public final class ProduceResults {
         return offsets[number];
     }
 
-    /** A period without an acknowledgement. */
-    public record Gap(long fromNanos, long toNanos) {
-        public long nanos() {
-            return toNanos - fromNanos;
-        }
-    }
-
+    /** The longest period without an acknowledgement that overlaps the window. Past the window's end it counts in full. */
     public long longestGapNanos(long fromNanos, long toNanos) {
-        return longestGap(fromNanos, toNanos).nanos();
-    }
-
-    /** The longest gap that overlaps the window. A gap that extends past the window's end counts in full. */
-    public Gap longestGap(long fromNanos, long toNanos) {
-        var longest = new Gap(fromNanos, fromNanos);
+        long longest = 0;
         long previous = acks == 0 ? fromNanos : Math.min(fromNanos, ackNanos[0]);
         for (int i = 0; i < acks; i++) {
             long at = ackNanos[i];
-            if (at > fromNanos && previous < toNanos && at - previous > longest.nanos()) {
-                longest = new Gap(previous, at);
+            if (at > fromNanos && previous < toNanos) {
+                longest = Math.max(longest, at - previous);
             }
             previous = at;
         }
-        if (toNanos - previous > longest.nanos()) {
-            longest = new Gap(previous, toNanos);
-        }
-        return longest;
+        return Math.max(longest, toNanos - previous);
     }
 }
