@@ -327,18 +327,23 @@ public final class ControllerNode implements AutoCloseable {
     }
 
     private void stop() {
-        CountDownLatch stopped = new CountDownLatch(1);
+        CountDownLatch stopped = new CountDownLatch(2);
         shard.execute(() -> {
             if (peers != null) {
                 peers.transport.close();
             }
             core.close(stopped::countDown);
             // Closed last: a controller that is still active would fence every broker that it disconnects.
-            shard.execute(server::close);
+            shard.execute(() -> {
+                server.close();
+                stopped.countDown();
+            });
         });
         await(stopped, "closing the metadata log");
         if (peers != null) {
-            var _ = peers.loops.shutdownGracefully(0, 1, TimeUnit.SECONDS);
+            // A loop that is told to stop during a task ends without closing its channels, so they are closed first.
+            server.awaitClosed(STOP_TIMEOUT_MS);
+            peers.loops.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly(STOP_TIMEOUT_MS);
         }
         network.shutdownNow();
         disk.shutdown();

@@ -35,6 +35,7 @@ import io.odradek.wire.message.UpdateRaftVoterResponse;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -128,6 +129,21 @@ final class ControllerClusterTest {
                         .topic(topic)
                         .filter(t -> t.partitions().size() > partition)
                         .isPresent());
+    }
+
+    @Test
+    void aKilledControllerHasClosedItsConnectionsAndItsPort() throws Exception {
+        int port = cluster.node(1).port();
+        for (int round = 0; round < 20; round++) {
+            try (Socket client = new Socket(InetAddress.getLoopbackAddress(), port)) {
+                assertTrue(client.getInputStream().read() >= 0, "gRPC's settings");
+                cluster.kill(1);
+                // The end of the stream must be there already.
+                client.setSoTimeout(1);
+                client.getInputStream().readAllBytes();
+            }
+            cluster.start(1);
+        }
     }
 
     @Test

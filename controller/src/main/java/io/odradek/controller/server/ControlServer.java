@@ -118,10 +118,21 @@ public final class ControlServer {
         return server == null ? -1 : server.getPort();
     }
 
-    /** Closes every connection immediately. */
+    /** Begins to close every connection, without letting calls finish. */
     public void close() {
         if (server != null) {
             server.shutdownNow();
+        }
+    }
+
+    /** Waits until {@link #close} has closed the port and the connections, or the time has passed. */
+    public void awaitClosed(long timeoutMs) {
+        try {
+            if (server != null) {
+                var _ = server.awaitTermination(timeoutMs, TimeUnit.MILLISECONDS);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
         }
     }
 }

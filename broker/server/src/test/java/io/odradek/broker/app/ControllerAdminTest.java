@@ -39,10 +39,8 @@ import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.ClusterAuthorizationException;
-import org.apache.kafka.common.errors.DisconnectException;
 import org.apache.kafka.common.errors.SaslAuthenticationException;
 import org.apache.kafka.common.errors.SslAuthenticationException;
-import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
@@ -181,14 +179,7 @@ final class ControllerAdminTest {
                         .allMatch(voter -> voter.logEndOffset() >= Math.max(1, quorum.highWatermark()));
             });
             cluster.stop(first);
-            try {
-                set(admin, DEFAULTS, "max.connections", "999").get();
-            } catch (ExecutionException e) {
-                // Unlike a process that exits, a node in this JVM can leave the client's connection open.
-                assertInstanceOf(TimeoutException.class, e.getCause());
-                assertInstanceOf(DisconnectException.class, e.getCause().getCause());
-                set(admin, DEFAULTS, "max.connections", "999").get();
-            }
+            set(admin, DEFAULTS, "max.connections", "999").get();
             int second = leader(admin);
             assertNotEquals(first, second);
             assertEquals(
