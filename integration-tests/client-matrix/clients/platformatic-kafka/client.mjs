@@ -67,9 +67,10 @@ async function close (consumer) {
 }
 
 async function consume () {
-  let ended = false
-  const end = new Promise(resolve => process.stdin.resume().on('end', resolve)).then(() => { ended = true })
-  while (!ended) {
+  const end = new Promise(resolve => process.stdin.resume().on('end', resolve))
+  // The next offset of each partition that has been read.
+  const positions = new Map()
+  for (let rejoined = false; ; rejoined = true) {
     // Sessions of a minute, its default, would keep the next member waiting longer than its requests last.
     const consumer = new Consumer({
       ...common, groupId: id, deserializers: stringDeserializers, sessionTimeout: 10_000, rebalanceTimeout: 15_000
@@ -81,7 +82,13 @@ async function consume () {
         consumer.consume({ topics: [topic], mode: 'committed', fallbackMode: 'earliest', autocommit: true }),
         failure
       ])
-      stream.on('data', m => console.log(`read ${m.partition} ${m.offset} ${m.value}`))
+      stream.on('data', m => {
+        console.log(`read ${m.partition} ${m.offset} ${m.value}`)
+        const offset = m.offset + 1n
+        if (offset > (positions.get(m.partition)?.offset ?? 0n)) {
+          positions.set(m.partition, { topic, partition: m.partition, offset, leaderEpoch: -1 })
+        }
+      })
       // A commit that a rebalance overtook ends the stream: the program joins again.
       stream.on('error', broken)
       // After the coordinator has moved, every commit fails, and only this event says so.
@@ -89,7 +96,10 @@ async function consume () {
       stream.on('autocommit', error => error && rejoin(error))
       await Promise.race([end, failure])
       await stream.close()
+      // The input may have ended before this member read again what the failed one could not commit.
+      if (rejoined && positions.size > 0) await consumer.commit({ offsets: [...positions.values()] })
       await consumer.close()
+      break
     } catch (error) {
       console.error(error)
       // It has failed already: what comes of it now is only to be read.

@@ -74,6 +74,9 @@ final class CrossClientCheck {
         topics.put("cross-codecs", CODECS);
         topics.put("cross-zstd", ZSTD);
         topics.put(ZSTD_ONLY, ZSTD);
+        // A run with few clients may lack all writers of a topic.
+        List<String> writers = installed.stream().map(MatrixClient::name).toList();
+        topics.values().removeIf(parts -> parts.stream().noneMatch(part -> writers.contains(part.writer)));
         var logs = new LinkedHashMap<String, List<List<String>>>();
         for (var topic : topics.entrySet()) {
             Map<String, String> config =
@@ -89,7 +92,7 @@ final class CrossClientCheck {
         var permits = new Semaphore(MAX_CONCURRENT_READERS);
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             for (ClientResult result : results) {
-                if (result.client().can(Capability.CONSUME)) {
+                if (!logs.isEmpty() && result.client().can(Capability.CONSUME)) {
                     result.tried(Column.CROSS);
                     threads.execute(() -> readWithPermit(permits, result, logs));
                 }
