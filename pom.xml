@@ -121,6 +121,7 @@
       <dependency><groupId>io.odradek</groupId><artifactId>odradek-log-storage</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.odradek</groupId><artifactId>odradek-wire-generator</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.odradek</groupId><artifactId>odradek-wire</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.odradek</groupId><artifactId>odradek-wire</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.odradek</groupId><artifactId>odradek-raft</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.odradek</groupId><artifactId>odradek-raft</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.odradek</groupId><artifactId>odradek-controller</artifactId><version>${project.version}</version></dependency>

@@ -17,6 +17,17 @@
   <build>
     <plugins>
       <plugin>
+        <!-- RawKafkaClient is a test fixture of other modules. -->
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <phase>${phase.test-jar}</phase>
+            <goals><goal>test-jar</goal></goals>
+            <configuration><includes><include>**/RawKafkaClient*</include></includes></configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
         <groupId>io.github.ascopes</groupId>
         <artifactId>protobuf-maven-plugin</artifactId>
         <configuration>

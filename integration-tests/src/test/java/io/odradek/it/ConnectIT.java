@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.it.cluster.Await;
 import io.odradek.it.cluster.BackgroundProcess;
-import io.odradek.it.cluster.ClusterSpec;
 import io.odradek.it.cluster.Ports;
 import io.odradek.it.cluster.ProcessCluster;
 import io.odradek.it.cluster.Tools;
@@ -48,7 +47,7 @@ final class ConnectIT {
     private static final Pattern RUNNING_TASK =
             Pattern.compile("\"tasks\":\\[\\{[^}]*\"state\":\"RUNNING\"[^}]*\"worker_id\":\"127.0.0.1:(\\d+)\"");
 
-    private final ProcessCluster cluster = ProcessCluster.start(ClusterSpec.combined("connect", 3));
+    private final ProcessCluster cluster = ProcessCluster.shared(3);
 
     @AfterAll
     void stop() {

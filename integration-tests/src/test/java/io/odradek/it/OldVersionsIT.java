@@ -9,9 +9,7 @@ import io.odradek.wire.api.ApiKey;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.codec.Request;
 import io.odradek.wire.codec.Response;
-import io.odradek.wire.codec.WireReader;
-import io.odradek.wire.frame.Frames;
-import io.odradek.wire.frame.OutFrame;
+import io.odradek.wire.frame.RawKafkaClient;
 import io.odradek.wire.message.ApiVersionsRequest;
 import io.odradek.wire.message.ApiVersionsResponse;
 import io.odradek.wire.message.CreateTopicsRequest;
@@ -28,10 +26,7 @@ import io.odradek.wire.message.MetadataRequest;
 import io.odradek.wire.message.MetadataResponse;
 import io.odradek.wire.message.OffsetForLeaderEpochRequest;
 import io.odradek.wire.message.OffsetForLeaderEpochResponse;
-import java.io.DataInputStream;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
@@ -70,35 +65,13 @@ final class OldVersionsIT {
         cluster.close();
     }
 
-    private <R extends Response> R send(Request request, int version, Class<R> type) throws IOException {
-        return send(request, version, version, type);
+    private RawKafkaClient connect() throws IOException {
+        return new RawKafkaClient(cluster.node(1).config().kafkaPort(), "old");
     }
 
-    private <R extends Response> R send(Request request, int version, int responseVersion, Class<R> type)
-            throws IOException {
-        int port = cluster.node(1).config().kafkaPort();
-        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
-            socket.setSoTimeout(10_000);
-            ByteBuffer frame = OutFrame.request(
-                            7,
-                            "old",
-                            request,
-                            request.apiKey().maxVersion() < version
-                                    ? request.apiKey().maxVersion()
-                                    : (short) version)
-                    .toBuffer();
-            byte[] bytes = new byte[frame.remaining()];
-            frame.get(bytes);
-            // The requested version may be higher than any that exists.
-            ByteBuffer.wrap(bytes).putShort(6, (short) version);
-            socket.getOutputStream().write(bytes);
-            DataInputStream in = new DataInputStream(socket.getInputStream());
-            byte[] body = new byte[in.readInt()];
-            in.readFully(body);
-            WireReader reader = new WireReader(ByteBuffer.wrap(body));
-            var header = Frames.readResponseHeader(reader, request.apiKey(), (short) responseVersion);
-            assertEquals(7, header.correlationId());
-            return type.cast(Frames.readResponseBody(reader, request.apiKey(), (short) responseVersion));
+    private <R extends Response> R send(Request request, int version, Class<R> type) throws IOException {
+        try (var client = connect()) {
+            return client.call(request, version, type);
         }
     }
 
@@ -205,7 +178,12 @@ final class OldVersionsIT {
                 .clientSoftwareName("future")
                 .clientSoftwareVersion("99")
                 .build();
-        var response = send(request, 99, 0, ApiVersionsResponse.class);
+        ApiVersionsResponse response;
+        try (var client = connect()) {
+            byte[] frame = client.frame(request, ApiKey.API_VERSIONS.maxVersion());
+            client.raw(ByteBuffer.wrap(frame).putShort(6, (short) 99).array());
+            response = (ApiVersionsResponse) client.receive(0);
+        }
         assertEquals(ErrorCode.UNSUPPORTED_VERSION.code(), response.errorCode());
         assertEquals(ApiKey.API_VERSIONS.id(), response.apiKeys().getFirst().apiKey());
         var served = send(ApiVersionsRequest.builder().build(), 0, ApiVersionsResponse.class);

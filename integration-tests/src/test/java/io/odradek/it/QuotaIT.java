@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.odradek.it.cluster.ClusterSpec;
 import io.odradek.it.cluster.ProcessCluster;
 import io.odradek.it.cluster.RawConnection;
 import io.odradek.it.oracle.TopicReader;
@@ -45,7 +44,7 @@ final class QuotaIT {
     /** Less than 5 s, because the client does not wait out the last throttle time. */
     private static final double SECONDS_MIN = 4;
 
-    private final ProcessCluster cluster = ProcessCluster.start(ClusterSpec.combined("quota", 1));
+    private final ProcessCluster cluster = ProcessCluster.shared(1);
 
     @BeforeAll
     void createTopic() throws Exception {

@@ -13,21 +13,15 @@ import io.odradek.it.cluster.ClusterSpec;
 import io.odradek.it.cluster.Distribution;
 import io.odradek.it.cluster.NodeProcess;
 import io.odradek.it.cluster.ProcessCluster;
-import io.odradek.wire.api.ApiKey;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.codec.ByteRecords;
-import io.odradek.wire.codec.WireReader;
-import io.odradek.wire.frame.Frames;
-import io.odradek.wire.frame.OutFrame;
+import io.odradek.wire.frame.RawKafkaClient;
 import io.odradek.wire.message.ProduceRequest;
 import io.odradek.wire.message.ProduceRequest.PartitionProduceData;
 import io.odradek.wire.message.ProduceRequest.TopicProduceData;
 import io.odradek.wire.message.ProduceResponse;
-import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -274,20 +268,10 @@ final class SchemaValidationIT {
         var data = TopicProduceData.builder()
                 .name(topic)
                 .partitionData(List.of(new PartitionProduceData(0, new ByteRecords(records.buffer()))));
-        ByteBuffer frame = OutFrame.request(
-                        1, "raw", new ProduceRequest(null, (short) acks, 30_000, List.of(data.build())), (short)
-                                version)
-                .toBuffer();
-        try (var socket =
-                new Socket(InetAddress.getLoopbackAddress(), leader.config().kafkaPort())) {
-            socket.setSoTimeout((int) TIMEOUT.toMillis());
-            byte[] bytes = new byte[frame.remaining()];
-            frame.get(bytes);
-            socket.getOutputStream().write(bytes);
-            var in = new DataInputStream(socket.getInputStream());
-            var reader = new WireReader(ByteBuffer.wrap(in.readNBytes(in.readInt())));
-            var _ = Frames.readResponseHeader(reader, ApiKey.PRODUCE, (short) version);
-            return ErrorCode.forCode(ProduceResponse.read(reader, (short) version)
+        var request = new ProduceRequest(null, (short) acks, 30_000, List.of(data.build()));
+        try (var client = new RawKafkaClient(leader.config().kafkaPort(), "raw")) {
+            client.timeoutMs((int) TIMEOUT.toMillis());
+            return ErrorCode.forCode(client.call(request, version, ProduceResponse.class)
                     .responses()
                     .getFirst()
                     .partitionResponses()

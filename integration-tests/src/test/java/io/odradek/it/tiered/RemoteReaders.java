@@ -5,17 +5,19 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.it.cluster.Await;
 import io.odradek.it.cluster.ProcessCluster;
-import java.io.ByteArrayOutputStream;
-import java.io.DataInputStream;
-import java.io.DataOutputStream;
+import io.odradek.wire.codec.ByteRecords;
+import io.odradek.wire.frame.RawKafkaClient;
+import io.odradek.wire.message.FetchRequest;
+import io.odradek.wire.message.FetchRequest.FetchPartition;
+import io.odradek.wire.message.FetchRequest.FetchTopic;
+import io.odradek.wire.message.FetchResponse;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
@@ -23,7 +25,6 @@ import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.KafkaShareConsumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
-import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.serialization.ByteBufferDeserializer;
 
 /** Checks the other ways to read a tiered topic whose first records are only in the bucket. */
@@ -71,36 +72,23 @@ record RemoteReaders(ProcessCluster cluster, ChecksummedTopic topic) {
     }
 
     private ByteBuffer fetchVersion1(long offset) throws IOException {
-        var bytes = new ByteArrayOutputStream();
-        var request = new DataOutputStream(bytes);
-        request.writeShort(ApiKeys.FETCH.id);
-        request.writeShort(1);
-        request.writeInt(1); // correlation id
-        request.writeUTF("old-client");
-        request.writeInt(-1); // replica id
-        request.writeInt(1_000); // maximum wait
-        request.writeInt(1); // minimum bytes
-        request.writeInt(1); // topics
-        request.writeUTF(FIRST.topic());
-        request.writeInt(1); // partitions
-        request.writeInt(FIRST.partition());
-        request.writeLong(offset);
-        request.writeInt(1 << 20);
-        try (var socket = new Socket(
-                InetAddress.getLoopbackAddress(), cluster.leader(FIRST).config().kafkaPort())) {
-            socket.setSoTimeout(10_000);
-            new DataOutputStream(socket.getOutputStream()).writeInt(bytes.size());
-            bytes.writeTo(socket.getOutputStream());
-            var response = new DataInputStream(socket.getInputStream());
-            response.skipNBytes(4 * Integer.BYTES); // size, correlation id, throttle time, topics
-            assertEquals(FIRST.topic(), response.readUTF());
-            response.skipNBytes(2 * Integer.BYTES); // partitions, partition
-            short error = response.readShort();
-            if (error != 0) {
-                throw new IOException("error code " + error);
+        var partition = FetchPartition.builder()
+                .partition(FIRST.partition())
+                .fetchOffset(offset)
+                .partitionMaxBytes(1 << 20);
+        var fetched = FetchTopic.builder().topic(FIRST.topic()).partitions(List.of(partition.build()));
+        var request = FetchRequest.builder().maxWaitMs(1_000).minBytes(1).topics(List.of(fetched.build()));
+        try (var client = new RawKafkaClient(cluster.leader(FIRST).config().kafkaPort(), "old-client")) {
+            var response = client.call(request.build(), 1, FetchResponse.class)
+                    .responses()
+                    .getFirst();
+            assertEquals(FIRST.topic(), response.topic());
+            var data = response.partitions().getFirst();
+            if (data.errorCode() != 0) {
+                throw new IOException("error code " + data.errorCode());
             }
-            assertEquals(topic.endOffset(), response.readLong());
-            return ByteBuffer.wrap(response.readNBytes(response.readInt()));
+            assertEquals(topic.endOffset(), data.highWatermark());
+            return ((ByteRecords) Objects.requireNonNull(data.records())).buffer();
         }
     }
 

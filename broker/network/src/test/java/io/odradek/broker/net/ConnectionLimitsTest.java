@@ -4,11 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.odradek.broker.support.RawKafkaClient;
 import io.odradek.wire.api.ApiKey;
 import io.odradek.wire.codec.ByteRecords;
 import io.odradek.wire.codec.Request;
 import io.odradek.wire.codec.Response;
+import io.odradek.wire.frame.RawKafkaClient;
 import io.odradek.wire.message.ApiVersionsRequest;
 import io.odradek.wire.message.ApiVersionsResponse;
 import io.odradek.wire.message.DescribeConfigsRequest;

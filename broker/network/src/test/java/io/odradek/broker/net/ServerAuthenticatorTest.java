@@ -13,16 +13,14 @@ import io.odradek.broker.sasl.SessionLimitedMechanism;
 import io.odradek.wire.api.ApiKey;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.codec.Request;
-import io.odradek.wire.frame.OutFrame;
+import io.odradek.wire.frame.RawKafkaClient;
 import io.odradek.wire.message.MetadataRequest;
 import io.odradek.wire.message.SaslAuthenticateRequest;
 import io.odradek.wire.message.SaslAuthenticateResponse;
 import io.odradek.wire.message.SaslHandshakeRequest;
-import java.io.DataInputStream;
-import java.io.DataOutputStream;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.Socket;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -204,51 +202,43 @@ final class ServerAuthenticatorTest {
 
     @Test
     void rawSaslTokensAreAccepted() throws IOException {
-        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), listenerPort)) {
-            send(socket, new SaslHandshakeRequest("PLAIN"), 0);
-            var in = new DataInputStream(socket.getInputStream());
-            in.readNBytes(in.readInt());
+        try (var client = new RawKafkaClient(listenerPort)) {
+            client.send(new SaslHandshakeRequest("PLAIN"), 0);
+            client.receiveFrame();
             byte[] token = VALID_TOKEN.getBytes(StandardCharsets.UTF_8);
-            var out = new DataOutputStream(socket.getOutputStream());
-            out.writeInt(token.length);
-            out.write(token);
-            assertEquals(0, in.readInt(), "PLAIN's final token is empty");
+            client.raw(ByteBuffer.allocate(4 + token.length)
+                    .putInt(token.length)
+                    .put(token)
+                    .array());
+            assertEquals(0, client.receiveFrame().length, "PLAIN's final token is empty");
         }
     }
 
     @Test
     void connectionIsClosedAfterOneFailedLogin() throws IOException {
-        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), listenerPort)) {
-            send(socket, new SaslHandshakeRequest("PLAIN"), 1);
-            send(socket, message("\0anna\0guess"), 0);
-            send(socket, message(VALID_TOKEN), 0);
-            var in = new DataInputStream(socket.getInputStream());
-            in.readNBytes(in.readInt());
-            in.readNBytes(in.readInt());
-            assertEquals(-1, in.read());
+        try (var client = new RawKafkaClient(listenerPort)) {
+            client.send(new SaslHandshakeRequest("PLAIN"), 1);
+            client.send(message("\0anna\0guess"), 0);
+            client.send(message(VALID_TOKEN), 0);
+            client.receiveFrame();
+            client.receiveFrame();
+            assertTrue(client.isClosedByPeer());
         }
     }
 
     @Test
     void unauthenticatedRequestClosesTheConnection() throws IOException {
-        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), listenerPort)) {
-            send(socket, MetadataRequest.builder().build(), 1);
-            assertEquals(-1, socket.getInputStream().read());
+        try (var client = new RawKafkaClient(listenerPort)) {
+            client.send(MetadataRequest.builder().build(), 1);
+            assertTrue(client.isClosedByPeer());
         }
     }
 
     @Test
     void unauthenticatedClientCannotSendLargeFrames() throws IOException {
-        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), listenerPort)) {
-            new DataOutputStream(socket.getOutputStream()).writeInt(100_000);
-            assertEquals(-1, socket.getInputStream().read());
+        try (var client = new RawKafkaClient(listenerPort)) {
+            client.raw(ByteBuffer.allocate(4).putInt(100_000).array());
+            assertTrue(client.isClosedByPeer());
         }
-    }
-
-    private static void send(Socket socket, Request request, int version) throws IOException {
-        socket.getOutputStream()
-                .write(OutFrame.request(1, "test", request, (short) version)
-                        .toBuffer()
-                        .array());
     }
 }

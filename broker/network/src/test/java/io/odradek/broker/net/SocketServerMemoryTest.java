@@ -6,11 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.netty.buffer.Unpooled;
-import io.odradek.broker.support.RawKafkaClient;
 import io.odradek.wire.api.ApiKey;
 import io.odradek.wire.codec.ByteRecords;
 import io.odradek.wire.codec.RecordData;
 import io.odradek.wire.codec.Request;
+import io.odradek.wire.frame.RawKafkaClient;
 import io.odradek.wire.message.FetchRequest;
 import io.odradek.wire.message.FetchResponse;
 import io.odradek.wire.message.HeartbeatRequest;

@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.broker.convert.ConversionExecutor;
 import io.odradek.broker.convert.ConvertedRecords;
-import io.odradek.broker.support.RawKafkaClient;
 import io.odradek.wire.api.ApiKey;
+import io.odradek.wire.frame.RawKafkaClient;
 import io.odradek.wire.message.FetchResponse;
 import io.odradek.wire.message.FetchResponse.FetchableTopicResponse;
 import io.odradek.wire.message.FetchResponse.PartitionData;

@@ -6,10 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.odradek.broker.support.RawKafkaClient;
 import io.odradek.testing.Eventually;
 import io.odradek.wire.api.ApiKey;
 import io.odradek.wire.api.ErrorCode;
+import io.odradek.wire.frame.RawKafkaClient;
 import io.odradek.wire.message.ApiVersionsRequest;
 import io.odradek.wire.message.ApiVersionsResponse;
 import io.odradek.wire.message.CreateTopicsRequest;

@@ -7,9 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.broker.config.BrokerConfig;
 import io.odradek.broker.sasl.LoginAuditLog;
-import io.odradek.broker.support.RawKafkaClient;
 import io.odradek.config.ConfigException;
 import io.odradek.testing.Eventually;
+import io.odradek.wire.frame.RawKafkaClient;
 import io.odradek.wire.message.DeleteTopicsRequest;
 import io.odradek.wire.plugin.PluginPrincipal;
 import io.odradek.wire.plugin.Plugins;

@@ -12,12 +12,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.broker.config.BrokerConfig;
 import io.odradek.broker.coordinator.group.streams.StreamsSamples;
-import io.odradek.broker.support.RawKafkaClient;
 import io.odradek.log.batch.BatchBuilder;
 import io.odradek.log.batch.Compression;
 import io.odradek.log.batch.RecordBatchView;
 import io.odradek.testing.Eventually;
 import io.odradek.wire.api.ErrorCode;
+import io.odradek.wire.frame.RawKafkaClient;
 import io.odradek.wire.message.ApiVersionsRequest;
 import io.odradek.wire.message.ApiVersionsResponse;
 import io.odradek.wire.message.ConsumerGroupDescribeRequest;

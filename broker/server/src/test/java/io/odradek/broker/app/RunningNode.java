@@ -3,12 +3,12 @@ package io.odradek.broker.app;
 import static io.odradek.testing.Eventually.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.odradek.broker.support.RawKafkaClient;
 import io.odradek.log.batch.BatchBuilder;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.codec.ByteRecords;
 import io.odradek.wire.codec.Request;
 import io.odradek.wire.codec.Response;
+import io.odradek.wire.frame.RawKafkaClient;
 import io.odradek.wire.message.ProduceRequest;
 import io.odradek.wire.message.ProduceResponse;
 import java.io.IOException;

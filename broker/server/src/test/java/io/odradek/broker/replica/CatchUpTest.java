@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.broker.replica.rules.Durability;
 import io.odradek.broker.replica.rules.PartitionKey;
-import io.odradek.broker.support.RawKafkaClient;
 import io.odradek.testing.Eventually;
+import io.odradek.wire.frame.RawKafkaClient;
 import io.odradek.wire.message.FetchRequest.FetchPartition;
 import io.odradek.wire.message.FetchResponse;
 import java.nio.file.Path;

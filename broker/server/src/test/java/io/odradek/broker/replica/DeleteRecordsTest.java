@@ -4,11 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.odradek.broker.replica.rules.Durability;
 import io.odradek.broker.replica.rules.PartitionKey;
-import io.odradek.broker.support.RawKafkaClient;
 import io.odradek.log.batch.BatchBuilder;
 import io.odradek.testing.Eventually;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.codec.ByteRecords;
+import io.odradek.wire.frame.RawKafkaClient;
 import io.odradek.wire.message.DeleteRecordsRequest;
 import io.odradek.wire.message.DeleteRecordsRequest.DeleteRecordsPartition;
 import io.odradek.wire.message.DeleteRecordsRequest.DeleteRecordsTopic;

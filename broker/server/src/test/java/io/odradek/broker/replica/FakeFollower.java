@@ -2,9 +2,9 @@ package io.odradek.broker.replica;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.odradek.broker.support.RawKafkaClient;
 import io.odradek.log.batch.BatchBuilder;
 import io.odradek.wire.codec.ByteRecords;
+import io.odradek.wire.frame.RawKafkaClient;
 import io.odradek.wire.message.FetchRequest;
 import io.odradek.wire.message.FetchRequest.FetchPartition;
 import io.odradek.wire.message.FetchRequest.FetchTopic;

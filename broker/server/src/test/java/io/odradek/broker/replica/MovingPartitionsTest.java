@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.broker.replica.rules.Durability;
 import io.odradek.broker.replica.rules.PartitionKey;
-import io.odradek.broker.support.RawKafkaClient;
 import io.odradek.log.batch.BatchBuilder;
 import io.odradek.testing.Eventually;
 import io.odradek.wire.codec.ByteRecords;
+import io.odradek.wire.frame.RawKafkaClient;
 import io.odradek.wire.message.ProduceRequest;
 import io.odradek.wire.message.ProduceResponse;
 import java.nio.charset.StandardCharsets;

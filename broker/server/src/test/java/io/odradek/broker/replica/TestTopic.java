@@ -3,7 +3,6 @@ package io.odradek.broker.replica;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.odradek.broker.replica.rules.PartitionKey;
-import io.odradek.broker.support.RawKafkaClient;
 import io.odradek.log.batch.BatchBuilder;
 import io.odradek.log.batch.RecordBatchView;
 import io.odradek.log.batch.RecordIterator;
@@ -11,6 +10,7 @@ import io.odradek.log.partition.LogSlice;
 import io.odradek.log.partition.PartitionLog;
 import io.odradek.testing.Eventually;
 import io.odradek.wire.codec.ByteRecords;
+import io.odradek.wire.frame.RawKafkaClient;
 import io.odradek.wire.message.ProduceRequest;
 import io.odradek.wire.message.ProduceResponse;
 import java.io.IOException;

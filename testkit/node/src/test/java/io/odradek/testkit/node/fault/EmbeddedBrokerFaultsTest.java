@@ -11,19 +11,15 @@ import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.codec.Request;
 import io.odradek.wire.codec.WireReader;
 import io.odradek.wire.frame.Frames;
-import io.odradek.wire.frame.OutFrame;
+import io.odradek.wire.frame.RawKafkaClient;
 import io.odradek.wire.message.FetchRequest;
 import io.odradek.wire.message.FetchRequest.FetchPartition;
 import io.odradek.wire.message.FetchRequest.FetchTopic;
 import io.odradek.wire.message.MetadataRequest;
-import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.ConnectException;
-import java.net.InetAddress;
-import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
-import java.nio.channels.Channels;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -76,7 +72,7 @@ final class EmbeddedBrokerFaultsTest {
     @Test
     void everyVersionOfEveryApiFailsWithTheGivenErrorOrIsRefusedByName() throws Exception {
         List<String> wrong = new ArrayList<>();
-        try (Socket socket = connect()) {
+        try (var client = connect()) {
             for (ApiKey api : ApiKey.values()) {
                 if (!api.onBroker() || api == ApiKey.SASL_HANDSHAKE || api == ApiKey.SASL_AUTHENTICATE) {
                     var refusal = assertThrows(IllegalArgumentException.class, () -> failNext(api));
@@ -87,8 +83,8 @@ final class EmbeddedBrokerFaultsTest {
                 int oldest = api.name().matches("SHARE_(GROUP_.*|FETCH|ACKNOWLEDGE)") ? 1 : api.minVersion();
                 for (short version = (short) oldest; version <= api.latestStableVersion(); version++) {
                     String fault = failNext(api);
-                    send(socket, SampleRequests.of(api, version), version);
-                    Set<Integer> errors = errors(receive(socket, api + " " + version), api, version);
+                    client.send(SampleRequests.of(api, version), version);
+                    Set<Integer> errors = errors(receive(client, api + " " + version), api, version);
                     String hits = run("cancel-request-fault", "fault", fault).get("hits");
                     if (!errors.equals(Set.of((int) ERROR.code())) || !"1".equals(hits)) {
                         wrong.add(api + " " + version + ": errors " + errors + ", hits " + hits);
@@ -102,9 +98,9 @@ final class EmbeddedBrokerFaultsTest {
     @Test
     void requestWhoseResponseHasNoPlaceForTheErrorIsServedAndNotCounted() throws IOException {
         String fault = failNext(ApiKey.METADATA);
-        try (Socket socket = connect()) {
-            send(socket, MetadataRequest.builder().topics(List.of()).build(), METADATA_VERSION);
-            assertEquals(Set.of(), errors(receive(socket, "no topics"), ApiKey.METADATA, METADATA_VERSION));
+        try (var client = connect()) {
+            client.send(MetadataRequest.builder().topics(List.of()).build(), METADATA_VERSION);
+            assertEquals(Set.of(), errors(receive(client, "no topics"), ApiKey.METADATA, METADATA_VERSION));
         }
         assertEquals(Map.of("hits", "0", "remaining", "1"), run("request-fault-hits", "fault", fault));
     }
@@ -112,14 +108,14 @@ final class EmbeddedBrokerFaultsTest {
     @Test
     void pausedOrCutOffBrokerAcceptsConnectionsAndRespondsOnlyAfterwards() throws IOException {
         run("pause-broker", "broker", "1", "wait", "false");
-        try (Socket socket = connect()) {
-            send(socket, ALL_TOPICS, METADATA_VERSION);
-            assertSilent(socket);
+        try (var client = connect()) {
+            client.send(ALL_TOPICS, METADATA_VERSION);
+            assertSilent(client);
             run("partition-network", "clients", "none");
             run("resume-broker", "broker", "1");
-            assertSilent(socket);
+            assertSilent(client);
             run("heal-network");
-            assertEquals(Set.of(), errors(receive(socket, "after healing"), ApiKey.METADATA, METADATA_VERSION));
+            assertEquals(Set.of(), errors(receive(client, "after healing"), ApiKey.METADATA, METADATA_VERSION));
         }
     }
 
@@ -130,10 +126,10 @@ final class EmbeddedBrokerFaultsTest {
         run("start-broker", "broker", "1");
 
         run("pause-broker", "broker", "1", "wait", "false");
-        try (Socket socket = connect()) {
-            send(socket, ALL_TOPICS, METADATA_VERSION);
+        try (var client = connect()) {
+            client.send(ALL_TOPICS, METADATA_VERSION);
             run("kill-broker", "broker", "1");
-            var closed = assertThrows(IOException.class, () -> receive(socket, "after the kill"));
+            var closed = assertThrows(IOException.class, () -> receive(client, "after the kill"));
             assertFalse(closed.getCause() instanceof SocketTimeoutException);
         }
         assertThrows(ConnectException.class, this::connect);
@@ -161,8 +157,8 @@ final class EmbeddedBrokerFaultsTest {
         String fault =
                 Objects.requireNonNull(run("add-request-fault", "api", "Fetch", "count", "1", "action", "drop-response")
                         .get("fault"));
-        try (Socket socket = connect()) {
-            send(socket, waiting, FETCH_VERSION);
+        try (var client = connect()) {
+            client.send(waiting, FETCH_VERSION);
             while (!"0".equals(run("request-fault-hits", "fault", fault).get("remaining"))) {
                 Thread.sleep(5);
             }
@@ -191,7 +187,7 @@ final class EmbeddedBrokerFaultsTest {
         Set<Integer> codes = new HashSet<>();
         ApiKeys apacheApi = ApiKeys.forId(api.id());
         if (version >= apacheApi.oldestVersion()) {
-            AbstractResponse.parseResponse(frame, new RequestHeader(apacheApi, version, "", 0))
+            AbstractResponse.parseResponse(frame, new RequestHeader(apacheApi, version, "", frame.getInt(0)))
                     .errorCounts()
                     .keySet()
                     .forEach(error -> codes.add((int) error.code()));
@@ -204,31 +200,22 @@ final class EmbeddedBrokerFaultsTest {
         return codes;
     }
 
-    private Socket connect() throws IOException {
-        Socket socket = new Socket(InetAddress.ofLiteral("127.0.0.1"), Integer.parseInt(started.get("broker.1.port")));
-        socket.setSoTimeout(30_000);
-        return socket;
+    private RawKafkaClient connect() throws IOException {
+        return new RawKafkaClient(Integer.parseInt(started.get("broker.1.port")));
     }
 
-    private static void send(Socket socket, Request request, short version) throws IOException {
-        Channels.newChannel(socket.getOutputStream())
-                .write(OutFrame.request(0, "test", request, version).toBuffer());
-    }
-
-    private static ByteBuffer receive(Socket socket, String what) throws IOException {
+    private static ByteBuffer receive(RawKafkaClient client, String what) throws IOException {
         try {
-            DataInputStream in = new DataInputStream(socket.getInputStream());
-            return ByteBuffer.wrap(in.readNBytes(in.readInt()));
+            return ByteBuffer.wrap(client.receiveFrame());
         } catch (IOException e) {
             throw new IOException("No response: " + what, e);
         }
     }
 
-    private static void assertSilent(Socket socket) throws IOException {
-        int timeoutMs = socket.getSoTimeout();
-        socket.setSoTimeout(SILENCE_MS);
-        assertThrows(SocketTimeoutException.class, () -> socket.getInputStream().read());
-        socket.setSoTimeout(timeoutMs);
+    private static void assertSilent(RawKafkaClient client) throws IOException {
+        client.timeoutMs(SILENCE_MS);
+        assertThrows(SocketTimeoutException.class, client::receiveFrame);
+        client.timeoutMs(RawKafkaClient.TIMEOUT_MS);
     }
 
     private Map<String, String> run(String command, String... keysAndValues) {

@@ -1,22 +1,23 @@
-package io.odradek.broker.support;
+package io.odradek.wire.frame;
 
 import io.odradek.wire.api.ApiKey;
 import io.odradek.wire.codec.Request;
 import io.odradek.wire.codec.Response;
 import io.odradek.wire.codec.WireReader;
-import io.odradek.wire.frame.Frames;
-import io.odradek.wire.frame.OutFrame;
 import io.odradek.wire.message.ResponseHeader;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Queue;
 
 /** A connection to a Kafka listener that sends whatever the test supplies, including invalid bytes. */
 public final class RawKafkaClient implements AutoCloseable {
+    public static final int TIMEOUT_MS = 25_000;
+
     private final Socket socket;
     private final DataInputStream in;
     private final Queue<Sent> sent = new ArrayDeque<>();
@@ -38,7 +39,7 @@ public final class RawKafkaClient implements AutoCloseable {
         this.clientId = clientId;
         this.socket = socket;
         socket.setTcpNoDelay(true);
-        socket.setSoTimeout(25_000);
+        socket.setSoTimeout(TIMEOUT_MS);
         in = new DataInputStream(socket.getInputStream());
     }
 
@@ -62,14 +63,19 @@ public final class RawKafkaClient implements AutoCloseable {
 
     /** Reads the response to the oldest in-flight request; fails if a different one arrives. */
     public Response receive() throws IOException {
+        return receive(sent.element().version());
+    }
+
+    /** Like {@link #receive()}, for a response that has another version than its request. */
+    public Response receive(int version) throws IOException {
         Sent expected = sent.remove();
         WireReader reader = new WireReader(ByteBuffer.wrap(receiveFrame()));
-        ResponseHeader header = Frames.readResponseHeader(reader, expected.key(), expected.version());
+        ResponseHeader header = Frames.readResponseHeader(reader, expected.key(), (short) version);
         if (header.correlationId() != expected.correlationId()) {
             throw new AssertionError("received correlation id %d, expected %d"
                     .formatted(header.correlationId(), expected.correlationId()));
         }
-        return Frames.readResponseBody(reader, expected.key(), expected.version());
+        return Frames.readResponseBody(reader, expected.key(), (short) version);
     }
 
     /** Declares that the oldest in-flight request will get no response. */
@@ -93,7 +99,7 @@ public final class RawKafkaClient implements AutoCloseable {
         try {
             return in.read() < 0;
         } catch (IOException e) {
-            return !(e instanceof java.net.SocketTimeoutException);
+            return !(e instanceof SocketTimeoutException);
         }
     }
 
