@@ -27,7 +27,8 @@ final class FeatureCoverageTest {
         }
         // Tiered runs are shorter, and have every feature.
         LongStream.iterate(1, seed -> !missing(runs.values()).isEmpty(), seed -> seed + 1)
-                .filter(seed -> SeedKind.of(seed) == SeedKind.MIXED_AND_TIERED)
+                .filter(seed -> !RunPlan.of(seed).mixed().isEmpty()
+                        && RunPlan.of(seed).tier().isEnabled())
                 .limit(SEEDS_MAX)
                 .forEach(this::run);
         assertEquals(List.of(), missing(runs.values()), "features that were never exercised together");
