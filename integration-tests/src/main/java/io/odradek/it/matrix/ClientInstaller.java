@@ -17,8 +17,7 @@ import java.util.concurrent.Executors;
  * script.
  */
 final class ClientInstaller {
-    /** Long, because CI compiles the clients at idle priority. */
-    private static final Duration DEADLINE = Duration.ofHours(2);
+    private static final Duration DEADLINE = Duration.ofMinutes(20);
 
     /** Two clients compile librdkafka, which would take twice as long in sequence. */
     private static final int PARALLEL_INSTALLS = 2;
