@@ -17,11 +17,12 @@ final class ResponseMemory {
 
     /** Charges {@code bytes} if they fit. */
     boolean tryReserve(int bytes) {
-        if (used.addAndGet(bytes) > limit) {
-            used.addAndGet(-bytes);
-            return false;
+        for (long before = used.get(); before + bytes <= limit; before = used.get()) {
+            if (used.compareAndSet(before, before + bytes)) {
+                return true;
+            }
         }
-        return true;
+        return false;
     }
 
     void release(long bytes) {
