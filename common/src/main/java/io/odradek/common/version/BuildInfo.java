@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.URISyntaxException;
-import java.security.CodeSource;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
@@ -20,7 +20,7 @@ public record BuildInfo(String version, String commit) {
 
     /** The build that is running. {@code common/pom.xml} and {@code .gitattributes} fill in the files. */
     public static final BuildInfo CURRENT =
-            of(resource("version.txt"), besideJar("commit.txt"), resource("archive-commit.txt"));
+            of(resource("version.txt"), inLibs("commit.txt"), resource("archive-commit.txt"));
 
     /** Either commit may be empty, a placeholder, or Git's error message. */
     static BuildInfo of(String version, String headCommit, String archiveCommit) {
@@ -41,15 +41,15 @@ public record BuildInfo(String version, String commit) {
         }
     }
 
-    /** Empty outside a distribution. */
-    private static String besideJar(String name) {
-        CodeSource source = BuildInfo.class.getProtectionDomain().getCodeSource();
-        if (source == null || source.getLocation() == null) {
+    /** Empty outside a distribution. The class's code source would be where the AOT cache was made, not where it is. */
+    private static String inLibs(String name) {
+        String home = System.getProperty("odradek.home");
+        if (home == null) {
             return "";
         }
-        try (var in = source.getLocation().toURI().resolve(name).toURL().openStream()) {
+        try (var in = Path.of(home, "libs", name).toUri().toURL().openStream()) {
             return new String(in.readAllBytes(), UTF_8);
-        } catch (IOException | URISyntaxException | IllegalArgumentException _) {
+        } catch (IOException | InvalidPathException _) {
             return "";
         }
     }
