@@ -83,6 +83,11 @@ public final class RawKafkaClient implements AutoCloseable {
         sent.remove();
     }
 
+    /** The next byte, or -1 after an orderly close. */
+    public int readByte() throws IOException {
+        return in.read();
+    }
+
     public byte[] receiveFrame() throws IOException {
         byte[] frame = new byte[in.readInt()];
         in.readFully(frame);

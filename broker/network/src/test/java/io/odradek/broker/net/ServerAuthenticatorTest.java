@@ -222,7 +222,7 @@ final class ServerAuthenticatorTest {
             client.send(message(VALID_TOKEN), 0);
             client.receiveFrame();
             client.receiveFrame();
-            assertTrue(client.isClosedByPeer());
+            assertEquals(-1, client.readByte());
         }
     }
 
@@ -230,7 +230,7 @@ final class ServerAuthenticatorTest {
     void unauthenticatedRequestClosesTheConnection() throws IOException {
         try (var client = new RawKafkaClient(listenerPort)) {
             client.send(MetadataRequest.builder().build(), 1);
-            assertTrue(client.isClosedByPeer());
+            assertEquals(-1, client.readByte());
         }
     }
 
@@ -238,7 +238,7 @@ final class ServerAuthenticatorTest {
     void unauthenticatedClientCannotSendLargeFrames() throws IOException {
         try (var client = new RawKafkaClient(listenerPort)) {
             client.raw(ByteBuffer.allocate(4).putInt(100_000).array());
-            assertTrue(client.isClosedByPeer());
+            assertEquals(-1, client.readByte());
         }
     }
 }

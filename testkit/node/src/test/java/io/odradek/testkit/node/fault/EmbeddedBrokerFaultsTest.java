@@ -214,7 +214,7 @@ final class EmbeddedBrokerFaultsTest {
 
     private static void assertSilent(RawKafkaClient client) throws IOException {
         client.timeoutMs(SILENCE_MS);
-        assertThrows(SocketTimeoutException.class, client::receiveFrame);
+        assertThrows(SocketTimeoutException.class, client::readByte);
         client.timeoutMs(RawKafkaClient.TIMEOUT_MS);
     }
 
