@@ -32,7 +32,6 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Tests the container image with one node: configured by environment variables or a file, killed, restarted, and run
  * with a read-only root file system.
  */
-@SideBySide
 final class ContainerIT {
     private static final Duration START = Duration.ofSeconds(60);
 

@@ -26,7 +26,6 @@ import org.testcontainers.containers.Network;
  * ({@code src/test/environments}). They must form one cluster in which every broker accepts a record and serves it to a
  * consumer group.
  */
-@SideBySide
 final class OtherImagesIT {
     private static final int NODES = 3;
     private static final Duration TIMEOUT = Duration.ofSeconds(60);

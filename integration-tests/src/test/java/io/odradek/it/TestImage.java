@@ -36,7 +36,7 @@ public final class TestImage {
         var container = new GenericContainer<>(DockerImageName.parse(NAME));
         // The port is part of the advertised listener, so it must be known before the start.
         container.setPortBindings(List.of(port + ":9092"));
-        return container.withEnv(variables);
+        return container.withEnv("KAFKA_OPTS", "-XX:TieredStopAtLevel=1").withEnv(variables);
     }
 
     /**

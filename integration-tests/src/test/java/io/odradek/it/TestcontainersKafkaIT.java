@@ -23,7 +23,6 @@ import org.testcontainers.utility.DockerImageName;
  * Starts the image through each of Testcontainers' unmodified Kafka classes. Each class has its own variables and start
  * script, and waits for its own log line.
  */
-@SideBySide
 final class TestcontainersKafkaIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final String TOPIC = "orders";
