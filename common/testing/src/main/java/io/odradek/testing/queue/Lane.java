@@ -103,7 +103,9 @@ final class Lane {
 
     private List<String> java(Job.Suite suite) throws IOException {
         var line = new ArrayList<>(List.of(JAVA, "-ea", "@target/test-jvm-options"));
-        if (!spare) {
+        if (spare) {
+            line.addAll(List.of("-XX:+UseTransparentHugePages", "-XX:+UseCompactObjectHeaders"));
+        } else {
             // Such tests run too briefly for the optimizing compiler to pay off.
             line.addAll(List.of("-XX:TieredStopAtLevel=1", "-XX:ReservedCodeCacheSize=160m"));
         }
