@@ -7,6 +7,7 @@ import io.odradek.it.cluster.ClusterSpec;
 import io.odradek.it.cluster.Distribution;
 import io.odradek.it.cluster.NodeProcess;
 import io.odradek.it.cluster.ProcessCluster;
+import io.odradek.it.released.Releases;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -40,8 +41,8 @@ final class BulkFailoverIT {
 
     @Test
     void everyPartitionMovesToTheSurvivor() throws Exception {
-        var other = new Distribution(Path.of(System.getProperty("failover.against", "target/released/47ddcc42"))
-                .toAbsolutePath());
+        String against = System.getProperty("failover.against");
+        Distribution other = against == null ? Releases.distribution("47ddcc42") : new Distribution(Path.of(against));
         try (var ours = ProcessCluster.start(ClusterSpec.separate("bulk-failover", 2, 1));
                 var theirs = ProcessCluster.start(ClusterSpec.separate("bulk-failover-other", 2, 1), other)) {
             createTopics(ours);

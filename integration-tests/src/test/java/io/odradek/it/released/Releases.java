@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.util.Optional;
 
 /** Locates the promises, the stored data and the distributions of earlier releases. */
-final class Releases {
+public final class Releases {
     static final Path HOME = Path.of("released");
 
     /** The exit status of {@code released/distribution} if the release cannot be built. */
@@ -17,7 +17,7 @@ final class Releases {
     private Releases() {}
 
     /** Builds the release unless that was done before. The test has it as a {@link Prerequisite}. */
-    static Distribution distribution(String commit) {
+    public static Distribution distribution(String commit) {
         var built = Command.of(HOME.resolve("distribution").toAbsolutePath().toString(), commit)
                 .within(Duration.ofMinutes(15))
                 .run();
