@@ -7,7 +7,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Polls for a condition until a deadline, and names the condition in the failure message. */
 public final class Await {
-    private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
+    private static final long PAUSE_MIN_MS = 20;
+    private static final long PAUSE_MAX_MS = 100;
 
     private Await() {}
 
@@ -18,7 +19,7 @@ public final class Await {
 
     /** Polls until {@code supplier} has a value; an exception counts as "not yet". */
     public static <T> T value(String what, Duration deadline, Callable<Optional<T>> supplier) {
-        long end = System.nanoTime() + deadline.toNanos();
+        long start = System.nanoTime();
         @Nullable Exception last = null;
         while (true) {
             try {
@@ -33,18 +34,20 @@ public final class Await {
             } catch (Exception e) {
                 last = e;
             }
-            if (System.nanoTime() > end) {
+            Duration waited = Duration.ofNanos(System.nanoTime() - start);
+            if (waited.compareTo(deadline) > 0) {
                 String cause = last == null ? "" : "; the last attempt failed: " + last;
                 throw new AssertionError(
                         "timed out after " + deadline.toMillis() + " ms waiting for: " + what + cause, last);
             }
-            pause();
+            pause(waited);
         }
     }
 
-    private static void pause() {
+    /** Most attempts are requests, so a long wait polls less often. */
+    private static void pause(Duration waited) {
         try {
-            Thread.sleep(POLL_INTERVAL);
+            Thread.sleep(Math.clamp(waited.toMillis() / 10, PAUSE_MIN_MS, PAUSE_MAX_MS));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
