@@ -7,7 +7,7 @@ import java.util.List;
  * The result of a job. A step counts as one test.
  *
  * @param skipped the name and the reason of each skipped test
- * @param cpu the CPU time of a test class, including the child processes that it waited for
+ * @param cpu the CPU time of a test class, including its child processes
  */
 record Outcome(int passed, int failed, List<String> skipped, Duration cpu) {
     static Outcome of(boolean passed) {

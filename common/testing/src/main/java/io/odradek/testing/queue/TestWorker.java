@@ -84,7 +84,7 @@ final class TestWorker {
                 || methods.matcher(method.getMethodName()).matches();
     }
 
-    /** Of this process and its ended children; zero where there is no /proc. */
+    /** Of this process and its children; zero where there is no /proc. */
     private static Duration cpuTime() throws IOException {
         if (!Files.exists(PROCESS_STATUS)) {
             return Duration.ZERO;
@@ -93,8 +93,12 @@ final class TestWorker {
         // The fields utime, stime, cutime and cstime, in hundredths of a second.
         Stream<String> ticks =
                 Stream.of(status.substring(status.lastIndexOf(')') + 2).split(" "));
-        return Duration.ofMillis(
+        Duration withEnded = Duration.ofMillis(
                 10 * ticks.skip(11).limit(4).mapToLong(Long::parseLong).sum());
+        return ProcessHandle.current()
+                .children()
+                .flatMap(child -> child.info().totalCpuDuration().stream())
+                .reduce(withEnded, Duration::plus);
     }
 
     /** Thread-safe, by its monitor: JUnit may run tests concurrently. */
