@@ -15,6 +15,7 @@ import java.util.Locale;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 import org.apache.logging.log4j.LogManager;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,7 +26,24 @@ public final class Main {
 
     private Main() {}
 
+    /** A node that {@link #start} has started. A signal stops it, unless {@link #end} has. */
+    public record Started(Node node, Plugins plugins, Thread shutdownHook) {
+        /** Ends the node with {@link Node#close} or {@link Node#abort}, and leaves the JVM to another. */
+        public void end(Consumer<Node> how) {
+            Runtime.getRuntime().removeShutdownHook(shutdownHook);
+            stop(node, plugins, how);
+            AsyncStdout.drain();
+        }
+    }
+
     public static void main(String[] args) {
+        prepareJvm();
+        start(args);
+        waitForever();
+    }
+
+    /** Sets up logging and the other JVM-wide state. Call it once, before {@link #start}. */
+    public static void prepareJvm() {
         // Format numbers in file names and messages with ASCII digits in every locale.
         Locale.setDefault(Locale.ENGLISH);
         // Logging must outlive everything that is closed by our own shutdown hook.
@@ -33,12 +51,20 @@ public final class Main {
         System.setProperty(OneLineLogEventFactory.PROPERTY, "io.odradek.broker.logging.OneLineLogEventFactory");
         AsyncStdout.install();
         disableDnsCache();
+        JulLogBridge.install();
+        DeferredLog4jProvider.install(() -> OutOfMemoryHandler.install(Main::exitWithLog));
+        InternalLoggerFactory.setDefaultFactory(Slf4JLoggerFactory.INSTANCE);
+    }
+
+    /** Returns when the node is serving. If the node fails, now or later, the JVM exits. */
+    public static Started start(String[] args) {
         try {
             ServerArguments serverArguments = ServerArguments.parse(args);
             BrokerConfig config = BrokerConfig.of(serverArguments.properties());
-            run(serverArguments, config);
+            return start(serverArguments, config);
         } catch (StartupException | ConfigException | PluginException e) {
             fail(String.valueOf(e.getMessage()));
+            throw new AssertionError("the JVM has exited", e);
         }
     }
 
@@ -53,21 +79,18 @@ public final class Main {
         }
     }
 
-    private static void run(ServerArguments serverArguments, BrokerConfig parsed) throws StartupException {
-        JulLogBridge.install();
-        DeferredLog4jProvider.install(() -> OutOfMemoryHandler.install(Main::exitWithLog));
-        InternalLoggerFactory.setDefaultFactory(Slf4JLoggerFactory.INSTANCE);
+    private static Started start(ServerArguments serverArguments, BrokerConfig parsed) throws StartupException {
         Logger log = LoggerFactory.getLogger(Main.class);
         log.info("Starting Odradek {}", BuildInfo.CURRENT);
         BrokerConfig config;
         Node node;
+        Thread hook;
         try {
             config = PluginLoader.load(parsed);
             node = Node.start(config, serverArguments.file(), Main::halt);
             // Before waiting for Log4j: the node already serves clients, and SIGTERM must stop it cleanly.
-            Runtime.getRuntime()
-                    .addShutdownHook(
-                            Thread.ofPlatform().name("odradek-shutdown").unstarted(() -> stop(node, config.plugins())));
+            hook = Thread.ofPlatform().name("odradek-shutdown").unstarted(() -> shutDown(node, config.plugins()));
+            Runtime.getRuntime().addShutdownHook(hook);
         } finally {
             DeferredLog4jProvider.await();
         }
@@ -91,29 +114,35 @@ public final class Main {
             log.info("[KafkaServer id={}] started", node.nodeId());
         }
         log.info("[KafkaRaftServer nodeId={}] Kafka Server started", node.nodeId());
-        waitForever(log);
+        return new Started(node, config.plugins(), hook);
     }
 
     /** All other threads are daemons, so this one keeps the process alive until the shutdown hook has run. */
-    private static void waitForever(Logger log) {
+    private static void waitForever() {
         CountDownLatch never = new CountDownLatch(1);
         while (true) {
             try {
                 never.await();
             } catch (InterruptedException e) {
-                log.debug("Ignoring an interrupt of the main thread.", e);
+                LoggerFactory.getLogger(Main.class).debug("Ignoring an interrupt of the main thread.", e);
             }
         }
     }
 
-    private static void stop(Node node, Plugins plugins) {
-        DeferredLog4jProvider.await();
-        LoggerFactory.getLogger(Main.class).info("Stopping node {}.", node.nodeId());
-        try (plugins) {
-            node.close();
+    private static void shutDown(Node node, Plugins plugins) {
+        try {
+            stop(node, plugins, Node::close);
         } finally {
             LogManager.shutdown();
             AsyncStdout.drain();
+        }
+    }
+
+    private static void stop(Node node, Plugins plugins, Consumer<Node> how) {
+        DeferredLog4jProvider.await();
+        LoggerFactory.getLogger(Main.class).info("Stopping node {}.", node.nodeId());
+        try (plugins) {
+            how.accept(node);
         }
     }
 

@@ -247,7 +247,7 @@ public final class Node implements AutoCloseable {
     }
 
     /**
-     * Releases an embedded node's threads, ports and locks without a controlled shutdown, and without flushing the
+     * Releases the node's threads, ports and locks without a controlled shutdown, and without flushing the
      * broker's logs or marking them as clean. Its next start recovers them, as after a crash.
      */
     public void abort() {
