@@ -10,9 +10,11 @@
     <it.forks>2</it.forks>
     <test.jvm.more>
       -XX:TieredStopAtLevel=1 -Dit.networkThreads=2
+      --add-opens=java.base/sun.security.tools.keytool=ALL-UNNAMED
       "-Dit.kafkaTools=${project.basedir}/kafka-tools/target/libs"
       "-Dit.kafkaStreams=${project.basedir}/kafka-streams/target/libs"
       "-Dit.oldClients=${project.basedir}/old-clients/target/libs"
+      "-Dit.reusableJvm=${project.build.testOutputDirectory}:${project.build.outputDirectory}"
       "-Dit.work=${project.build.directory}/clusters"
     </test.jvm.more>
   </properties>

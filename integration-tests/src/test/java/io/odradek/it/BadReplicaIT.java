@@ -45,8 +45,7 @@ final class BadReplicaIT {
             create(topic, 2, List.of(1, 2, 3));
         }
         create("single", 1, List.of(1));
-        cluster.nodes().forEach(NodeProcess::terminate);
-        cluster.nodes().forEach(node -> node.waitForExit(TIMEOUT));
+        cluster.stopAll(TIMEOUT);
         Command.of("rm", "-r", data.resolve("directory-0").toString()).run().ok();
         Files.delete(data.resolve("oldest-0/00000000000000000000.log"));
         Files.delete(data.resolve("middle-0/00000000000000000010.log"));

@@ -78,6 +78,7 @@ final class BootstrapControllerIT {
     @Test
     void theAdminCommandsWorkWithoutABroker() throws Exception {
         var spec = ClusterSpec.separate("bootstrap-controller", 2, 2)
+                .withoutJvmReuse()
                 .with(ClusterSpec.Quorum.STANDALONE)
                 .with("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer")
                 .with("super.users", "User:ANONYMOUS");

@@ -1,6 +1,5 @@
 package io.odradek.it;
 
-import io.odradek.it.cluster.Command;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -124,10 +123,6 @@ public record Certificates(Path directory) {
     private void keytool(String... args) {
         var line = new ArrayList<>(List.of(args));
         line.addAll(List.of("-keystore", sharedKeystore(), "-storepass", PASSWORD, "-storetype", "PKCS12"));
-        Command.of(keytool(), line.toArray(String[]::new)).run().ok();
-    }
-
-    private static String keytool() {
-        return Path.of(System.getProperty("java.home"), "bin", "keytool").toString();
+        Keytool.run(line);
     }
 }

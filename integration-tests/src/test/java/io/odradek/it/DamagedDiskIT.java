@@ -122,7 +122,8 @@ final class DamagedDiskIT {
     }
 
     private void damageWhileDown(NodeProcess node) throws Exception {
-        assertEquals(143, node.stop(TIMEOUT), "SIGTERM");
+        node.terminate();
+        assertEquals(143, node.waitForExit(TIMEOUT), "SIGTERM");
         List<Path> files = segments(node);
         byte[] closed = Files.readAllBytes(files.getFirst());
         byte[] active = Files.readAllBytes(files.getLast());

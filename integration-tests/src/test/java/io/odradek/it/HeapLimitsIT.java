@@ -58,6 +58,7 @@ final class HeapLimitsIT {
     @Test
     void aNewGroupIdForEachJobCannotFillTheHeap() throws Exception {
         var spec = ClusterSpec.separate("heap-groups", 2, 1)
+                .withoutJvmReuse()
                 .with("offsets.topic.replication.factor", "2")
                 .with("min.insync.replicas", "1")
                 .withEnvironment("KAFKA_HEAP_OPTS", "-Xmx40m");
@@ -103,6 +104,7 @@ final class HeapLimitsIT {
     @Test
     void producersAndShareConsumersGetAnErrorAtTheirLimits() throws Exception {
         var spec = ClusterSpec.combined("heap-producers", 1)
+                .withoutJvmReuse()
                 .with("producer.state.max.bytes", "400")
                 .with("transaction.coordinator.state.max.bytes", "1")
                 .with("share.coordinator.state.max.bytes", "1")

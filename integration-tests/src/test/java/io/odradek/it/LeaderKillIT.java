@@ -33,7 +33,8 @@ final class LeaderKillIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private final ProcessCluster cluster = ProcessCluster.start(LongTimeouts.of(ClusterSpec.combined("leader-kill", 3))
-            .with("leader.imbalance.check.interval.seconds", "1"));
+            .with("leader.imbalance.check.interval.seconds", "1")
+            .withoutJvmReuse());
 
     @AfterEach
     void stopCluster() {

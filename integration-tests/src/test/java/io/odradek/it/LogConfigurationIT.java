@@ -30,7 +30,7 @@ final class LogConfigurationIT {
     private Path directory;
 
     private static ClusterSpec logging(String name, String options) {
-        return ClusterSpec.combined(name, 1).withEnvironment(OPTIONS, options);
+        return ClusterSpec.combined(name, 1).withoutJvmReuse().withEnvironment(OPTIONS, options);
     }
 
     @Test

@@ -293,6 +293,7 @@ final class MisbehavingClientsIT {
         int sasl = Ports.free();
         int tls = Ports.free();
         var spec = ClusterSpec.combined("strangers", 1)
+                .withoutJvmReuse()
                 .withEnvironment("KAFKA_HEAP_OPTS", "-Xmx128m")
                 .with(
                         "listeners",

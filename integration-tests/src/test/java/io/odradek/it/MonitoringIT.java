@@ -99,6 +99,7 @@ final class MonitoringIT {
         var spec = withMetrics("mbeans", 1)
                 .with("offsets.topic.num.partitions", "1")
                 .with("offsets.topic.replication.factor", "1")
+                .withoutJvmReuse()
                 .withEnvironment("JMX_PORT", String.valueOf(jmx))
                 .withEnvironment(
                         "KAFKA_JMX_OPTS",

@@ -80,7 +80,8 @@ final class NodeLossIT {
         try (var producer = new SteadyProducer(cluster.client(LongTimeouts.CLIENT), "clean", 3, 200, 100)) {
             producer.awaitProgress(200, TIMEOUT);
             NodeProcess leader = cluster.leader(new TopicPartition("clean", 0));
-            assertEquals(TERMINATED, leader.stop(TIMEOUT), leader::logTail);
+            leader.terminate();
+            assertEquals(TERMINATED, leader.waitForExit(TIMEOUT), leader::logTail);
             assertTrue(
                     cluster.leaders("clean").values().stream().noneMatch(l -> l == leader.id()),
                     "a stopped node is still listed as a leader");

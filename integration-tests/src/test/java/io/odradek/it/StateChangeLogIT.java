@@ -50,7 +50,8 @@ final class StateChangeLogIT {
     private Path directory;
 
     private static ClusterSpec small(ClusterSpec spec) {
-        return spec.with("offsets.topic.num.partitions", "1")
+        return spec.withoutJvmReuse()
+                .with("offsets.topic.num.partitions", "1")
                 .with("offsets.topic.replication.factor", "1")
                 .with("transaction.state.log.num.partitions", "1")
                 .with("transaction.state.log.replication.factor", "1")

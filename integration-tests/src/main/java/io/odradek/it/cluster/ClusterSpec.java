@@ -16,6 +16,7 @@ import java.util.TreeMap;
  *     of its configuration
  * @param environment additional environment variables of every node
  * @param sites where the nodes run
+ * @param reusesJvms whether the nodes may run in {@link ReusableJvm}s
  */
 public record ClusterSpec(
         String name,
@@ -24,7 +25,8 @@ public record ClusterSpec(
         Quorum quorum,
         Map<String, String> config,
         Map<String, String> environment,
-        Site.Plan sites) {
+        Site.Plan sites,
+        boolean reusesJvms) {
 
     /** How the controllers find each other. */
     public enum Quorum {
@@ -52,17 +54,17 @@ public record ClusterSpec(
     }
 
     public static ClusterSpec separate(String name, int brokers, int controllers) {
-        return new ClusterSpec(name, brokers, controllers, Quorum.CONFIGURED, Map.of(), Map.of(), Site.HERE);
+        return new ClusterSpec(name, brokers, controllers, Quorum.CONFIGURED, Map.of(), Map.of(), Site.HERE, true);
     }
 
     public ClusterSpec with(Quorum other) {
-        return new ClusterSpec(name, brokers, controllers, other, config, environment, sites);
+        return new ClusterSpec(name, brokers, controllers, other, config, environment, sites, reusesJvms);
     }
 
     public ClusterSpec with(String key, String value) {
         var more = new TreeMap<>(config);
         more.put(key, value);
-        return new ClusterSpec(name, brokers, controllers, quorum, more, environment, sites);
+        return new ClusterSpec(name, brokers, controllers, quorum, more, environment, sites, reusesJvms);
     }
 
     /**
@@ -84,10 +86,16 @@ public record ClusterSpec(
     public ClusterSpec withEnvironment(String variable, String value) {
         var more = new TreeMap<>(environment);
         more.put(variable, value);
-        return new ClusterSpec(name, brokers, controllers, quorum, config, more, sites);
+        return new ClusterSpec(name, brokers, controllers, quorum, config, more, sites, reusesJvms);
     }
 
+    /** Nodes at other sites have JVMs of their own. */
     public ClusterSpec at(Site.Plan others) {
-        return new ClusterSpec(name, brokers, controllers, quorum, config, environment, others);
+        return new ClusterSpec(name, brokers, controllers, quorum, config, environment, others, false);
+    }
+
+    /** For tests of the start script, and of what belongs to a JVM: its logging, memory, loaded classes and MBeans. */
+    public ClusterSpec withoutJvmReuse() {
+        return at(sites);
     }
 }

@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +20,9 @@ import org.jspecify.annotations.Nullable;
  * Runs a command to completion, with arguments and standard input, and captures its exit status and output.
  */
 public final class Command {
+    /** For blocking reads. On two cores the common pool has one thread, which a test may occupy. */
+    static final Executor OWN_THREAD = task -> Thread.ofPlatform().daemon().start(task);
+
     private final List<String> line;
     private final Map<String, String> environment = new HashMap<>();
     private String input = "";
@@ -69,14 +73,7 @@ public final class Command {
     public static Command tool(Distribution dist, String script, String... args) {
         Command command = script(dist, script, args);
         if (dist.isOdradekUnderTest()) {
-            command.inProcess = () -> {
-                String printed = script(dist, script, args)
-                        .environment(JavaLaunch.DRY_RUN)
-                        .run()
-                        .ok();
-                List<String> words = List.of(printed.split("\0", -1));
-                return JavaLaunch.parse(words.subList(0, words.size() - 1));
-            };
+            command.inProcess = () -> JavaLaunch.parse(JavaLaunch.argumentsOf(script(dist, script, args)));
         }
         return command;
     }
@@ -140,8 +137,8 @@ public final class Command {
             Process process = builder.start();
             Reaper.watch(process.pid());
             try {
-                var out = CompletableFuture.supplyAsync(() -> text(process.getInputStream()));
-                var err = CompletableFuture.supplyAsync(() -> text(process.getErrorStream()));
+                var out = CompletableFuture.supplyAsync(() -> text(process.getInputStream()), OWN_THREAD);
+                var err = CompletableFuture.supplyAsync(() -> text(process.getErrorStream()), OWN_THREAD);
                 feed(process);
                 if (!process.waitFor(deadline.toMillis(), TimeUnit.MILLISECONDS)) {
                     process.destroyForcibly().waitFor();

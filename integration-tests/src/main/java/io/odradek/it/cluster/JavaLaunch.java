@@ -12,7 +12,13 @@ import java.util.Map;
 /** The parts of a {@code java} command line that apply to a tool that runs in this JVM. */
 record JavaLaunch(String classPath, Map<String, String> properties, String mainClass, List<String> args) {
     /** With this environment, a script prints the arguments of its JVM, each followed by NUL, instead of starting it. */
-    static final Map<String, String> DRY_RUN = Map.of("JAVA_HOME", printingJavaHome());
+    private static final Map<String, String> DRY_RUN = Map.of("JAVA_HOME", printingJavaHome());
+
+    /** The arguments that a script would give its JVM. */
+    static List<String> argumentsOf(Command script) {
+        List<String> words = List.of(script.environment(DRY_RUN).run().ok().split("\0", -1));
+        return words.subList(0, words.size() - 1);
+    }
 
     /** Parses JVM options, {@code -cp} and its value, the main class and its arguments, in this order. */
     static JavaLaunch parse(List<String> line) {
@@ -34,9 +40,7 @@ record JavaLaunch(String classPath, Map<String, String> properties, String mainC
     private static String printingJavaHome() {
         try {
             Path home = Files.createTempDirectory("printing-java");
-            Path release = Files.writeString(
-                    home.resolve("release"),
-                    "JAVA_VERSION=\"%d\"\n".formatted(Runtime.version().feature()));
+            Path release = Files.copy(Path.of(System.getProperty("java.home"), "release"), home.resolve("release"));
             Path bin = Files.createDirectory(home.resolve("bin"));
             Path java = Files.writeString(bin.resolve("java"), "#!/bin/sh\nprintf '%s\\0' \"$@\"\n");
             Files.setPosixFilePermissions(java, PosixFilePermissions.fromString("rwx------"));

@@ -1,5 +1,6 @@
 package io.odradek.it.cluster;
 
+import io.odradek.it.cluster.ReusableJvm.Message;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.ProcessBuilder.Redirect;
@@ -9,29 +10,35 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One node as an operating system process. {@code kafka-server-start.sh} execs the JVM, so signals to its process id
- * reach the node. Confined to the test's thread.
+ * One node as an operating system process: a {@link ReusableJvm}, or the JVM that {@code kafka-server-start.sh} execs.
+ * Confined to the test's thread.
  */
 public final class NodeProcess {
     private static final Duration LOG_DEADLINE = Duration.ofSeconds(30);
+    private static final Duration ABORT_DEADLINE = Duration.ofSeconds(5);
     private static final int TAIL_LINES = 60;
 
     private Distribution dist;
     private final NodeConfig config;
-    private final Map<String, String> environment;
+    private final ClusterSpec spec;
+    private boolean started;
+
+    /** Null before the first start, and after the node has left its JVM to another. */
     private @Nullable Process process;
 
-    NodeProcess(Distribution dist, NodeConfig config, Map<String, String> environment) {
+    /** Null unless the process is one, and has received no signal. */
+    private @Nullable ReusableJvm reusable;
+
+    NodeProcess(Distribution dist, NodeConfig config, ClusterSpec spec) {
         this.dist = dist;
         this.config = config;
-        this.environment = environment;
+        this.spec = spec;
     }
 
     public int id() {
@@ -47,7 +54,7 @@ public final class NodeProcess {
     }
 
     public boolean started() {
-        return process != null;
+        return started;
     }
 
     public boolean alive() {
@@ -90,6 +97,18 @@ public final class NodeProcess {
         if (alive()) {
             throw new IllegalStateException("node " + id() + " is already running");
         }
+        try {
+            reusable = spec.reusesJvms() && ReusableJvm.canRun(dist)
+                    ? ReusableJvm.start(dist, spec.environment(), config.file(), logFile())
+                    : null;
+            process = reusable == null ? runScript() : reusable.process();
+            started = true;
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot start node " + id(), e);
+        }
+    }
+
+    private Process runScript() throws IOException {
         var line = new ArrayList<>(config.site().launcher());
         line.add(dist.script("kafka-server-start.sh").toString());
         line.add(config.file().toString());
@@ -98,15 +117,12 @@ public final class NodeProcess {
                 .redirectOutput(Redirect.appendTo(logFile().toFile()))
                 .directory(config.dir().toFile());
         builder.environment().putAll(dist.environment());
-        builder.environment().putAll(environment);
+        builder.environment().putAll(spec.environment());
         builder.environment().putAll(config.site().environment());
         builder.environment().put("LOG_DIR", config.dir().resolve("logs").toString());
-        try {
-            process = builder.start();
-            Reaper.watch(process.pid());
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot start node " + id(), e);
-        }
+        Process script = builder.start();
+        Reaper.watch(script.pid());
+        return script;
     }
 
     /** kill -9; returns when the process is gone. */
@@ -116,18 +132,48 @@ public final class NodeProcess {
     }
 
     void killNow() {
-        running().destroyForcibly();
+        signalled().destroyForcibly();
     }
 
     /** SIGTERM; does not wait. */
     public void terminate() {
-        running().destroy();
+        // Process.destroy would also close its standard input.
+        signalled().toHandle().destroy();
     }
 
-    /** SIGTERM; returns the exit status. */
-    public int stop(Duration deadline) {
-        running().destroy();
-        return waitForExit(deadline);
+    /** Shuts the node down as SIGTERM does, and waits. Its JVM may live on, so there is no exit status. */
+    public void stop(Duration deadline) {
+        beginStop(deadline).run();
+    }
+
+    /** The result waits for the end. */
+    Runnable beginStop(Duration deadline) {
+        return beginEnd(Message.STOP, deadline, this::terminate, () -> waitForExit(deadline));
+    }
+
+    /** Ends the node without a clean shutdown, after its test. The result waits for the end. */
+    Runnable beginAbort() {
+        return beginEnd(Message.ABORT, ABORT_DEADLINE, this::killNow, this::kill);
+    }
+
+    /**
+     * @param signal ends a process that takes no request
+     * @param awaitExit runs unless the JVM becomes idle
+     */
+    private Runnable beginEnd(Message request, Duration deadline, Runnable signal, Runnable awaitExit) {
+        ReusableJvm jvm = reusable;
+        reusable = null;
+        if (jvm == null || !jvm.requestEnd(request)) {
+            signal.run();
+            return awaitExit;
+        }
+        return () -> {
+            if (jvm.awaitIdle(deadline)) {
+                process = null;
+            } else {
+                awaitExit.run();
+            }
+        };
     }
 
     /** SIGSTOP: the process keeps its sockets open but stops responding. */
@@ -175,19 +221,18 @@ public final class NodeProcess {
         }
     }
 
-    void destroy() {
-        if (alive()) {
-            kill();
-        }
+    private void signal(String name) {
+        Command.of("kill", "-" + name, String.valueOf(signalled().pid())).run().ok();
     }
 
-    private void signal(String name) {
-        Command.of("kill", "-" + name, String.valueOf(pid())).run().ok();
+    private Process signalled() {
+        reusable = null;
+        return running();
     }
 
     private Process running() {
         if (process == null) {
-            throw new IllegalStateException("node " + id() + " was never started");
+            throw new IllegalStateException("node " + id() + " has no process");
         }
         return process;
     }

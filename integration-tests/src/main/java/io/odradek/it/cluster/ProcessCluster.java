@@ -43,9 +43,7 @@ public final class ProcessCluster implements AutoCloseable {
     private ProcessCluster(ClusterSpec spec, Distribution dist, List<NodeConfig> configs) {
         this.spec = spec;
         this.dist = dist;
-        this.nodes = configs.stream()
-                .map(c -> new NodeProcess(dist, c, spec.environment()))
-                .toList();
+        this.nodes = configs.stream().map(c -> new NodeProcess(dist, c, spec)).toList();
         this.clusterId = Uuid.randomUuid().toString();
         this.admin = Admin.create(client(ADMIN_SETTINGS));
     }
@@ -114,15 +112,21 @@ public final class ProcessCluster implements AutoCloseable {
 
     /** Only writes the nodes' server.properties. */
     public static ProcessCluster laidOut(ClusterSpec spec, Distribution dist) {
-        Path dir = Path.of(System.getProperty("it.work", "target/clusters")).toAbsolutePath();
-        Path home = dir.resolve(spec.name());
-        deleteTree(home);
+        Path home = clearedHome(spec.name());
         // Delays the first retention check, because many tests write old timestamps and read the records back for
         // minutes.
         ClusterSpec withDefaults = dist.isOdradek() ? spec.withDefault("log.initial.task.delay.ms", "300000") : spec;
         var cluster = new ProcessCluster(withDefaults, dist, NodeConfig.createAll(withDefaults, home));
         open.add(cluster);
         return cluster;
+    }
+
+    /** Deletes what an earlier run left in the directory for {@code name}, and returns its path. */
+    static Path clearedHome(String name) {
+        Path home =
+                Path.of(System.getProperty("it.work", "target/clusters"), name).toAbsolutePath();
+        deleteTree(home);
+        return home;
     }
 
     /** All clusters that are not closed yet, for failure reports. */
@@ -253,15 +257,25 @@ public final class ProcessCluster implements AutoCloseable {
 
     /** Sends kill -9 to every node before waiting for any of them. */
     public void killAll() {
-        nodes.stream().filter(NodeProcess::alive).forEach(NodeProcess::killNow);
-        nodes.forEach(n -> n.waitForExit(Duration.ofSeconds(10)));
+        List<NodeProcess> alive = alive();
+        alive.forEach(NodeProcess::killNow);
+        alive.forEach(n -> n.waitForExit(Duration.ofSeconds(10)));
+    }
+
+    /** Begins the clean shutdown of every node before waiting for any of them. */
+    public void stopAll(Duration deadline) {
+        alive().stream().map(node -> node.beginStop(deadline)).toList().forEach(Runnable::run);
+    }
+
+    private List<NodeProcess> alive() {
+        return nodes.stream().filter(NodeProcess::alive).toList();
     }
 
     public void printLogTails() {
         nodes.forEach(n -> System.out.println(n.logTail()));
     }
 
-    /** Kills every node unless the cluster can be shared, and fails if any logged a blocked event loop or a buffer leak. */
+    /** Ends every node unless the cluster can be shared, and fails if any logged a blocked event loop or a buffer leak. */
     @Override
     public void close() {
         if (!SharedClusters.reset(this)) {
@@ -291,10 +305,10 @@ public final class ProcessCluster implements AutoCloseable {
         }
     }
 
-    /** Kills every node without checking the logs. */
+    /** Ends every node abruptly, without checking the logs. */
     public void end() {
         open.remove(this);
-        nodes.forEach(NodeProcess::destroy);
+        alive().stream().map(NodeProcess::beginAbort).toList().forEach(Runnable::run);
         admin.close(Duration.ofSeconds(1));
     }
 

@@ -18,6 +18,7 @@ import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.ColorScheme;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.odradek.it.Keytool;
 import io.odradek.it.LogTails;
 import io.odradek.it.SideBySide;
 import io.odradek.it.Soak;
@@ -94,8 +95,7 @@ final class ConsoleSchemasIT {
     @BeforeAll
     static void start() throws Exception {
         String store = directory.resolve("node.p12").toString();
-        jdkTool(
-                "keytool",
+        Keytool.run(List.of(
                 "-genkeypair",
                 "-keyalg",
                 "EC",
@@ -104,13 +104,14 @@ final class ConsoleSchemasIT {
                 "-keystore",
                 store,
                 "-storepass",
-                STORE_PASSWORD);
+                STORE_PASSWORD));
         String url = "https://127.0.0.1:" + Ports.free();
         cluster = ConsoleCluster.start(
                 "console-schemas",
                 1,
                 "256m",
-                spec -> spec.with("schema.registry.listener", url)
+                spec -> spec.withoutJvmReuse()
+                        .with("schema.registry.listener", url)
                         .with("schema.registry.authentication.listener", "NAMED")
                         .with("ssl.keystore.location", store)
                         .with("ssl.keystore.password", STORE_PASSWORD)
@@ -136,12 +137,6 @@ final class ConsoleSchemasIT {
                 () -> registry.get("/subjects").status() == 200);
         admin = cluster.admin();
         fillOrders();
-    }
-
-    private static String jdkTool(String name, String... args) {
-        return Command.of(Path.of(System.getProperty("java.home"), "bin", name).toString(), args)
-                .run()
-                .ok();
     }
 
     /** The records are written out byte by byte, so that the decoder is not only checked against its own encoder. */
@@ -492,7 +487,12 @@ final class ConsoleSchemasIT {
         assertFalse(admin.json("GET session").containsKey("schemas"));
         assertEquals(404, admin.status("GET schemas"));
         assertEquals(400, admin.status("POST produce", "topic", "orders", "valueAs", "schema"));
-        String classes = jdkTool("jcmd", String.valueOf(cluster.nodes().node(1).pid()), "VM.class_hierarchy");
+        String classes = Command.of(
+                        System.getProperty("java.home") + "/bin/jcmd",
+                        String.valueOf(cluster.nodes().node(1).pid()),
+                        "VM.class_hierarchy")
+                .run()
+                .ok();
         assertTrue(classes.contains("io.odradek.tools.web.messages.RecordDecoder"));
         assertFalse(classes.contains("io.odradek.schemas."));
     }

@@ -46,6 +46,7 @@ final class SchemaNodeIT {
 
     private static ClusterSpec oneNode(String name) {
         return ClusterSpec.combined(name, 1)
+                .withoutJvmReuse()
                 .with("offsets.topic.replication.factor", "1")
                 .with("metrics.listener", "127.0.0.1:{port+7}");
     }
@@ -117,7 +118,8 @@ final class SchemaNodeIT {
             floodWithMoreThanTheHeap(cluster);
             awaitHealth(monitoring, 503, "schema.registry.state.max.bytes");
             registry.get("/schemas/ids/1").ok();
-            assertEquals(143, node.stop(Duration.ofSeconds(30)));
+            node.terminate();
+            assertEquals(143, node.waitForExit(Duration.ofSeconds(30)));
             node.start();
             awaitHealth(monitoring, 503, "schema.registry.state.max.bytes");
             Await.until(

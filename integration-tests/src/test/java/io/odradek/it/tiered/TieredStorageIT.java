@@ -90,7 +90,7 @@ final class TieredStorageIT {
                 .with("group.initial.rebalance.delay.ms", "0")
                 .with("group.share.min.heartbeat.interval.ms", "500")
                 .with("group.share.heartbeat.interval.ms", "500");
-        return LARGE ? spec : spec.withEnvironment("KAFKA_OPTS", "-XX:TieredStopAtLevel=1");
+        return LARGE ? spec.withoutJvmReuse() : spec;
     }
 
     private static void run(MinioServer minio, ProcessCluster cluster) throws Exception {

@@ -144,7 +144,14 @@ final class EarlierImportIT {
 
     private static ClusterSpec withController(ClusterSpec spec) {
         return new ClusterSpec(
-                spec.name(), spec.brokers(), 1, spec.quorum(), spec.config(), spec.environment(), spec.sites());
+                spec.name(),
+                spec.brokers(),
+                1,
+                spec.quorum(),
+                spec.config(),
+                spec.environment(),
+                spec.sites(),
+                spec.reusesJvms());
     }
 
     private static void writeAllFormats(ProcessCluster cluster) throws Exception {

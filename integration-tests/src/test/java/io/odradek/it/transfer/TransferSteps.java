@@ -105,8 +105,7 @@ final class TransferSteps {
     }
 
     static void stop(ProcessCluster cluster) {
-        cluster.nodes().stream().filter(NodeProcess::alive).forEach(NodeProcess::terminate);
-        cluster.nodes().forEach(node -> node.waitForExit(TIMEOUT));
+        cluster.stopAll(TIMEOUT);
     }
 
     static void verify(ProcessCluster source, ProcessCluster target, String... more) {

@@ -1,6 +1,6 @@
 package io.odradek.it.differential.security;
 
-import io.odradek.it.cluster.Command;
+import io.odradek.it.Keytool;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
@@ -77,13 +77,11 @@ final class Keys {
     }
 
     private void generate(String alias, String subject, String... options) {
-        var line = new ArrayList<>(List.of("-J-XX:TieredStopAtLevel=1", "-J-XX:+UseSerialGC", "-genkeypair"));
+        var line = new ArrayList<>(List.of("-genkeypair"));
         line.addAll(List.of("-alias", alias, "-dname", subject, "-keyalg", "EC", "-groupname", "secp256r1"));
         line.addAll(List.of("-validity", "30", "-keystore", all.toString(), "-storepass", PASSWORD));
         line.addAll(List.of(options));
-        Command.of(System.getProperty("java.home") + "/bin/keytool", line.toArray(String[]::new))
-                .run()
-                .ok();
+        Keytool.run(line);
     }
 
     private static KeyStore emptyStore(String type) throws IOException, GeneralSecurityException {
