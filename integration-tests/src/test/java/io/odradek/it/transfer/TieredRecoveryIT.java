@@ -108,8 +108,10 @@ final class TieredRecoveryIT {
             offload(cluster, KEPT, 30, 40);
             assertEquals(values(10, 40), DrillClients.values(cluster, KEPT));
             node.awaitLog("give the records up with kafka-delete-records.sh at offset 20");
+            // These are due as soon as the gap is closed, before the lost objects could be pruned from the manifest.
+            write(cluster, LOST, 20, 30);
             deleteRecords(cluster, LOST, 20);
-            offload(cluster, LOST, 20, 30);
+            awaitOffloaded(cluster, LOST, 30);
             assertEquals(values(20, 30), DrillClients.values(cluster, LOST));
 
             for (String topic : List.of(KEPT, LOST)) {
@@ -136,13 +138,21 @@ final class TieredRecoveryIT {
         return IntStream.range(from, to).mapToObj(i -> "value-" + i).toList();
     }
 
-    /** Writes records, and waits until they are only in the bucket. */
     private static void offload(ProcessCluster cluster, String topic, int from, int to) {
+        write(cluster, topic, from, to);
+        awaitOffloaded(cluster, topic, to);
+    }
+
+    private static void write(ProcessCluster cluster, String topic, int from, int to) {
         try (var producer = MigrationDataSet.producer(cluster.bootstrap(), Map.of())) {
             for (String value : values(from, to)) {
                 var _ = producer.send(new ProducerRecord<>(topic, value));
             }
         }
+    }
+
+    /** Waits until the records below {@code to} are only in the bucket. */
+    private static void awaitOffloaded(ProcessCluster cluster, String topic, int to) {
         Await.until(topic + " is offloaded", TIMEOUT, () -> offset(cluster, topic, OffsetSpec.earliestLocal()) == to);
     }
 

@@ -170,7 +170,7 @@ public final class HeadRecovery implements ManifestJob, TierListener {
             if (!reachesLocalLog(head.endOffset())) {
                 reportGap();
             } else if (head.startOffset() >= head.endOffset()) {
-                commit(ManifestRef.empty(head.endOffset(), head.endEpoch()));
+                commit(head.manifest());
             } else {
                 await(search.isComplete(head.manifest()), complete -> {
                     if (complete) {
@@ -186,7 +186,11 @@ public final class HeadRecovery implements ManifestJob, TierListener {
             return Math.max(head.startOffset(), endOffset) >= tier.log().logStartOffset();
         }
 
-        private void commit(ManifestRef manifest) {
+        private void commit(ManifestRef found) {
+            // Objects below the log start offset were not checked, and the next upload would read the last one.
+            ManifestRef manifest = found.endOffset() <= head.startOffset()
+                    ? ManifestRef.empty(found.endOffset(), found.endEpoch())
+                    : found;
             if (manifest.baseOffset() > head.startOffset()) {
                 // Only objects below the log start offset are ever dropped, so this repeats a lost change.
                 tier.advanceStart(manifest.baseOffset());
