@@ -25,6 +25,11 @@ final class ClientScenario implements AutoCloseable {
 
     private static final Duration DEADLINE = Duration.ofSeconds(60);
     private static final Duration SEND_INTERVAL = Duration.ofMillis(20);
+
+    /** A client that waits for each record may be slower than the feeder, and must not fall a deadline behind. */
+    private static final int BACKLOG_MAX = 100;
+
+    private static final Duration SLOW_SEND_INTERVAL = Duration.ofMillis(250);
     private static final String FIRST = "first-member";
     private static final String SECOND = "second-member";
 
@@ -83,7 +88,8 @@ final class ClientScenario implements AutoCloseable {
         try {
             for (int lane = 0; feeding; lane = (lane + 1) % RecordTracker.LANES) {
                 program.sendLine(tracker.next(lane));
-                Thread.sleep(SEND_INTERVAL);
+                boolean behind = tracker.backlog(client.can(Capability.CONSUME)) > BACKLOG_MAX;
+                Thread.sleep(behind ? SLOW_SEND_INTERVAL : SEND_INTERVAL);
             }
         } catch (IOException e) {
             // The program has exited, which the thread that waits for its acknowledgements reports.

@@ -1,6 +1,7 @@
 package io.odradek.it.matrix;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -127,11 +128,16 @@ final class RecordTracker {
     }
 
     synchronized int acknowledged() {
-        int count = 0;
-        for (BitSet lane : acked) {
-            count += lane.cardinality();
-        }
-        return count;
+        return count(acked);
+    }
+
+    /** The number of sent records that were not read yet, or with {@code hasConsumer} false not acknowledged. */
+    synchronized int backlog(boolean hasConsumer) {
+        return Arrays.stream(sent).sum() - count(hasConsumer ? read : acked);
+    }
+
+    private static int count(BitSet[] lanes) {
+        return Arrays.stream(lanes).mapToInt(BitSet::cardinality).sum();
     }
 
     /** Violations on the producer side: acknowledged records that are missing from the log, and reordered records. */

@@ -20,6 +20,17 @@ final class RecordTrackerTest {
     }
 
     @Test
+    void theBacklogIsWhatIsUnreadOrWithoutAConsumerUnacknowledged() {
+        for (int i = 0; i < 3; i++) {
+            tracker.next(0);
+        }
+        acked("c/0/0", "c/0/1");
+        read("0 0 c/0/0", "0 1 c/0/0");
+        assertEquals(2, tracker.backlog(true));
+        assertEquals(1, tracker.backlog(false));
+    }
+
+    @Test
     void anAcknowledgedRecordThatIsNotInTheLogIsLost() {
         acked("c/0/0", "c/0/1");
         assertEquals(
