@@ -6,7 +6,12 @@
   <name>Odradek :: integration-tests :: simulation</name>
   <properties>
     <!-- Identity hashes decide the order of some maps; here they must not differ from run to run. -->
-    <test.jvm.more>-Xmx2g -Xmn600m -XX:+UnlockExperimentalVMOptions -XX:hashCode=2</test.jvm.more>
+    <!-- The profile is flat, so by default the optimizing compiler takes more CPU time than the first 20 seeds. The last two lines restrain it. -->
+    <test.jvm.more>
+      -Xmx2g -Xmn1500m -XX:+UnlockExperimentalVMOptions -XX:hashCode=2
+      -XX:MaxInlineLevel=6 -XX:FreqInlineSize=70 -XX:InlineSmallCode=500 -XX:PerMethodTrapLimit=0 -XX:PerBytecodeTrapLimit=0
+      -XX:Tier4InvocationThreshold=40000 -XX:Tier4MinInvocationThreshold=5000 -XX:Tier4CompileThreshold=100000
+    </test.jvm.more>
   </properties>
   <dependencies>
     <dependency><groupId>io.odradek</groupId><artifactId>odradek-log-storage</artifactId></dependency>
