@@ -37,6 +37,7 @@ final class BalanceUnderLoadIT {
     @Test
     void aSkewedClusterBecomesEven() throws Exception {
         var spec = ClusterSpec.combined("balance-load", 3)
+                .withoutJvmReuse()
                 .with("log.flush.policy", System.getProperty("balance.flush", "sync"));
         try (var cluster = ProcessCluster.start(spec);
                 var producer = new KafkaProducer<>(

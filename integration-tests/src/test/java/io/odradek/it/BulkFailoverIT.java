@@ -43,7 +43,8 @@ final class BulkFailoverIT {
     void everyPartitionMovesToTheSurvivor() throws Exception {
         String against = System.getProperty("failover.against");
         Distribution other = against == null ? Releases.distribution("47ddcc42") : new Distribution(Path.of(against));
-        try (var ours = ProcessCluster.start(ClusterSpec.separate("bulk-failover", 2, 1));
+        try (var ours = ProcessCluster.start(
+                        ClusterSpec.separate("bulk-failover", 2, 1).withoutJvmReuse());
                 var theirs = ProcessCluster.start(ClusterSpec.separate("bulk-failover-other", 2, 1), other)) {
             createTopics(ours);
             createTopics(theirs);

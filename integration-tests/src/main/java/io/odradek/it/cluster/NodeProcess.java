@@ -148,7 +148,9 @@ public final class NodeProcess {
 
     /** The result waits for the end. */
     Runnable beginStop(Duration deadline) {
-        return beginEnd(Message.STOP, deadline, this::terminate, () -> waitForExit(deadline));
+        long end = System.nanoTime() + deadline.toNanos();
+        Runnable awaitExit = () -> waitForExit(Duration.ofNanos(Math.max(0, end - System.nanoTime())));
+        return beginEnd(Message.STOP, deadline, this::terminate, awaitExit);
     }
 
     /** Ends the node without a clean shutdown, after its test. The result waits for the end. */

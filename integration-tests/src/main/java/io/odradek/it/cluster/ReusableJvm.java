@@ -33,7 +33,7 @@ final class ReusableJvm {
         IDLE
     }
 
-    /** The class path of the main class. Only the build's test JVMs have it; chaos runs and benchmarks do not. */
+    /** The class path of the main class. Only the build's test JVMs have it, and programs such as chaos do not. */
     private static final @Nullable String CLASSES = System.getProperty("it.reusableJvm");
 
     private static final int IDLE_MAX = 8;

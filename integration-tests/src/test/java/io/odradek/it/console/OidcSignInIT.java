@@ -81,6 +81,7 @@ final class OidcSignInIT {
                 1,
                 "128m",
                 spec -> withOidc(spec)
+                        .withoutJvmReuse()
                         .with("sasl.enabled.mechanisms", "PLAIN,OAUTHBEARER")
                         .with("sasl.oauthbearer.jwks.endpoint.url", provider.issuer() + "/keys")
                         .with("sasl.oauthbearer.expected.issuer", provider.issuer())

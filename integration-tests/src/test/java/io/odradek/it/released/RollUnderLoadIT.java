@@ -40,7 +40,8 @@ final class RollUnderLoadIT {
         Distribution to = Distribution.underTest();
         var from = new Distribution(
                 Path.of(System.getProperty("roll.from", to.home().toString())));
-        var spec = ClusterSpec.separate("roll", 3, Integer.getInteger("roll.controllers", 0));
+        var spec = ClusterSpec.separate("roll", 3, Integer.getInteger("roll.controllers", 0))
+                .withoutJvmReuse();
         if (to.isOdradek()) {
             spec = spec.with("log.flush.policy", System.getProperty("roll.flush", "page-cache"));
         }

@@ -53,6 +53,7 @@ final class HttpProxyLoadIT {
             .with("group.initial.rebalance.delay.ms", "0")
             .with("offsets.topic.num.partitions", "1")
             .with("log.cleaner.backoff.ms", "200")
+            .withoutJvmReuse()
             .withEnvironment("KAFKA_HEAP_OPTS", "-Xms64m -Xmx256m"));
     private final ProcessCluster cluster = nodes.cluster();
     private final RestClient proxy = nodes.proxy(1);

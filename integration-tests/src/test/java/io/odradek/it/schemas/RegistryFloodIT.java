@@ -64,6 +64,7 @@ final class RegistryFloodIT {
     void theBrokerSurvivesAndServesKafkaClients() throws Exception {
         // With few processors, their limit would hide a gap in the limit on memory.
         var spec = ClusterSpec.combined("registry-flood", 1)
+                .withoutJvmReuse()
                 .withEnvironment("KAFKA_HEAP_OPTS", "-Xmx256m -XX:ActiveProcessorCount=16");
         try (SchemaCluster schemas = SchemaCluster.start(spec)) {
             ProcessCluster cluster = schemas.cluster();
