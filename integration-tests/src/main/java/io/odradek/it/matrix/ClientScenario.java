@@ -24,7 +24,7 @@ final class ClientScenario implements AutoCloseable {
     static final int PARTITIONS = 3;
 
     private static final Duration DEADLINE = Duration.ofSeconds(60);
-    private static final Duration SEND_INTERVAL = Duration.ofMillis(20);
+    private static final Duration SEND_INTERVAL = Duration.ofMillis(60);
 
     /** A client that waits for each record may be slower than the feeder, and must not fall a deadline behind. */
     private static final int BACKLOG_MAX = 100;

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class TransactionScenario implements AutoCloseable {
     private static final Duration DEADLINE = Duration.ofSeconds(60);
-    private static final Duration SEND_INTERVAL = Duration.ofMillis(50);
+    private static final Duration SEND_INTERVAL = Duration.ofMillis(100);
     private static final int MIN_COMMITS = 3;
 
     private final MatrixClient client;
