@@ -9,8 +9,8 @@
     <!-- The profile is flat, so by default the optimizing compiler takes more CPU time than the first 20 seeds. The last two lines restrain it. -->
     <test.jvm.more>
       -Xmx2g -Xmn1500m -XX:+UnlockExperimentalVMOptions -XX:hashCode=2
-      -XX:MaxInlineLevel=6 -XX:FreqInlineSize=70 -XX:InlineSmallCode=500 -XX:PerMethodTrapLimit=0 -XX:PerBytecodeTrapLimit=0
-      -XX:Tier4InvocationThreshold=40000 -XX:Tier4MinInvocationThreshold=5000 -XX:Tier4CompileThreshold=100000
+      -XX:MaxInlineLevel=9 -XX:FreqInlineSize=120 -XX:InlineSmallCode=1000
+      -XX:Tier4InvocationThreshold=15000 -XX:Tier4MinInvocationThreshold=2000 -XX:Tier4CompileThreshold=40000
     </test.jvm.more>
   </properties>
   <dependencies>
