@@ -42,13 +42,24 @@ final class Report {
         out.println((outcome.failed() > 0 ? "FAILED " : outcome.passed() > 0 ? "passed " : "skipped") + entry.line());
         outcome.skipped().forEach(test -> out.println("    skipped " + test));
         if (outcome.failed() > 0) {
-            List<String> lines = new String(Files.readAllBytes(job.log()), UTF_8)
-                    .lines()
-                    .filter(line -> !FRAMEWORK_FRAME.matcher(line).matches())
-                    .toList();
-            lines.subList(Math.max(0, lines.size() - TAIL_LINES), lines.size())
-                    .forEach(line -> out.println("    " + line));
+            excerpt(new String(Files.readAllBytes(job.log()), UTF_8)).forEach(line -> out.println("    " + line));
         }
+    }
+
+    /** The failures, which end a log, and then the output before them: a CI service may show only the first lines. */
+    private static List<String> excerpt(String log) {
+        List<String> lines = log.lines()
+                .filter(line -> !FRAMEWORK_FRAME.matcher(line).matches())
+                .toList();
+        int output = (int)
+                lines.stream().takeWhile(line -> !line.startsWith("FAILED ")).count();
+        var excerpt = new ArrayList<>(last(lines.subList(output, lines.size())));
+        excerpt.addAll(last(lines.subList(0, output)));
+        return excerpt;
+    }
+
+    private static List<String> last(List<String> lines) {
+        return lines.subList(Math.max(0, lines.size() - TAIL_LINES), lines.size());
     }
 
     /**

@@ -69,7 +69,7 @@ final class TestWorker {
                         .filters(TagFilter.includeTags(tags), named)
                         .build(),
                 results);
-        // Last, because the queue shows the end of the output.
+        // Last, where the queue looks for them.
         results.failures.forEach(Runnable::run);
         System.out.flush();
         return new Outcome(

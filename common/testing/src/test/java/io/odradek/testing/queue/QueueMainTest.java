@@ -28,6 +28,7 @@ final class QueueMainTest {
 
         @Test
         void fails() {
+            System.out.println("earlier output");
             fail("the planted failure");
         }
     }
@@ -87,6 +88,7 @@ final class QueueMainTest {
                 "the reason",
                 "=== good: passed",
                 "Tests run: 7, Failures: 4,");
+        assertTrue(output.indexOf("the planted failure\n") < output.indexOf("earlier output"), output);
     }
 
     @Test
