@@ -6,6 +6,7 @@ import io.odradek.wire.codec.Response;
 import io.odradek.wire.codec.WireReader;
 import io.odradek.wire.message.ResponseHeader;
 import java.io.DataInputStream;
+import java.io.EOFException;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -89,8 +90,12 @@ public final class RawKafkaClient implements AutoCloseable {
     }
 
     public byte[] receiveFrame() throws IOException {
-        byte[] frame = new byte[in.readInt()];
-        in.readFully(frame);
+        // Not allocated in advance: as a length, the start of a TLS alert is 352 MB.
+        int length = in.readInt();
+        byte[] frame = in.readNBytes(length);
+        if (frame.length < length) {
+            throw new EOFException("received %d of %d bytes".formatted(frame.length, length));
+        }
         return frame;
     }
 
