@@ -48,6 +48,8 @@ final class OldClient {
             throws InterruptedException, ExecutionException {
         Properties settings = new Properties();
         settings.put("bootstrap.servers", bootstrap);
+        // Each version counts its default ids from 1, and equal ids collide in the JVM's MBean server.
+        settings.put("client.id", "producer-" + partition);
         settings.put("acks", acks);
         settings.put("compression.type", codec);
         settings.put("retries", "100");
