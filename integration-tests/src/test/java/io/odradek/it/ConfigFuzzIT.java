@@ -173,7 +173,7 @@ final class ConfigFuzzIT {
     }
 
     private void restartAll() {
-        cluster.killAll();
+        cluster.abortAll();
         cluster.nodes().forEach(NodeProcess::start);
     }
 

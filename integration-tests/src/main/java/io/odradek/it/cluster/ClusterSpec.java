@@ -54,7 +54,9 @@ public record ClusterSpec(
     }
 
     public static ClusterSpec separate(String name, int brokers, int controllers) {
-        return new ClusterSpec(name, brokers, controllers, Quorum.CONFIGURED, Map.of(), Map.of(), Site.HERE, true);
+        // For every node, because only nodes with equal environments share JVMs.
+        var environment = Map.of("AWS_EC2_METADATA_DISABLED", "true");
+        return new ClusterSpec(name, brokers, controllers, Quorum.CONFIGURED, Map.of(), environment, Site.HERE, true);
     }
 
     public ClusterSpec with(Quorum other) {

@@ -131,7 +131,7 @@ public final class MinioServer implements AutoCloseable {
 
     /** Returns {@code spec} with tiered storage in this server. */
     public ClusterSpec configure(ClusterSpec spec) {
-        ClusterSpec tiered = spec.withEnvironment("AWS_EC2_METADATA_DISABLED", "true");
+        ClusterSpec tiered = spec;
         for (var property : brokerProperties().entrySet()) {
             tiered = tiered.with(property.getKey(), property.getValue());
         }

@@ -262,6 +262,11 @@ public final class ProcessCluster implements AutoCloseable {
         alive.forEach(n -> n.waitForExit(Duration.ofSeconds(10)));
     }
 
+    /** Begins {@link NodeProcess#abort} on every node before waiting for any of them. */
+    public void abortAll() {
+        alive().stream().map(NodeProcess::beginAbort).toList().forEach(Runnable::run);
+    }
+
     /** Begins the clean shutdown of every node before waiting for any of them. */
     public void stopAll(Duration deadline) {
         alive().stream().map(node -> node.beginStop(deadline)).toList().forEach(Runnable::run);
@@ -308,7 +313,7 @@ public final class ProcessCluster implements AutoCloseable {
     /** Ends every node abruptly, without checking the logs. */
     public void end() {
         open.remove(this);
-        alive().stream().map(NodeProcess::beginAbort).toList().forEach(Runnable::run);
+        abortAll();
         admin.close(Duration.ofSeconds(1));
     }
 

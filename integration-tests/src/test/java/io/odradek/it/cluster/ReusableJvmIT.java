@@ -43,7 +43,7 @@ final class ReusableJvmIT {
     }
 
     @Test
-    void aCleanStopKeepsTheJvmAndAKillDoesNot() throws Exception {
+    void aStopAndAnAbortKeepTheJvmAndAKillDoesNot() throws Exception {
         try (var cluster = ProcessCluster.start(spec("reuse-restart", "restart"))) {
             NodeProcess node = cluster.node(1);
             long pid = awaitServing(cluster, "first");
@@ -53,6 +53,11 @@ final class ReusableJvmIT {
 
             node.start();
             assertEquals(pid, awaitServing(cluster, "second"));
+            node.abort();
+            assertFalse(node.alive());
+
+            node.start();
+            assertEquals(pid, awaitServing(cluster, "aborted"));
             node.kill();
             assertTrue(ProcessHandle.of(pid).isEmpty());
 

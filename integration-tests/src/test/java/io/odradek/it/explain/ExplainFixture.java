@@ -82,7 +82,6 @@ final class ExplainFixture implements AutoCloseable {
                         .with("remote.log.object.bytes", "500000")
                         .with("remote.log.manager.task.interval.ms", "500")
                         .with("remote.log.manager.task.retry.backoff.max.ms", "1000")
-                        .withEnvironment("AWS_EC2_METADATA_DISABLED", "true")
                         .withEnvironment(
                                 "KAFKA_OPTS", "-XX:TieredStopAtLevel=1 -Dodradek.disk=" + FailingDisk.class.getName())
                         .withEnvironment("CLASSPATH", classes(FailingDisk.class)),
@@ -153,7 +152,7 @@ final class ExplainFixture implements AutoCloseable {
         node.start();
         awaitServing();
         onScenarioEnd(() -> {
-            node.kill();
+            node.abort();
             configure(node, Map.of());
         });
     }
