@@ -120,7 +120,7 @@ final class BadReplicaIT {
     void twoBlankControllersDoNotReplaceTheMetadataAndTheRecoveryStepsWork() throws Exception {
         create("t", 2, List.of(1, 2, 3));
         List<NodeProcess> blank = cluster.nodes().subList(0, 2);
-        cluster.abortAll();
+        cluster.killAll();
         blank.forEach(BadReplicaIT::deleteMetadataLog);
         blank.forEach(NodeProcess::start);
         // Once the first node exits, the other one loses its quorum.
@@ -130,7 +130,7 @@ final class BadReplicaIT {
                 () -> blank.stream()
                         .anyMatch(node -> !node.alive() && node.logTail().contains("run kafka-storage.sh recover")));
 
-        cluster.abortAll();
+        cluster.killAll();
         blank.forEach(BadReplicaIT::deleteMetadataLog);
         cluster.node(3).start();
         cluster.node(2).start();

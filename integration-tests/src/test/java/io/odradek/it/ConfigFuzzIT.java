@@ -173,7 +173,7 @@ final class ConfigFuzzIT {
     }
 
     private void restartAll() {
-        cluster.abortAll();
+        cluster.killAll();
         cluster.nodes().forEach(NodeProcess::start);
     }
 

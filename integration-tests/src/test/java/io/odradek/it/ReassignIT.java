@@ -105,7 +105,7 @@ final class ReassignIT {
             awaitOldReplicasDeleted();
 
             NodeProcess restarted = cluster.leader(new TopicPartition(TOPIC, 0));
-            restarted.abort();
+            restarted.kill();
             Await.until("another leader", TIMEOUT, () -> !preferredLead());
             restarted.start();
             Await.until("the preferred leaders again", TIMEOUT, this::preferredLead);

@@ -153,15 +153,7 @@ public final class NodeProcess {
         return beginEnd(Message.STOP, deadline, this::terminate, awaitExit);
     }
 
-    /**
-     * Ends the node without a clean shutdown, and waits. Unlike {@link #kill}, this lets running writes finish and keeps
-     * the JVM for the next node, so it is for a test that needs a node gone and is not about how it died.
-     */
-    public void abort() {
-        beginAbort().run();
-    }
-
-    /** The result waits for the end. */
+    /** Ends the node without a clean shutdown, after its test. The result waits for the end. */
     Runnable beginAbort() {
         return beginEnd(Message.ABORT, ABORT_DEADLINE, this::killNow, this::kill);
     }
@@ -184,6 +176,11 @@ public final class NodeProcess {
                 awaitExit.run();
             }
         };
+    }
+
+    /** Whether the node runs in a reusable JVM, but would still be ended by a signal. */
+    boolean isStartingInReusableJvm() throws IOException {
+        return reusable != null && !reusable.takesRequest();
     }
 
     /** SIGSTOP: the process keeps its sockets open but stops responding. */

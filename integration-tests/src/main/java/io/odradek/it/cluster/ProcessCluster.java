@@ -262,11 +262,6 @@ public final class ProcessCluster implements AutoCloseable {
         alive.forEach(n -> n.waitForExit(Duration.ofSeconds(10)));
     }
 
-    /** Begins {@link NodeProcess#abort} on every node before waiting for any of them. */
-    public void abortAll() {
-        alive().stream().map(NodeProcess::beginAbort).toList().forEach(Runnable::run);
-    }
-
     /** Begins the clean shutdown of every node before waiting for any of them. */
     public void stopAll(Duration deadline) {
         alive().stream().map(node -> node.beginStop(deadline)).toList().forEach(Runnable::run);
@@ -313,7 +308,7 @@ public final class ProcessCluster implements AutoCloseable {
     /** Ends every node abruptly, without checking the logs. */
     public void end() {
         open.remove(this);
-        abortAll();
+        alive().stream().map(NodeProcess::beginAbort).toList().forEach(Runnable::run);
         admin.close(Duration.ofSeconds(1));
     }
 

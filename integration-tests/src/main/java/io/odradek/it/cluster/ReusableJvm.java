@@ -102,10 +102,15 @@ final class ReusableJvm {
         return process;
     }
 
+    /** Whether the node's start has returned. Clients can be served a moment earlier. */
+    boolean takesRequest() throws IOException {
+        return process.inputReader().ready();
+    }
+
     /** Sends STOP or ABORT. Returns false if the node has exited or does not serve yet; only a signal ends it then. */
     boolean requestEnd(Message how) {
         try {
-            if (process.inputReader().ready() && Message.SERVING.name().equals(reply())) {
+            if (takesRequest() && Message.SERVING.name().equals(reply())) {
                 send(how.name());
                 return true;
             }

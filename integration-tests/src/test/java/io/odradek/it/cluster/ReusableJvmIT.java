@@ -26,6 +26,7 @@ final class ReusableJvmIT {
         cluster.awaitWhole();
         cluster.createTopic(topic, 1, 1, Map.of());
         cluster.node(1).awaitLog("Created topic " + topic);
+        Await.until("the end of the start", TIMEOUT, () -> !cluster.node(1).isStartingInReusableJvm());
         return cluster.node(1).pid();
     }
 
@@ -43,7 +44,7 @@ final class ReusableJvmIT {
     }
 
     @Test
-    void aStopAndAnAbortKeepTheJvmAndAKillDoesNot() throws Exception {
+    void aCleanStopKeepsTheJvmAndAKillDoesNot() throws Exception {
         try (var cluster = ProcessCluster.start(spec("reuse-restart", "restart"))) {
             NodeProcess node = cluster.node(1);
             long pid = awaitServing(cluster, "first");
@@ -53,11 +54,6 @@ final class ReusableJvmIT {
 
             node.start();
             assertEquals(pid, awaitServing(cluster, "second"));
-            node.abort();
-            assertFalse(node.alive());
-
-            node.start();
-            assertEquals(pid, awaitServing(cluster, "aborted"));
             node.kill();
             assertTrue(ProcessHandle.of(pid).isEmpty());
 

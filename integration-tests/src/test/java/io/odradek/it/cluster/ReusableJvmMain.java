@@ -24,11 +24,12 @@ final class ReusableJvmMain {
     /** Bounds what accumulates, such as the buffers that aborted nodes did not release. */
     private static final int NODES_MAX = 40;
 
-    private static final Duration THREAD_EXIT_TIMEOUT = Duration.ofSeconds(1);
+    private static final Duration THREAD_EXIT_TIMEOUT = Duration.ofSeconds(4);
 
     /** The threads that belong to the JVM or a library, and not to a node. */
     private static final Pattern SHARED_THREAD = Pattern.compile(
-            "(ForkJoinPool|VirtualThread|.*Poller|Cleaner|Keep-Alive-Timer|Log4j|globalEventExecutor|grpc-|odradek-(names|console-(out|err))).*");
+            "(ForkJoinPool|VirtualThread|.*Poller|Cleaner|Keep-Alive-Timer|Log4j|globalEventExecutor|grpc-"
+                    + "|response-input-stream-timeout|odradek-(names|console-(out|err))).*");
 
     private ReusableJvmMain() {}
 

@@ -55,12 +55,12 @@ final class ControllerConsoleIT {
             assertTrue(response.contains("--command-config client.properties --list"), response);
 
             int moved = Ports.free();
-            broker.abort();
+            broker.kill();
             Files.writeString(file, withSasl(plain, moved));
             broker.start();
             await(ann, "GET cluster", 200, ":" + moved);
 
-            broker.abort();
+            broker.kill();
             Files.writeString(file, plain);
             broker.start();
             await(ann, "GET session", 200, "\"signIn\":false");

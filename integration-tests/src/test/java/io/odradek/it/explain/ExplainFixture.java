@@ -152,7 +152,7 @@ final class ExplainFixture implements AutoCloseable {
         node.start();
         awaitServing();
         onScenarioEnd(() -> {
-            node.abort();
+            node.kill();
             configure(node, Map.of());
         });
     }

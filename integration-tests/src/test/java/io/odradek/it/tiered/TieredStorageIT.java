@@ -230,7 +230,7 @@ final class TieredStorageIT {
     }
 
     private static void restore(ProcessCluster cluster) {
-        cluster.abortAll();
+        cluster.killAll();
         cluster.nodes().forEach(ProcessCluster::wipe);
         List<String> args = new ArrayList<>(
                 List.of("restore", "--cluster-id", Uuid.randomUuid().toString()));
@@ -263,7 +263,7 @@ final class TieredStorageIT {
     private static void assertWrongSettingsDeleteNothing(ProcessCluster cluster, ChecksummedTopic topic)
             throws IOException {
         String wrongSecret = "not-the-secret";
-        cluster.abortAll();
+        cluster.killAll();
         replace(cluster.node(1), StoreSetting.URL.key(), "s3://another-bucket");
         replace(cluster.node(2), StoreSetting.SECRET_ACCESS_KEY.key(), wrongSecret);
         restartNodes(cluster);

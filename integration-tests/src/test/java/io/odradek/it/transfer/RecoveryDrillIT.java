@@ -128,7 +128,7 @@ final class RecoveryDrillIT {
     }
 
     private void recoverWithoutNode3AndLetItReturn() throws Exception {
-        cluster.abortAll();
+        cluster.killAll();
         TransferSteps.delete(metadataDir(cluster.node(1)));
         TransferSteps.delete(metadataDir(cluster.node(2)));
         manual.run(manual.commands(ONE_MACHINE).getLast().replace("--config n3.properties", "--nodes 1,2"));
@@ -177,7 +177,7 @@ final class RecoveryDrillIT {
     }
 
     private void loseAllControllers() throws IOException {
-        cluster.abortAll();
+        cluster.killAll();
         for (NodeProcess node : cluster.nodes()) {
             TransferSteps.delete(metadataDir(node));
         }
@@ -212,7 +212,7 @@ final class RecoveryDrillIT {
         DrillClients.write(cluster, "t", "after");
         assertEquals(List.of("before", "after"), DrillClients.values(cluster, "t"));
 
-        cluster.abortAll();
+        cluster.killAll();
         manual.run(controller, "rm -r data meta && mv old/* .");
         cluster.nodes().forEach(NodeProcess::start);
         assertNotEquals(0, broker.waitForExit(TIMEOUT));

@@ -114,7 +114,7 @@ final class RestoreIT {
             }
             assertOutput(cluster, INPUTS);
             awaitBackup("restored-once", () -> {});
-            cluster.abortAll();
+            cluster.killAll();
             restoreOnOneNode(cluster);
         }
     }
@@ -206,7 +206,7 @@ final class RestoreIT {
                     var _ = application.step(1);
                 }
             });
-            cluster.abortAll();
+            cluster.killAll();
         }
         cluster.nodes().forEach(ProcessCluster::wipe);
     }
