@@ -2,14 +2,12 @@ package io.odradek.it.disk;
 
 import io.odradek.log.io.DiskFile;
 import io.odradek.log.io.DiskFullException;
+import io.odradek.log.io.InterceptedDisk;
 import io.odradek.log.io.NioDisk;
-import io.odradek.log.io.WrappedDisk;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Enable it on a node with {@code -Dodradek.disk=} and this class's name.
  */
-public final class FailingDisk extends WrappedDisk {
+public final class FailingDisk extends InterceptedDisk {
     private static final String SUFFIX = ".failed";
     private static final long TOTAL_BYTES = 100L << 30;
 
@@ -60,43 +58,29 @@ public final class FailingDisk extends WrappedDisk {
     }
 
     @Override
+    protected void before(Call call, Path path) throws IOException {
+        checked(path);
+        if (call == Call.WRITE && usableBytes(path) == 0) {
+            throw new DiskFullException(path, "No space left on device", null);
+        }
+        try {
+            for (long ms = 0; call == Call.SYNC && ms < number(checked(path), ".slow", 0); ms += 50) {
+                Thread.sleep(50);
+            }
+        } catch (InterruptedException e) {
+            throw new IOException(e);
+        }
+    }
+
+    @Override
     public DiskFile open(Path path, Mode mode) throws IOException {
-        return new FailingFile(path, super.open(checked(path), mode));
-    }
-
-    @Override
-    public boolean exists(Path path) throws IOException {
-        return super.exists(checked(path));
-    }
-
-    @Override
-    public List<Path> list(Path directory) throws IOException {
-        return super.list(checked(directory));
-    }
-
-    @Override
-    public boolean isDirectory(Path path) throws IOException {
-        return super.isDirectory(checked(path));
-    }
-
-    @Override
-    public void createDirectories(Path directory) throws IOException {
-        super.createDirectories(checked(directory));
-    }
-
-    @Override
-    public void rename(Path from, Path to) throws IOException {
-        super.rename(checked(from), checked(to));
-    }
-
-    @Override
-    public void delete(Path path) throws IOException {
-        super.delete(checked(path));
-    }
-
-    @Override
-    public void syncDirectory(Path directory) throws IOException {
-        super.syncDirectory(checked(directory));
+        return new File(super.open(path, mode)) {
+            /** A zero-copy transfer could not fail. */
+            @Override
+            public @Nullable FileChannel sendable() {
+                return null;
+            }
+        };
     }
 
     @Override
@@ -107,68 +91,5 @@ public final class FailingDisk extends WrappedDisk {
     @Override
     public long totalBytes(Path path) {
         return TOTAL_BYTES;
-    }
-
-    /** A file that was opened before the failure. */
-    private final class FailingFile extends File {
-        private final Path path;
-
-        FailingFile(Path path, DiskFile file) {
-            super(file);
-            this.path = path;
-        }
-
-        @Override
-        public int read(ByteBuffer dst, long position) throws IOException {
-            checked(path);
-            return super.read(dst, position);
-        }
-
-        @Override
-        public void write(ByteBuffer src, long position) throws IOException {
-            requireSpace();
-            super.write(src, position);
-        }
-
-        @Override
-        public void write(ByteBuffer[] sources, long position) throws IOException {
-            requireSpace();
-            super.write(sources, position);
-        }
-
-        @Override
-        public @Nullable FileChannel sendable() {
-            return null;
-        }
-
-        @Override
-        public void truncate(long size) throws IOException {
-            checked(path);
-            super.truncate(size);
-        }
-
-        @Override
-        public long size() throws IOException {
-            checked(path);
-            return super.size();
-        }
-
-        @Override
-        public void sync() throws IOException {
-            try {
-                for (long ms = 0; ms < number(checked(path), ".slow", 0); ms += 50) {
-                    Thread.sleep(50);
-                }
-            } catch (InterruptedException e) {
-                throw new IOException(e);
-            }
-            super.sync();
-        }
-
-        private void requireSpace() throws IOException {
-            if (usableBytes(path) == 0) {
-                throw new DiskFullException(path, "No space left on device", null);
-            }
-        }
     }
 }

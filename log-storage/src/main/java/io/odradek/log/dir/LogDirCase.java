@@ -2,8 +2,7 @@ package io.odradek.log.dir;
 
 import io.odradek.log.io.CaseSensitiveDisk;
 import io.odradek.log.io.Disk;
-import io.odradek.log.io.DiskFile;
-import io.odradek.log.io.WrappedDisk;
+import io.odradek.log.io.InterceptedDisk;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -41,7 +40,7 @@ public final class LogDirCase {
     }
 
     /** Repeats the probe's failure to the code that opens the directory, which takes it offline. */
-    private static final class FailedDirectoryDisk extends WrappedDisk {
+    private static final class FailedDirectoryDisk extends InterceptedDisk {
         private final Path failed;
         private final IOException cause;
 
@@ -51,26 +50,11 @@ public final class LogDirCase {
             this.cause = cause;
         }
 
-        private Path checked(Path path) throws IOException {
+        @Override
+        protected void before(Call call, Path path) throws IOException {
             if (path.startsWith(failed)) {
                 throw new IOException("Failed to read the directory " + failed + ": " + cause, cause);
             }
-            return path;
-        }
-
-        @Override
-        public DiskFile open(Path path, Mode mode) throws IOException {
-            return super.open(checked(path), mode);
-        }
-
-        @Override
-        public boolean exists(Path path) throws IOException {
-            return super.exists(checked(path));
-        }
-
-        @Override
-        public List<Path> list(Path directory) throws IOException {
-            return super.list(checked(directory));
         }
     }
 }

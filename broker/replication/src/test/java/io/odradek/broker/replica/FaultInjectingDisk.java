@@ -2,10 +2,9 @@ package io.odradek.broker.replica;
 
 import io.odradek.log.io.DiskFile;
 import io.odradek.log.io.DiskFullException;
+import io.odradek.log.io.InterceptedDisk;
 import io.odradek.log.io.NioDisk;
-import io.odradek.log.io.WrappedDisk;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
@@ -18,7 +17,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  * A real disk that a test can make full or blocked. A file counts as uncached until it is read or written through this
  * disk.
  */
-final class FaultInjectingDisk extends WrappedDisk {
+final class FaultInjectingDisk extends InterceptedDisk {
     private final AtomicInteger rejectedWrites = new AtomicInteger();
     private volatile boolean full;
     private volatile CountDownLatch syncing = new CountDownLatch(0);
@@ -67,58 +66,28 @@ final class FaultInjectingDisk extends WrappedDisk {
     }
 
     @Override
-    public DiskFile open(Path path, Mode mode) throws IOException {
-        return new FaultInjectingFile(super.open(path, mode), path);
+    protected void before(Call call, Path path) throws IOException {
+        if (call == Call.SYNC) {
+            await(syncing);
+        } else if (call == Call.WRITE && full) {
+            rejectedWrites.incrementAndGet();
+            throw new DiskFullException(path, "simulated full disk", null);
+        } else if (call == Call.WRITE) {
+            cached.add(path);
+        } else if (call == Call.READ && !cached.contains(path)) {
+            coldReaders.add(Thread.currentThread().getName() + " " + path);
+            await(reading);
+            cached.add(path);
+        }
     }
 
-    private final class FaultInjectingFile extends File {
-        private final Path path;
-
-        FaultInjectingFile(DiskFile file, Path path) {
-            super(file);
-            this.path = path;
-        }
-
-        @Override
-        public boolean isCached(long position, int bytes) {
-            return cached.contains(path);
-        }
-
-        @Override
-        public int read(ByteBuffer dst, long position) throws IOException {
-            if (!cached.contains(path)) {
-                coldReaders.add(Thread.currentThread().getName() + " " + path);
-                await(reading);
-                cached.add(path);
+    @Override
+    public DiskFile open(Path path, Mode mode) throws IOException {
+        return new File(super.open(path, mode)) {
+            @Override
+            public boolean isCached(long position, int bytes) {
+                return cached.contains(path);
             }
-            return super.read(dst, position);
-        }
-
-        @Override
-        public void write(ByteBuffer src, long position) throws IOException {
-            requireSpace();
-            cached.add(path);
-            super.write(src, position);
-        }
-
-        @Override
-        public void write(ByteBuffer[] sources, long position) throws IOException {
-            requireSpace();
-            cached.add(path);
-            super.write(sources, position);
-        }
-
-        @Override
-        public void sync() throws IOException {
-            await(syncing);
-            super.sync();
-        }
-
-        private void requireSpace() throws DiskFullException {
-            if (full) {
-                rejectedWrites.incrementAndGet();
-                throw new DiskFullException(path, "simulated full disk", null);
-            }
-        }
+        };
     }
 }

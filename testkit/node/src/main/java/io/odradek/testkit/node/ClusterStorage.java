@@ -3,6 +3,7 @@ package io.odradek.testkit.node;
 import io.odradek.common.id.KafkaUuid;
 import io.odradek.log.dir.MetaProperties;
 import io.odradek.log.io.Disk;
+import io.odradek.log.io.UnsyncedDisk;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;

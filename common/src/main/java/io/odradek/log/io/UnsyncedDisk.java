@@ -1,8 +1,5 @@
-package io.odradek.testkit.node;
+package io.odradek.log.io;
 
-import io.odradek.log.io.DiskFile;
-import io.odradek.log.io.NioDisk;
-import io.odradek.log.io.WrappedDisk;
 import java.io.IOException;
 import java.nio.file.Path;
 
@@ -10,8 +7,8 @@ import java.nio.file.Path;
  * The real file system without fsync. A test cluster's data only has to survive the death of a broker, which the page
  * cache does, and never that of the machine.
  */
-final class UnsyncedDisk extends WrappedDisk {
-    UnsyncedDisk() {
+public final class UnsyncedDisk extends WrappedDisk {
+    public UnsyncedDisk() {
         super(new NioDisk());
     }
 
