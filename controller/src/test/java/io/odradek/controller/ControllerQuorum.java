@@ -7,9 +7,8 @@ import io.odradek.controller.server.ControlAccess;
 import io.odradek.controller.state.BrokerSessionTimeouts;
 import io.odradek.log.dir.InitialUsers;
 import io.odradek.log.io.NioDisk;
+import io.odradek.testing.FreePort;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,14 +29,8 @@ final class ControllerQuorum implements AutoCloseable {
 
     ControllerQuorum(Path root, int size) throws IOException {
         this.root = root;
-        List<ServerSocket> reserved = new ArrayList<>();
         for (int id = 1; id <= size; id++) {
-            ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-            reserved.add(socket);
-            voters.add(new Member(id, "127.0.0.1", socket.getLocalPort()));
-        }
-        for (ServerSocket socket : reserved) {
-            socket.close();
+            voters.add(new Member(id, "127.0.0.1", FreePort.next()));
         }
         for (int id = 1; id <= size; id++) {
             start(id);

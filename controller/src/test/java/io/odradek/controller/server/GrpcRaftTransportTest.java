@@ -17,12 +17,11 @@ import io.odradek.raft.RaftMessage;
 import io.odradek.raft.RaftStatus.Voter;
 import io.odradek.raft.RaftTransport;
 import io.odradek.raft.runtime.ShardThread;
+import io.odradek.testing.FreePort;
 import io.odradek.wire.control.ControlServiceGrpc;
 import java.io.IOException;
-import java.net.BindException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +31,6 @@ import java.util.UUID;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -134,21 +132,6 @@ final class GrpcRaftTransportTest {
         return node;
     }
 
-    /**
-     * A port below the ephemeral range. Otherwise a client that keeps reconnecting could be assigned the port of the
-     * stopped server.
-     */
-    private static int freePort() throws IOException {
-        while (true) {
-            int port = ThreadLocalRandom.current().nextInt(15_000, 30_000);
-            try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
-                return socket.getLocalPort();
-            } catch (BindException e) {
-                // In use; try another.
-            }
-        }
-    }
-
     private static ControllerEndpoint at(Node node) {
         return new ControllerEndpoint("127.0.0.1", node.port);
     }
@@ -166,8 +149,8 @@ final class GrpcRaftTransportTest {
 
     @Test
     void aNodeThatContactsABootstrapServerGetsResponsesAtItsAdvertisedAddress() throws Exception {
-        Node known = node(1, "c", freePort());
-        Node joining = node(2, "c", freePort(), at(known));
+        Node known = node(1, "c", FreePort.next());
+        Node joining = node(2, "c", FreePort.next(), at(known));
         int pseudo = awaitNext(joining.connected);
         assertEquals(joining.transport.bootstrap().iterator().next(), pseudo);
         joining.send(pseudo);
@@ -179,16 +162,16 @@ final class GrpcRaftTransportTest {
 
     @Test
     void itsOwnAddressIsNoBootstrapServer() throws Exception {
-        int port = freePort();
+        int port = FreePort.next();
         Node alone = node(1, "c", port, new ControllerEndpoint("127.0.0.1", port));
         assertEquals(0, alone.transport.bootstrap().size());
     }
 
     @Test
     void aVoterThatMovedGetsResponsesAtItsNewAddress() throws Exception {
-        Node leader = node(1, "c", freePort());
-        int formerPort = freePort();
-        Node moved = node(2, "c", freePort());
+        Node leader = node(1, "c", FreePort.next());
+        int formerPort = FreePort.next();
+        Node moved = node(2, "c", FreePort.next());
         leader.reach(new Voter(2, moved.directory, "127.0.0.1", formerPort));
         moved.reach(leader.voter());
         assertEquals(1, awaitNext(moved.connected));
@@ -201,12 +184,12 @@ final class GrpcRaftTransportTest {
 
     @Test
     void messagesFromAnotherClusterAreRejected() throws Exception {
-        Node ours = node(1, "c", freePort());
-        Node other = node(2, "d", freePort());
+        Node ours = node(1, "c", FreePort.next());
+        Node other = node(2, "d", FreePort.next());
         other.reach(ours.voter());
         awaitNext(other.connected);
         other.send(1);
-        Node peer = node(3, "c", freePort());
+        Node peer = node(3, "c", FreePort.next());
         peer.reach(ours.voter());
         awaitNext(peer.connected);
         peer.send(1);
@@ -216,8 +199,8 @@ final class GrpcRaftTransportTest {
 
     @Test
     void invalidPeerAddressesDoNotStopTheNode() throws Exception {
-        Node healthy = node(1, "c", freePort());
-        Node peer = node(2, "c", freePort());
+        Node healthy = node(1, "c", FreePort.next());
+        Node peer = node(2, "c", FreePort.next());
         List<ControllerEndpoint> invalid = List.of(
                 new ControllerEndpoint("kafka_4.invalid", 9093),
                 new ControllerEndpoint("", 9093),
@@ -247,8 +230,8 @@ final class GrpcRaftTransportTest {
 
     @Test
     void aPeerIsReachedByHostNameOrAddress() throws Exception {
-        Node one = node(1, "c", freePort());
-        Node two = node(2, "c", freePort());
+        Node one = node(1, "c", FreePort.next());
+        Node two = node(2, "c", FreePort.next());
         for (String host : List.of("localhost", "[::ffff:127.0.0.1]", "::ffff:127.0.0.1")) {
             one.reach(new Voter(2, two.directory, host, two.port));
             assertEquals(2, awaitNext(one.connected), host);
@@ -257,8 +240,8 @@ final class GrpcRaftTransportTest {
 
     @Test
     void reconnectsToAPeerThatRestartsAtTheSameAddress() throws Exception {
-        Node one = node(1, "c", freePort());
-        int port = freePort();
+        Node one = node(1, "c", FreePort.next());
+        int port = FreePort.next();
         Node before = node(2, "c", port);
         one.reach(before.voter());
         assertEquals(2, awaitNext(one.connected));

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.odradek.testing.Eventually;
+import io.odradek.testing.FreePort;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -49,8 +50,8 @@ final class BareHostTest {
                 "unshare", "-rm", "sh", "-c", MOUNTS, "sh", directory.toString(), System.getProperty("java.home"));
         assumeTrue(works(launcher), "no mount namespaces here");
         TestNode.format(directory.resolve("data"), TestNode.CLUSTER_ID, 1);
-        int port = TestNode.freePort();
-        int metricsPort = TestNode.freePort();
+        int port = FreePort.next();
+        int metricsPort = FreePort.next();
         Map<String, String> properties = TestNode.propertiesWithTls(directory.resolve("data"));
         properties.computeIfPresent(
                 "listeners", (_, all) -> all.replace("SSL://127.0.0.1:0", "SSL://127.0.0.1:" + port));

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.odradek.log.dir.InitialVoters;
 import io.odradek.log.dir.MetaProperties;
 import io.odradek.log.io.NioDisk;
+import io.odradek.testing.FreePort;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,7 +24,7 @@ final class DynamicQuorumStartupTest {
     @Test
     void controllerWithDeletedMetadataLogDoesNotStart(@TempDir Path directory) throws Exception {
         TestNode.format(directory, TestNode.CLUSTER_ID, 1);
-        int port = TestNode.freePort();
+        int port = FreePort.next();
         writeInitialVoter(directory, port);
         Map<String, String> properties = TestNode.properties(directory, port);
         properties.remove("controller.quorum.voters");

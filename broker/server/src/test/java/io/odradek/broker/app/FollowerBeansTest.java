@@ -2,6 +2,7 @@ package io.odradek.broker.app;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.odradek.testing.FreePort;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.List;
@@ -31,7 +32,7 @@ final class FollowerBeansTest {
 
     @Test
     void aThrottledFollowerShowsItsLagUntilItHasCaughtUp(@TempDir Path directory) throws Exception {
-        int controller = TestNode.freePort();
+        int controller = FreePort.next();
         TestNode.format(directory.resolve("1"), TestNode.CLUSTER_ID, 1);
         try (Node leader = TestNode.start(TestNode.properties(directory.resolve("1"), controller));
                 Node _ = follower(directory.resolve("2"), controller)) {

@@ -9,6 +9,7 @@ import io.odradek.broker.config.BrokerConfig;
 import io.odradek.broker.sasl.LoginAuditLog;
 import io.odradek.config.ConfigException;
 import io.odradek.testing.Eventually;
+import io.odradek.testing.FreePort;
 import io.odradek.wire.frame.RawKafkaClient;
 import io.odradek.wire.message.DeleteTopicsRequest;
 import io.odradek.wire.plugin.PluginPrincipal;
@@ -45,7 +46,7 @@ final class ListenerAdmissionTest {
     void format(@TempDir Path temporary) throws IOException {
         directory = temporary;
         TestNode.format(directory.resolve("data"), TestNode.CLUSTER_ID, 1);
-        properties = TestNode.properties(directory.resolve("data"), TestNode.freePort());
+        properties = TestNode.properties(directory.resolve("data"), FreePort.next());
     }
 
     @Test

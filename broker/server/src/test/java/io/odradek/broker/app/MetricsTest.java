@@ -3,6 +3,7 @@ package io.odradek.broker.app;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.odradek.testing.FreePort;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -34,7 +35,7 @@ final class MetricsTest {
     @Test
     void clientActivityIsCounted(@TempDir Path directory) throws Exception {
         TestNode.format(directory, TestNode.CLUSTER_ID, 1);
-        try (Node node = TestNode.start(TestNode.properties(directory, TestNode.freePort()))) {
+        try (Node node = TestNode.start(TestNode.properties(directory, FreePort.next()))) {
             Map<String, Object> settings = Map.of("bootstrap.servers", "127.0.0.1:" + node.kafkaPort("PLAINTEXT"));
             try (Admin admin = Admin.create(settings);
                     var producer = new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
@@ -100,7 +101,7 @@ final class MetricsTest {
     @Test
     void logDirectoryReportsItsSizeAndCordonState(@TempDir Path directory) throws Exception {
         TestNode.format(directory, TestNode.CLUSTER_ID, 1);
-        Map<String, String> properties = TestNode.properties(directory, TestNode.freePort());
+        Map<String, String> properties = TestNode.properties(directory, FreePort.next());
         properties.put("cordoned.log.dirs", "*");
         try (Node node = TestNode.start(properties);
                 Admin admin = Admin.create(Map.of("bootstrap.servers", "127.0.0.1:" + node.kafkaPort("PLAINTEXT")))) {

@@ -16,6 +16,7 @@ import io.odradek.log.batch.BatchBuilder;
 import io.odradek.log.batch.Compression;
 import io.odradek.log.batch.RecordBatchView;
 import io.odradek.testing.Eventually;
+import io.odradek.testing.FreePort;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.frame.RawKafkaClient;
 import io.odradek.wire.message.ApiVersionsRequest;
@@ -339,7 +340,7 @@ final class NodeSettingsTest {
     void aStartThatTakesTooLongFails(@TempDir Path other) throws Exception {
         TestNode.format(other, TestNode.CLUSTER_ID, 1);
         try (var silentVoter = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            Map<String, String> properties = TestNode.properties(other, TestNode.freePort());
+            Map<String, String> properties = TestNode.properties(other, FreePort.next());
             properties.merge("controller.quorum.voters", ",2@127.0.0.1:" + silentVoter.getLocalPort(), String::concat);
             properties.put("server.max.startup.time.ms", "50");
             properties.put("controlled.shutdown.enable", "false");

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.odradek.testing.FreePort;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -57,7 +58,7 @@ final class NodeTest {
     @BeforeAll
     static void start() throws Exception {
         TestNode.format(directory, TestNode.CLUSTER_ID, 1);
-        properties = TestNode.properties(directory, TestNode.freePort());
+        properties = TestNode.properties(directory, FreePort.next());
         connect();
     }
 

@@ -11,6 +11,7 @@ import io.odradek.broker.sasl.SaslLogin;
 import io.odradek.config.ConfigException;
 import io.odradek.log.io.NioDisk;
 import io.odradek.testing.Eventually;
+import io.odradek.testing.FreePort;
 import io.odradek.wire.frame.RawKafkaClient;
 import io.odradek.wire.message.SaslAuthenticateRequest;
 import io.odradek.wire.message.SaslAuthenticateResponse;
@@ -52,7 +53,7 @@ final class OAuthBetweenBrokersTest {
     void start(@TempDir Path temporary) throws Exception {
         directory = temporary;
         provider = new IdentityProvider(directory);
-        controllerPort = TestNode.freePort();
+        controllerPort = FreePort.next();
     }
 
     @AfterAll

@@ -4,6 +4,7 @@ import static io.odradek.testing.Eventually.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.odradek.log.batch.BatchBuilder;
+import io.odradek.testing.FreePort;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.codec.ByteRecords;
 import io.odradek.wire.codec.Request;
@@ -40,7 +41,7 @@ final class RunningNode implements AutoCloseable {
 
     /** @param settings each as {@code key=value} */
     RunningNode(Path directory, String... settings) throws Exception {
-        Map<String, String> properties = TestNode.properties(directory, TestNode.freePort());
+        Map<String, String> properties = TestNode.properties(directory, FreePort.next());
         TestNode.format(directory.resolve("a"), TestNode.CLUSTER_ID, 1);
         TestNode.format(directory.resolve("b"), TestNode.CLUSTER_ID, 1);
         properties.put("log.dirs", directory.resolve("a") + "," + directory.resolve("b"));

@@ -7,6 +7,7 @@ import io.grpc.Status;
 import io.grpc.TlsChannelCredentials;
 import io.grpc.stub.StreamObserver;
 import io.odradek.broker.config.BrokerConfig;
+import io.odradek.testing.FreePort;
 import io.odradek.wire.control.ControlServiceGrpc;
 import io.odradek.wire.control.MetadataRequest;
 import io.odradek.wire.control.MetadataUpdate;
@@ -35,7 +36,7 @@ final class SecuredCluster implements AutoCloseable {
     SecuredCluster(Path directory, int controllers) throws IOException {
         this.directory = directory;
         for (int i = 0; i < controllers; i++) {
-            controllerPorts.add(TestNode.freePort());
+            controllerPorts.add(FreePort.next());
         }
     }
 

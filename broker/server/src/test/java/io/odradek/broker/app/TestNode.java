@@ -6,9 +6,8 @@ import io.odradek.broker.config.BrokerConfig;
 import io.odradek.common.id.KafkaUuid;
 import io.odradek.log.dir.MetaProperties;
 import io.odradek.log.io.NioDisk;
+import io.odradek.testing.FreePort;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -36,13 +35,6 @@ final class TestNode {
 
     private TestNode() {}
 
-    /** A port that was free a moment ago. */
-    static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        }
-    }
-
     static void format(Path directory, String clusterId, int nodeId) throws IOException {
         Files.createDirectories(directory);
         new MetaProperties(clusterId, nodeId, KafkaUuid.random(new SplittableRandom(directory.hashCode())))
@@ -64,7 +56,7 @@ final class TestNode {
 
     /** With a TLS listener too, which some metrics need. */
     static Map<String, String> propertiesWithTls(Path directory) throws IOException {
-        Map<String, String> properties = properties(directory, freePort());
+        Map<String, String> properties = properties(directory, FreePort.next());
         properties.merge("listeners", ",SSL://127.0.0.1:0", String::concat);
         properties.put("listener.security.protocol.map", "PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT,SSL:SSL");
         properties.put("ssl.keystore.type", "PEM");

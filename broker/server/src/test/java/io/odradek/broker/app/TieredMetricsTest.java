@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.broker.jmx.KafkaMBeanRegistry;
+import io.odradek.testing.FreePort;
 import io.prometheus.metrics.model.snapshots.CounterSnapshot;
 import io.prometheus.metrics.model.snapshots.CounterSnapshot.CounterDataPointSnapshot;
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
@@ -43,7 +44,7 @@ final class TieredMetricsTest {
     @Test
     void metricsFollowUploadsAndDeletions(@TempDir Path directory) throws Exception {
         TestNode.format(directory, TestNode.CLUSTER_ID, 1);
-        Map<String, String> properties = TestNode.properties(directory, TestNode.freePort());
+        Map<String, String> properties = TestNode.properties(directory, FreePort.next());
         properties.put("remote.log.storage.system.enable", "true");
         properties.put("remote.log.backup.interval.ms", "-1");
         try (Node node = TestNode.start(properties)) {

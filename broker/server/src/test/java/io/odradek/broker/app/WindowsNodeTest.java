@@ -9,6 +9,7 @@ import io.odradek.log.io.NioDisk;
 import io.odradek.log.io.WindowsDisk;
 import io.odradek.log.io.WindowsRulesDisk;
 import io.odradek.log.io.WrappedDisk;
+import io.odradek.testing.FreePort;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -94,10 +95,10 @@ final class WindowsNodeTest {
     }
 
     private ForkedNode node() throws IOException {
-        int port = TestNode.freePort();
+        int port = FreePort.next();
         client.putAll(
                 Map.of("bootstrap.servers", "127.0.0.1:" + port, "retry.backoff.ms", 10, "fetch.max.wait.ms", 10));
-        Map<String, String> properties = TestNode.properties(directory, TestNode.freePort());
+        Map<String, String> properties = TestNode.properties(directory, FreePort.next());
         properties.computeIfPresent("listeners", (_, all) -> all.replace(":0,", ":" + port + ","));
         TestNode.format(directory.resolve("a"), TestNode.CLUSTER_ID, 1);
         TestNode.format(directory.resolve("b"), TestNode.CLUSTER_ID, 1);

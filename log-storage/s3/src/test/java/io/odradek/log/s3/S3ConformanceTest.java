@@ -8,10 +8,9 @@ import io.odradek.common.objectstore.ObjectStore;
 import io.odradek.common.objectstore.ObjectStoreException.Kind;
 import io.odradek.common.objectstore.StoreSetting;
 import io.odradek.log.io.ObjectStoreConformance;
+import io.odradek.testing.FreePort;
 import io.odradek.testing.Prerequisite;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -35,9 +34,7 @@ final class S3ConformanceTest extends ObjectStoreConformance {
         if (!Files.isExecutable(MINIO)) {
             Prerequisite.missing("MinIO is not installed; run: integration-tests/install-minio");
         }
-        try (var free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            endpoint = "http://127.0.0.1:" + free.getLocalPort();
-        }
+        endpoint = "http://127.0.0.1:" + FreePort.next();
         Files.createDirectories(directory.resolve("data/bucket"));
         Path log = directory.resolve("minio.log");
         var builder = new ProcessBuilder(

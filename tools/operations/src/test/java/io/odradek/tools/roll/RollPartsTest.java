@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.odradek.testing.FreePort;
 import io.odradek.tools.cli.CommandResult;
 import io.odradek.tools.state.PartitionView;
 import io.odradek.tools.state.QuorumView;
@@ -97,7 +98,7 @@ final class RollPartsTest {
 
     @Test
     void aClosedConnectionIsNoRestartButAClosedPortIs() throws Exception {
-        var server = new ServerSocket(0, 5, InetAddress.getLoopbackAddress());
+        var server = new ServerSocket(FreePort.next(), 5, InetAddress.getLoopbackAddress());
         server.setSoTimeout(60_000);
         try (var watch = new PortMonitor(server.getInetAddress().getHostAddress(), server.getLocalPort())) {
             server.accept().close();
