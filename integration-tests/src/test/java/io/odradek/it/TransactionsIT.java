@@ -1,6 +1,7 @@
 package io.odradek.it;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.it.cluster.Await;
@@ -12,6 +13,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -109,6 +111,29 @@ final class TransactionsIT {
                 }
             }
             assertEquals(retriesOfFirst, retries(producer));
+        }
+    }
+
+    @Test
+    void aRecreatedTopicDoesNotInheritTheOffsetOfAnOpenTransaction() throws Exception {
+        var partition = new TopicPartition("flax", 0);
+        cluster.createTopic("flax", 1, 3, Map.of());
+        Map<String, Object> settings = cluster.client(Map.of("transactional.id", "spinner"));
+        try (var producer = new KafkaProducer<>(settings, new IntegerSerializer(), new ByteArraySerializer());
+                var consumer = new KafkaConsumer<>(
+                        cluster.client(Map.of("group.id", "spinners")),
+                        new IntegerDeserializer(),
+                        new IntegerDeserializer())) {
+            producer.initTransactions();
+            producer.beginTransaction();
+            producer.sendOffsetsToTransaction(Map.of(partition, new OffsetAndMetadata(500)), consumer.groupMetadata());
+            cluster.admin().deleteTopics(List.of("flax")).all().get();
+            cluster.createTopic("flax", 1, 3, Map.of());
+            producer.commitTransaction();
+
+            assertNull(consumer.committed(Set.of(partition)).get(partition));
+            var listed = cluster.admin().listConsumerGroupOffsets("spinners");
+            assertEquals(Map.of(), listed.partitionsToOffsetAndMetadata().get());
         }
     }
 

@@ -8,6 +8,9 @@ import io.odradek.broker.coordinator.group.common.GroupSettings;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.TopicImage;
 import io.odradek.wire.api.ErrorCode;
+import io.odradek.wire.coordinator.CoordinatorRecord;
+import io.odradek.wire.coordinator.OffsetCommitKey;
+import io.odradek.wire.coordinator.OffsetCommitValue;
 import io.odradek.wire.message.OffsetCommitRequest.OffsetCommitRequestPartition;
 import java.util.List;
 import java.util.Map;
@@ -135,6 +138,38 @@ class OffsetExpiryTest {
         assertEquals(-1, offsets.committed(0));
         assertEquals(-1, offsets.committed(1), "committed without a topic id");
         assertEquals(1, offsets.committed(2));
+    }
+
+    @Test
+    void pendingOffsetsOfADeletedTopicAreRemovedButNotThoseOfItsRecreation() {
+        UUID recreated = new UUID(3, 4);
+        coordinator.metadata(image(TOPIC));
+        offsets.commit(10, offsets.request(TOPIC, at(1, 1)).build());
+        coordinator.addPending(7, offset(TOPIC, 0, 500));
+        coordinator.addPending(7, offset(recreated, 1, 2));
+        coordinator.metadata(image(recreated));
+        coordinator.commitTransaction(7);
+        assertEquals(-1, offsets.committed(0));
+        assertEquals(2, offsets.committed(1));
+    }
+
+    @Test
+    void aCoordinatorThatMissedADeletionDoesNotListTheOffsetsForTheRecreatedTopic() {
+        coordinator.metadata(image(new UUID(3, 4)));
+        coordinator.write(offset(TOPIC, 0, 500));
+        coordinator.failOver();
+        assertEquals(List.of(), offsets.fetchAll().topics());
+    }
+
+    private static CoordinatorRecord offset(UUID topicId, int partition, long offset) {
+        return CoordinatorRecord.of(
+                new OffsetCommitKey(ClassicClient.GROUP, "t", partition),
+                OffsetCommitValue.builder()
+                        .offset(offset)
+                        .metadata("")
+                        .topicId(topicId)
+                        .build(),
+                4);
     }
 
     @Test

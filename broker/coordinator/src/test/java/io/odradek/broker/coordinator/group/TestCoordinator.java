@@ -166,6 +166,15 @@ final class TestCoordinator {
         commitAndReply();
     }
 
+    /** Adds an offset that an open transaction has committed. It does not outlast a failover. */
+    void addPending(long producerId, CoordinatorRecord record) {
+        coordinator.replayTransactional(producerId, record);
+    }
+
+    void commitTransaction(long producerId) {
+        coordinator.onTransactionEnd(producerId, true);
+    }
+
     List<CoordinatorRecord> log() {
         return log;
     }

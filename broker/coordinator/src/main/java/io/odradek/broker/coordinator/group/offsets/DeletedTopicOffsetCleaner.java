@@ -7,15 +7,17 @@ import io.odradek.controller.image.CauseCode;
 import io.odradek.controller.image.ImageDelta;
 import io.odradek.controller.image.ImageDelta.TopicDelta;
 import io.odradek.wire.coordinator.CoordinatorRecord;
+import io.odradek.wire.coordinator.OffsetCommitKey;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
- * Removes the committed offsets of deleted topics, in slices of bounded work. Offsets of a topic that was re-created
- * under the same name stay, and {@link RetainedOffsets} handles a topic that can be restored.
+ * Removes the committed and pending offsets of deleted topics, in slices of bounded work. Offsets of a topic that
+ * was re-created under the same name stay, and {@link RetainedOffsets} handles a topic that can be restored.
  */
 public final class DeletedTopicOffsetCleaner {
     private static final int GROUPS_PER_SLICE = 10_000;
@@ -73,13 +75,16 @@ public final class DeletedTopicOffsetCleaner {
     /** One group's offsets for the topics of one delta are few enough to process without yielding. */
     private List<CoordinatorRecord> tombstones(String groupId, List<TopicDelta> topics) {
         List<CoordinatorRecord> removed = new ArrayList<>();
-        Map<String, Map<Integer, CommittedOffset>> committed = table.of(groupId);
+        List<OffsetCommitKey> pendingKeys = table.pendingKeys(groupId);
         for (TopicDelta topic : topics) {
-            committed.getOrDefault(topic.name(), Map.of()).forEach((partition, offset) -> {
-                if (!offset.isForOtherTopicId(topic.id())) {
-                    removed.add(OffsetTable.tombstone(groupId, topic.name(), partition));
-                }
-            });
+            Stream.concat(
+                            table.of(groupId).getOrDefault(topic.name(), Map.of()).keySet().stream()
+                                    .map(partition -> new OffsetCommitKey(groupId, topic.name(), partition)),
+                            pendingKeys.stream().filter(key -> key.topic().equals(topic.name())))
+                    .distinct()
+                    // A tombstone removes all offsets of its key, so one of the re-created topic prevents it.
+                    .filter(key -> table.allAt(key).noneMatch(offset -> offset.isForOtherTopicId(topic.id())))
+                    .forEach(key -> removed.add(CoordinatorRecord.tombstone(key)));
         }
         return removed;
     }

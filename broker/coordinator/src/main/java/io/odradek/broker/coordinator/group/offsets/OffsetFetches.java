@@ -63,7 +63,7 @@ public final class OffsetFetches {
             UUID topicId = Limits.ZERO_UUID;
             for (Map.Entry<Integer, CommittedOffset> partition :
                     topic.getValue().entrySet()) {
-                if (!retained.isVisible(topic.getKey(), partition.getValue())) {
+                if (!isOf(topic.getKey(), retained.topicIdOf(topic.getKey()), partition.getValue())) {
                     continue;
                 }
                 partitions.add(partitionResponse(partition.getKey(), partition.getValue()));
@@ -84,13 +84,16 @@ public final class OffsetFetches {
             List<OffsetFetchResponsePartitions> partitions = new ArrayList<>();
             for (int partition : topic.partitionIndexes()) {
                 CommittedOffset offset = table.find(groupId, topic.name(), partition);
-                boolean ofOtherTopic = offset != null
-                        && (offset.isForOtherTopicId(topic.topicId()) || !retained.isVisible(topic.name(), offset));
+                boolean ofOtherTopic = offset != null && !isOf(topic.name(), topic.topicId(), offset);
                 partitions.add(partitionResponse(partition, ofOtherTopic ? null : offset));
             }
             response.add(new OffsetFetchResponseTopics(topic.name(), topic.topicId(), List.copyOf(partitions)));
         }
         return List.copyOf(response);
+    }
+
+    private boolean isOf(String name, UUID topicId, CommittedOffset offset) {
+        return !offset.isForOtherTopicId(topicId) && retained.isVisible(name, offset);
     }
 
     private static OffsetFetchResponsePartitions partitionResponse(int partition, @Nullable CommittedOffset offset) {

@@ -82,6 +82,11 @@ public final class OffsetTable {
                         : Stream.empty());
     }
 
+    /** The committed offset of a partition, and the pending ones. */
+    Stream<CommittedOffset> allAt(OffsetCommitKey key) {
+        return Stream.concat(Stream.ofNullable(find(key.group(), key.topic(), key.partition())), pendingAt(key));
+    }
+
     private void apply(OffsetCommitKey key, CoordinatorRecord record) {
         if (record.value() instanceof OffsetCommitValue value) {
             put(key, CommittedOffset.of(value));

@@ -7,6 +7,7 @@ import io.odradek.broker.coordinator.runtime.StepTime;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.ImageDelta;
 import io.odradek.wire.api.ErrorCode;
+import io.odradek.wire.codec.Limits;
 import io.odradek.wire.coordinator.CoordinatorRecord;
 import io.odradek.wire.coordinator.OffsetCommitKey;
 import io.odradek.wire.message.OffsetCommitRequest;
@@ -191,6 +192,11 @@ public final class RetainedOffsets {
         return new GroupException(
                 ErrorCode.COORDINATOR_LOAD_IN_PROGRESS,
                 "The offsets of topic " + topic + " are being moved, because a topic was deleted or restored.");
+    }
+
+    /** The id of the topic that has this name now; all zeroes if there is none. */
+    UUID topicIdOf(String name) {
+        return placement.image().topicIds().getOrDefault(name, Limits.ZERO_UUID);
     }
 
     /** Whether clients may see an offset that is stored under {@code name}. */
