@@ -101,6 +101,11 @@ public final class SocketServer implements AutoCloseable {
         limits.update(max, maxPerAddress);
     }
 
+    /** See {@link ConnectionLimits#setOpenFiles}. */
+    public void limitOpenFiles(long limit) {
+        limits.setOpenFiles(limit);
+    }
+
     /**
      * Applies the per-IP limits to a connection that another server of this node has accepted. If admitted, it counts
      * until {@link #externalConnectionClosed}.

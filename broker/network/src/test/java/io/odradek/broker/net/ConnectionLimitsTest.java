@@ -132,6 +132,15 @@ final class ConnectionLimitsTest {
         first.call(HEARTBEAT, 3, HeartbeatResponse.class);
     }
 
+    @Test
+    void clientsCannotTakeTheFileDescriptorsOfTheLogs() throws Exception {
+        open(Integer.MAX_VALUE, 100);
+        port.limitOpenFiles(16);
+        client().call(HEARTBEAT, 3, HeartbeatResponse.class);
+        client().call(HEARTBEAT, 3, HeartbeatResponse.class);
+        assertOnlyBrokersAndAdministratorsAreServed();
+    }
+
     private void assertNoClientIsServed() throws IOException {
         for (Request request : List.of(API_VERSIONS, ADMIN_REQUEST, fetch(2))) {
             RawKafkaClient another = client();

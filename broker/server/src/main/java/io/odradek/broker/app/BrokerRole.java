@@ -164,6 +164,8 @@ final class BrokerRole implements AutoCloseable {
         }
         io = IoPool.of(config.get(NetKeys.IO_THREADS));
         port = new SocketServer(shards, socketServerSettings(config), networkMetrics);
+        Optional<HostLimits> limits = embedding == null ? limits() : Optional.empty();
+        limits.ifPresent(known -> port.limitOpenFiles(known.openFiles()));
         try {
             core = BrokerCore.open(
                     config,
@@ -185,7 +187,7 @@ final class BrokerRole implements AutoCloseable {
                                             config.get(NetKeys.CONNECT_TIMEOUT_MS),
                                             config.get(ReplicationKeys.RECEIVE_BUFFER))),
                             random,
-                            embedding == null ? limits() : DEFAULT_LIMITS,
+                            limits.orElse(DEFAULT_LIMITS),
                             events,
                             fatal,
                             objectStore));
@@ -258,13 +260,13 @@ final class BrokerRole implements AutoCloseable {
                 config.get(QuotaKeys.WINDOWS), TimeUnit.SECONDS.toNanos(config.get(QuotaKeys.WINDOW_SECONDS)));
     }
 
-    private static HostLimits limits() {
+    private static Optional<HostLimits> limits() {
         return ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean os
-                ? new HostLimits(
+                ? Optional.of(new HostLimits(
                         os.getMaxFileDescriptorCount(),
                         os.getTotalMemorySize(),
-                        Runtime.getRuntime().maxMemory())
-                : DEFAULT_LIMITS;
+                        Runtime.getRuntime().maxMemory()))
+                : Optional.empty();
     }
 
     /** A broker that has only just registered is not in service yet, but has caught up. */

@@ -10,6 +10,9 @@ import org.jspecify.annotations.Nullable;
  * the broker's {@code max.connections} becomes an overflow connection. Thread-safe.
  */
 public final class ConnectionLimits {
+    /** For the JVM's own files, overflow connections, and the connections to other nodes. */
+    private static final int RESERVED_FILES = 512;
+
     private final Map<InetAddress, Integer> perAddress = new HashMap<>();
     private Map<InetAddress, Integer> overrides = Map.of();
     private final Map<String, Integer> perListener = new HashMap<>();
@@ -17,6 +20,7 @@ public final class ConnectionLimits {
     private int maxConnections;
     private int maxPerAddress;
     private int total;
+    private long openFiles = Long.MAX_VALUE;
 
     public ConnectionLimits(int maxConnections, int maxPerAddress) {
         this.maxConnections = maxConnections;
@@ -27,6 +31,11 @@ public final class ConnectionLimits {
     public synchronized void update(int newMaxConnections, int newMaxPerAddress) {
         maxConnections = newMaxConnections;
         maxPerAddress = newMaxPerAddress;
+    }
+
+    /** Lowers {@code max.connections} so that the logs keep their half of this many file descriptors. */
+    public synchronized void setOpenFiles(long limit) {
+        openFiles = limit;
     }
 
     /** Sets the per-IP overrides, for new connections only. */
@@ -72,6 +81,9 @@ public final class ConnectionLimits {
     public synchronized String tryTakeSlot() {
         if (total >= maxConnections) {
             return "max.connections=" + maxConnections + " has been reached";
+        }
+        if (total >= Math.max(openFiles / 2 - RESERVED_FILES, openFiles / 8)) {
+            return "the %d connections that ulimit -n %d allows have been reached".formatted(total, openFiles);
         }
         if (rejectsEveryAddress()) {
             return "max.connections.per.ip=0 has been reached for this address";
