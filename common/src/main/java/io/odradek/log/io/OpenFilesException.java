@@ -2,10 +2,11 @@ package io.odradek.log.io;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
 
 /** Thrown if the process has run out of file descriptors. The disk itself is healthy. */
 public final class OpenFilesException extends IOException {
-    OpenFilesException(Path path, Throwable reason) {
+    public OpenFilesException(Path path, @Nullable Throwable reason) {
         super(
                 "Cannot open "
                         + path

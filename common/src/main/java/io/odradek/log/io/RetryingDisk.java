@@ -3,6 +3,7 @@ package io.odradek.log.io;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -68,6 +69,28 @@ public final class RetryingDisk extends WrappedDisk {
     public void createDirectories(Path directory) throws IOException {
         retry(() -> {
             super.createDirectories(directory);
+            return directory;
+        });
+    }
+
+    @Override
+    public List<Path> list(Path directory) throws IOException {
+        return retry(() -> super.list(directory));
+    }
+
+    @Override
+    public void rename(Path from, Path to) throws IOException {
+        retry(() -> {
+            super.rename(from, to);
+            return to;
+        });
+    }
+
+    /** Only opening the directory can meet a shortage. A failed fsync is never reported as one. */
+    @Override
+    public void syncDirectory(Path directory) throws IOException {
+        retry(() -> {
+            super.syncDirectory(directory);
             return directory;
         });
     }

@@ -294,7 +294,7 @@ public final class Cleaning {
             parts.dirty.sealed.removeAll(parts.segments.replace(first, copied.bases.size()));
             parts.snapshots.deleteAt(mergedBaseOffsets(copied));
         } catch (IOException e) {
-            throw parts.health.failedPermanently(e, "swap the compacted segments of");
+            throw parts.health.failedMidway(e, "swap the compacted segments of");
         }
         phase = Phase.SETTLE;
         return step(() -> {
@@ -384,7 +384,7 @@ public final class Cleaning {
     /** A failed directory fsync fails the log, because it is then unknown which file names are durable. */
     private void requireDurable(@Nullable Exception error) throws LogException {
         if (error instanceof IOException e) {
-            throw parts.health.failedPermanently(e, "sync the directory of");
+            throw parts.health.failedMidway(e, "sync the directory of");
         }
         if (error instanceof RuntimeException e) {
             throw e;

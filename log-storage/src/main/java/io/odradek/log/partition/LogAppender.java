@@ -211,7 +211,7 @@ final class LogAppender {
             } catch (IOException truncateFailure) {
                 // A full disk alone would be recoverable, but a partial batch that cannot be removed is not.
                 truncateFailure.addSuppressed(e);
-                throw parts.health.failedPermanently(truncateFailure, "remove a partially written batch from");
+                throw parts.health.failedMidway(truncateFailure, "remove a partially written batch from");
             }
             throw parts.health.failed(e, "append to");
         } finally {

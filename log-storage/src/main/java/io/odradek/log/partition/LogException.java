@@ -16,12 +16,9 @@ public sealed class LogException extends IOException permits CorruptLogException
 
     /** The type of failure, which determines how the caller can recover. */
     public enum Category {
-        /** Nothing changed; the same call may work later. */
+        /** A passing shortage, such as of file descriptors. Nothing changed; the same call may work later. */
         RETRIABLE,
-        /**
-         * The disk is full, or the process has too many open files. Nothing changed; the call works again once that is
-         * resolved.
-         */
+        /** The disk is full, or its quota is exhausted. Nothing changed; the call works again once there is space. */
         FULL,
         /**
          * A file or directory cannot be used: its name is taken, a permission is missing, or it has the wrong type. The
@@ -30,7 +27,10 @@ public sealed class LogException extends IOException permits CorruptLogException
         BLOCKED,
         /** Stored bytes are corrupt; the replica must be restored from another one. */
         CORRUPT,
-        /** The log was closed or deleted. */
+        /**
+         * The log was closed or deleted, or a shortage has interrupted a change to it. The disk is healthy, and
+         * recovery can open the log again.
+         */
         CLOSED,
         /**
          * The disk failed. Unflushed data may be lost. The directory must go offline, and only a restart with recovery
@@ -52,7 +52,12 @@ public sealed class LogException extends IOException permits CorruptLogException
 
     /** Returns whether the same call may succeed later. */
     public boolean isTransient() {
-        return switch (category) {
+        return isTransient(this);
+    }
+
+    /** Returns whether {@code e} is a shortage of space or of file descriptors, which may pass. */
+    public static boolean isTransient(IOException e) {
+        return switch (categoryOf(e)) {
             case FULL, RETRIABLE -> true;
             case BLOCKED, CORRUPT, CLOSED, FAILED -> false;
         };
@@ -74,7 +79,8 @@ public sealed class LogException extends IOException permits CorruptLogException
     public static Category categoryOf(IOException e) {
         return switch (e) {
             case LogException known -> known.category();
-            case DiskFullException _, OpenFilesException _ -> Category.FULL;
+            case DiskFullException _ -> Category.FULL;
+            case OpenFilesException _ -> Category.RETRIABLE;
             case BlockedPathException _,
                     AccessDeniedException _,
                     DirectoryNotEmptyException _,

@@ -184,7 +184,7 @@ final class LogFlusher {
                 parts.marks().complete(mark, task.endOffset());
             }
             if (failure != null) {
-                if (LogException.categoryOf(failure) == LogException.Category.FULL) {
+                if (LogException.isTransient(failure)) {
                     parts.ticket.discard(task.ticketChange());
                 }
                 throw failure;
@@ -212,12 +212,11 @@ final class LogFlusher {
                 completeCheckpoint(task, current);
             }
         } catch (IOException e) {
-            LogException translated = LogHealth.translate(e, "flush", parts.directory);
-            boolean retriable = e == failure && task.hasSynced() && translated.category() == LogException.Category.FULL;
-            if (retriable) {
+            if (e == failure && task.hasSynced() && LogException.isTransient(e)) {
                 parts.dirty.directories.addAll(task.directories());
+                throw parts.health.failed(e, "flush");
             }
-            throw parts.health.fail(translated, !retriable);
+            throw parts.health.failedMidway(e, "flush");
         }
     }
 

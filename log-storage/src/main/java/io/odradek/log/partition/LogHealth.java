@@ -11,6 +11,7 @@ final class LogHealth {
 
     private final Path directory;
     private @Nullable LogException unusable;
+    private boolean closed;
     private Consumer<LogException> listener = _ -> {};
 
     LogHealth(Path directory) {
@@ -26,8 +27,9 @@ final class LogHealth {
         return unusable == null;
     }
 
+    /** Whether its owner has closed it. */
     boolean isClosed() {
-        return unusable != null && unusable.category() == LogException.Category.CLOSED;
+        return closed;
     }
 
     void requireUsable() throws LogException {
@@ -37,32 +39,30 @@ final class LogHealth {
     }
 
     void closed(String reason) {
+        closed = true;
         unusable = new LogException(LogException.Category.CLOSED, "The log " + directory + " " + reason, null);
     }
 
-    /** A full disk changes nothing; any other failure makes the log unusable. */
+    /** For an operation that has changed nothing. The log outlasts a shortage, but no other failure. */
     LogException failed(IOException e, String operation) {
-        LogException translated = translate(e, operation, directory);
-        return fail(translated, translated.category() != LogException.Category.FULL);
-    }
-
-    /** For an operation that left the log half changed: any failure is then permanent. */
-    LogException failedPermanently(IOException e, String operation) {
-        return fail(translate(e, operation, directory), true);
+        return LogException.isTransient(e) ? translate(e, operation, directory) : failedMidway(e, operation);
     }
 
     /**
-     * A permanent failure is never reported as a full disk, which callers would retry, nor as a blocked path: a log
-     * whose files were removed while in use is treated like one on a failed disk.
+     * For an operation that may have left the log half changed, so that only recovery can use its files again. A
+     * shortage is then not reported as one, which callers would retry. A log whose files were removed while in use is
+     * treated like one on a failed disk.
      */
-    LogException fail(LogException e, boolean permanent) {
-        if (!permanent) {
-            return e;
-        }
-        LogException fatal = switch (e.category()) {
-            case FULL, BLOCKED -> new LogException(LogException.Category.FAILED, String.valueOf(e.getMessage()), e);
-            case RETRIABLE, CORRUPT, CLOSED, FAILED -> e;
+    LogException failedMidway(IOException e, String operation) {
+        LogException cause = translate(e, operation, directory);
+        LogException.Category category = switch (cause.category()) {
+            case FULL, RETRIABLE -> LogException.Category.CLOSED;
+            case BLOCKED -> LogException.Category.FAILED;
+            case CORRUPT, CLOSED, FAILED -> cause.category();
         };
+        LogException fatal = category == cause.category()
+                ? cause
+                : new LogException(category, String.valueOf(cause.getMessage()), cause);
         if (unusable == null) {
             unusable = fatal;
             listener.accept(fatal);

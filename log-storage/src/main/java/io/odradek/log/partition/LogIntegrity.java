@@ -113,7 +113,7 @@ public final class LogIntegrity {
                 parts.dirty.directories.add(parts.directory);
             }
         } catch (IOException e) {
-            throw parts.health.failed(e, "confirm");
+            throw parts.health.failedMidway(e, "confirm");
         }
     }
 

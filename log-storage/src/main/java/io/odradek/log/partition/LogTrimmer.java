@@ -62,6 +62,10 @@ final class LogTrimmer {
         }
         try {
             begin(offset);
+        } catch (IOException e) {
+            throw parts.health.failed(e, "truncate");
+        }
+        try {
             boolean losesMarks = parts.marks != null && !parts.marks.isAtOrBelow(offset);
             deleteSnapshotsAbove(offset, removesLastSegment(offset));
             while (removesLastSegment(offset)) {
@@ -74,7 +78,7 @@ final class LogTrimmer {
             }
             return end();
         } catch (IOException e) {
-            throw parts.health.failed(e, "truncate");
+            throw parts.health.failedMidway(e, "truncate");
         }
     }
 
@@ -152,7 +156,7 @@ final class LogTrimmer {
             } catch (IOException deleteFailure) {
                 // Recovery would repeat the restart, and so remove whatever is appended from now on.
                 deleteFailure.addSuppressed(e);
-                throw parts.health.failedPermanently(deleteFailure, "cancel the restart of");
+                throw parts.health.failedMidway(deleteFailure, "cancel the restart of");
             }
             throw parts.health.failed(e, "restart");
         }
@@ -189,7 +193,7 @@ final class LogTrimmer {
             RestartIntent.delete(parts.disk, parts.directory);
             parts.offsets.flushedTo(intent.offset());
         } catch (IOException e) {
-            throw parts.health.failedPermanently(e, "restart");
+            throw parts.health.failedMidway(e, "restart");
         }
     }
 
@@ -230,7 +234,7 @@ final class LogTrimmer {
             parts.offsets.restartedAt(offset);
             parts.offsets.startedAt(start);
         } catch (IOException e) {
-            throw parts.health.failedPermanently(e, "restart");
+            throw parts.health.failedMidway(e, "restart");
         }
     }
 
@@ -270,7 +274,7 @@ final class LogTrimmer {
                 parts.dirty.sealed.removeAll(open);
                 parts.snapshots.deleteBelow(parts.segments.baseOffset(0), deleted);
             } catch (IOException e) {
-                throw parts.health.failed(e, "advance the start of");
+                throw parts.health.failedMidway(e, "advance the start of");
             }
         }
         return new SegmentDeletion(parts, deleted, open, nowMs);

@@ -16,7 +16,7 @@ final class OptionalWrites {
             write.run();
             return true;
         } catch (IOException e) {
-            if (LogException.categoryOf(e) == LogException.Category.FULL) {
+            if (LogException.isTransient(e)) {
                 return false;
             }
             throw e;

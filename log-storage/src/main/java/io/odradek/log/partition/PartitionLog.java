@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,8 +25,8 @@ import org.jspecify.annotations.Nullable;
  * {@link FlushTask}, {@link SegmentDeletion} and {@link LogSlice} may be passed to other threads.
  *
  * <p>An append is atomic, and readable when the call returns. It is durable once {@link #flushedOffset} has passed it.
- * The category of a {@link LogException} gives the resulting state: {@code FULL} changed nothing, while {@code FAILED}
- * and {@code CORRUPT} make the log unusable.
+ * The category of a {@link LogException} gives the resulting state: {@code FULL} and {@code RETRIABLE} changed nothing,
+ * and the others make the log unusable.
  *
  * <p>Reads, lookups, size queries and the retention and compaction checks may block on the disk. An event loop runs
  * them within {@link io.odradek.log.io.NonBlockingReader#tryRead}.
@@ -225,7 +226,7 @@ public final class PartitionLog {
             parts.snapshots.loadAtMost(logEndOffset(), parts.producers);
             parts.dirty.directories.add(parts.directory);
         } catch (IOException e) {
-            throw parts.health.failed(e, "replace the producer state of");
+            throw parts.health.failedMidway(e, "replace the producer state of");
         }
     }
 
@@ -604,8 +605,8 @@ public final class PartitionLog {
 
     /**
      * Applies the result of a {@code task} that has run. Throws with category {@code FAILED} if the fsync failed: the
-     * kernel may have dropped the data, so the log is unusable from then on. If only an auxiliary file found no space
-     * ({@code FULL}), the next flush retries.
+     * kernel may have dropped the data, so the log is unusable from then on. If only an auxiliary file met a
+     * {@linkplain LogException#isTransient() shortage}, the next flush retries.
      */
     public void completeFlush(FlushTask task) throws LogException {
         flusher.completeFlush(task);
@@ -690,6 +691,23 @@ public final class PartitionLog {
     /** Like {@link #expireProducers}, but by the timestamp of each producer's last batch, as Apache Kafka does. */
     public void expireProducersByTimestamp(long nowMs) {
         parts.producers.expire(nowMs, parts.config.producerIdExpirationMs(), ProducerEntry::lastTimestamp);
+    }
+
+    /**
+     * Passes on when each settled producer was last active. A settled producer has no open transaction, and no records
+     * from {@code highWatermark} on.
+     */
+    public void forEachSettledProducer(long highWatermark, LongConsumer lastSeenMs) {
+        for (ProducerEntry entry : parts.producers.entries()) {
+            if (entry.isSettled(highWatermark)) {
+                lastSeenMs.accept(entry.lastSeenMs());
+            }
+        }
+    }
+
+    /** Expires the {@linkplain #forEachSettledProducer settled} producers that were not active after that time. */
+    public void evictSettledProducers(long highWatermark, long seenUpToMs) {
+        parts.producers.removeIf(entry -> entry.isSettled(highWatermark) && entry.lastSeenMs() <= seenUpToMs);
     }
 
     /** Releases the file handles and caches of an idle log. They are restored on demand. */

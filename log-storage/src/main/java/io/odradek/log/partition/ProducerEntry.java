@@ -72,6 +72,11 @@ final class ProducerEntry {
         return transactionStart;
     }
 
+    /** See {@link PartitionLog#forEachSettledProducer}. */
+    boolean isSettled(long highWatermark) {
+        return transactionStart() < 0 && lastOffset() < highWatermark;
+    }
+
     long lastSeenMs() {
         return lastSeenMs;
     }

@@ -11,6 +11,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -225,7 +226,12 @@ final class ProducerStateTable {
 
     /** Expires producers that have been inactive for {@code expirationMs}, unless they have an open transaction. */
     void expire(long nowMs, long expirationMs, ToLongFunction<ProducerEntry> lastActiveMs) {
-        entries.values().removeIf(e -> e.transactionStart() < 0 && nowMs - lastActiveMs.applyAsLong(e) >= expirationMs);
+        removeIf(e -> e.transactionStart() < 0 && nowMs - lastActiveMs.applyAsLong(e) >= expirationMs);
+    }
+
+    /** @param expired never true of a producer with an open transaction */
+    void removeIf(Predicate<ProducerEntry> expired) {
+        entries.values().removeIf(expired);
         if (entries.isEmpty()) {
             entries = Collections.emptyMap();
         }

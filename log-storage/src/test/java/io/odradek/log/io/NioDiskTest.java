@@ -74,7 +74,7 @@ final class NioDiskTest extends DiskConformance {
                 SystemErrors.classify(path, new FileSystemException("/data/t-0", null, "Too many open files"));
         assertInstanceOf(OpenFilesException.class, limit);
         assertTrue(String.valueOf(limit.getMessage()).contains("ulimit -n"), limit::toString);
-        assertEquals(LogException.Category.FULL, LogException.categoryOf(limit));
+        assertEquals(LogException.Category.RETRIABLE, LogException.categoryOf(limit));
     }
 
     @Test

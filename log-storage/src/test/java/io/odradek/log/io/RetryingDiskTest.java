@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -33,6 +34,22 @@ final class RetryingDiskTest {
             assertEquals(written.capacity(), file.read(written, 0));
             assertEquals(bytes("odradek-spool-of-thread"), written.flip());
         }
+    }
+
+    @Test
+    void directoryOperationsAreRetriedToo() throws IOException {
+        var flaky = new FlakyDisk(small);
+        RetryingDisk disk = new RetryingDisk(flaky, () -> {});
+        Path renamed = Path.of("/renamed");
+        disk.open(PATH, Disk.Mode.CREATE).close();
+        flaky.fail(FlakyDisk.Errno.ENOSPC, 0, 1);
+        disk.rename(PATH, renamed);
+        flaky.fail(FlakyDisk.Errno.EMFILE, 0, 1);
+        disk.syncDirectory(Path.of("/"));
+        small.crash();
+        flaky.fail(FlakyDisk.Errno.EMFILE, 0, 1);
+        assertEquals(List.of(renamed), disk.list(Path.of("/")));
+        assertEquals(3, flaky.failures());
     }
 
     @Test

@@ -3,63 +3,74 @@ package io.odradek.log.partition;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.odradek.log.io.FlakyDisk;
+import io.odradek.log.io.FlakyDisk.Errno;
 import io.odradek.log.io.SimDisk;
+import io.odradek.testing.VirtualTime;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.SplittableRandom;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
-/** Fails each disk operation of a compaction in turn, and checks that every file is released exactly once. */
+/**
+ * Fails each disk operation of a compaction in turn. The log must match its model, after recovery if it has become
+ * unusable, and release every file exactly once.
+ */
+@VirtualTime
 final class CleaningIoErrorTest {
     private static final String VALUE = "x".repeat(700);
 
     /** With few keys every copy replaces its segments; with many, a copy changes nothing and is discarded. */
     @ParameterizedTest
-    @ValueSource(ints = {4, 1000})
-    void anIoErrorNeitherClosesNorLeaksTheFilesOfTheLog(int keys) throws IOException {
-        SimDisk healthy = new SimDisk(new SplittableRandom(0));
-        CompactedLogModel reference = filledLog(healthy, keys);
-        long before = healthy.operations();
-        reference.cleanAll();
-        long operations = healthy.operations() - before;
-        assertTrue(operations > 20, () -> "only " + operations + " operations");
-
-        for (long n = 1; n <= operations; n++) {
+    @EnumSource
+    void anIoErrorNeitherLosesRecordsNorLeaksFiles(Errno error) {
+        for (int keys : new int[] {4, 1000}) {
+            int skip = 0;
             try {
-                compactFailingAt(n, keys);
+                while (compact(keys, error, skip, 1) && compact(keys, error, skip, 5)) {
+                    skip++;
+                }
             } catch (IOException | RuntimeException | AssertionError e) {
-                throw new AssertionError("I/O error at operation " + n, e);
+                throw new AssertionError("%s after %d calls, with %d keys".formatted(error, skip, keys), e);
             }
+            assertTrue(skip > 3, "only " + skip + " calls");
         }
     }
 
-    private static CompactedLogModel filledLog(SimDisk disk, int keys) throws IOException {
-        CompactedLogModel log = new CompactedLogModel(disk, Path.of("/data"));
+    /** Returns false if the compaction ended before the error. */
+    private static boolean compact(int keys, Errno error, int skip, int count) throws IOException {
+        SimDisk disk = new SimDisk(new SplittableRandom(skip));
+        var flaky = new FlakyDisk(disk);
+        CompactedLogModel log = new CompactedLogModel(flaky, Path.of("/data"));
         log.open();
         for (int i = 0; i < 30; i++) {
             log.put("k" + i % keys, i + VALUE);
         }
         log.flush(true);
-        return log;
-    }
-
-    private static void compactFailingAt(long n, int keys) throws IOException {
-        SimDisk disk = new SimDisk(new SplittableRandom(n));
-        CompactedLogModel log = filledLog(disk, keys);
-        disk.failAtOperation(disk.operations() + n);
+        flaky.fail(error, skip, count);
         boolean usable = true;
         try {
             var _ = log.clean(CompactedLogModel.RULES, 10_000);
         } catch (LogException e) {
-            usable = false;
+            usable = e.isTransient();
         }
-        disk.failAtOperation(-1);
-        if (usable) {
-            log.check();
+        flaky.heal();
+        if (!usable) {
+            log.log().close(false);
+            assertEquals(Map.of(), disk.openFilesByName());
+            log.open();
         }
+        log.check();
+        log.put("k0", VALUE);
+        var _ = log.clean(CompactedLogModel.RULES, 10_000);
+        log.check();
         log.log().close(false);
         assertEquals(Map.of(), disk.openFilesByName());
+        disk.crash();
+        log.open();
+        log.recovered();
+        return flaky.failures() > 0;
     }
 }

@@ -16,13 +16,13 @@ import org.junit.jupiter.api.Test;
 final class CrashTest {
 
     /** The minimum size: each part of the ring is one block. */
-    private static final int JOURNAL_BYTES = 64 << 10;
+    static final int JOURNAL_BYTES = 64 << 10;
 
-    private interface Script {
+    interface Script {
         void run(CrashWorkload w) throws IOException;
     }
 
-    private static void journaledScript(CrashWorkload w) throws IOException {
+    static void journaledScript(CrashWorkload w) throws IOException {
         w.open();
         w.appendOneByOne(1, 10); // takes a ticket
         w.runMaintenance();
@@ -55,7 +55,7 @@ final class CrashTest {
         w.closeCleanlyAndReopen();
     }
 
-    private static void script(CrashWorkload w) throws IOException {
+    static void script(CrashWorkload w) throws IOException {
         w.open();
         w.append(2, 10, -1);
         w.append(1, 40, 7);

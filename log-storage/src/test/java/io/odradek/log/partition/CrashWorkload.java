@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.odradek.log.batch.BatchBuilder;
 import io.odradek.log.batch.BatchRules;
 import io.odradek.log.batch.TimestampType;
+import io.odradek.log.io.Disk;
 import io.odradek.log.io.SimDisk;
 import io.odradek.log.journal.Journal;
 import io.odradek.log.journal.JournalConfig;
@@ -50,6 +51,10 @@ final class CrashWorkload {
     }
 
     private final SimDisk disk;
+
+    /** The disk as the log and the journal see it. */
+    private final Disk files;
+
     private final RandomGenerator random;
     private final CheckpointFile recoveryPoints;
     private final CheckpointFile logStarts;
@@ -80,6 +85,10 @@ final class CrashWorkload {
     private long processes;
     private int journaled;
     private boolean marking;
+    private @Nullable FlushTask inFlight;
+
+    /** Why the log is unusable or closed; null while it is in use. */
+    private LogException.@Nullable Category ended = LogException.Category.FAILED;
 
     CrashWorkload(SimDisk disk, RandomGenerator random) throws IOException {
         this(disk, random, 0);
@@ -89,6 +98,11 @@ final class CrashWorkload {
      * @param journalBytes 0: the log flushes its own files
      */
     CrashWorkload(SimDisk disk, RandomGenerator random, int journalBytes) throws IOException {
+        this(disk, disk, random, journalBytes);
+    }
+
+    CrashWorkload(SimDisk disk, Disk files, RandomGenerator random, int journalBytes) throws IOException {
+        this.files = files;
         this.journalBytes = journalBytes;
         this.disk = disk;
         this.random = random;
@@ -130,7 +144,7 @@ final class CrashWorkload {
         return String.join("\n", trace);
     }
 
-    private void note(String step) {
+    void note(String step) {
         trace.add(disk.operations() + " " + step + ", end " + end() + ", durable " + durableOffset);
     }
 
@@ -138,21 +152,29 @@ final class CrashWorkload {
 
     void open() throws IOException {
         note("open");
-        boolean clean = CleanShutdownMarker.take(disk, ROOT);
+        maintenanceTasks.clear();
+        inFlight = null;
+        ended = LogException.Category.FAILED;
+        var opened = new Journal(files, ROOT);
+        journal = opened;
+        openLog();
+        opened.begin(new JournalConfig(journalBytes, ++processes << 32), maintenanceTasks::add, e -> {
+            ended = LogException.Category.FAILED;
+            throw new UncheckedIOException(e);
+        });
+        ended = null;
+    }
+
+    private void openLog() throws IOException {
         OpenInfo info = new OpenInfo(
-                clean,
+                CleanShutdownMarker.take(disk, ROOT),
                 recoveryPoints.read().getOrDefault(NAME, 0L),
                 logStarts.read().getOrDefault(NAME, 0L));
         if (marking && journalBytes == 0) {
             info = info.withDeferredFsync();
         }
-        maintenanceTasks.clear();
-        var opened = new Journal(disk, ROOT);
-        journal = opened;
-        log = PartitionLog.open(disk, ROOT.resolve("t-0"), CONFIG, info, opened, 0);
-        opened.begin(new JournalConfig(journalBytes, ++processes << 32), maintenanceTasks::add, e -> {
-            throw new UncheckedIOException(e);
-        });
+        log = PartitionLog.open(files, ROOT.resolve("t-0"), CONFIG, info, journal, 0);
+        log.whenUnusable(e -> ended = e.category());
     }
 
     /** Has half of the flushes write a recovery mark. Without a journal, recovery also defers its fsyncs. */
@@ -180,7 +202,8 @@ final class CrashWorkload {
         }
     }
 
-    private void run(FlushTask task) {
+    private void complete(FlushTask task) throws LogException {
+        inFlight = task;
         Journal taskJournal = task.journal();
         if (taskJournal != null) {
             FlushTask.runTogether(taskJournal, List.of(task));
@@ -190,6 +213,8 @@ final class CrashWorkload {
         } else {
             task.run();
         }
+        inFlight = null;
+        log().completeFlush(task);
     }
 
     /** Appends and flushes batch by batch, like a producer that waits for each acknowledgement. */
@@ -204,13 +229,13 @@ final class CrashWorkload {
     void truncateDuringFlush(long to) throws IOException {
         maybeRequestMark();
         FlushTask task = log().beginFlush();
+        inFlight = task;
         truncateNow(to);
         newEpoch();
         if (random.nextBoolean()) {
             append(2, 300, 7);
         }
-        run(task);
-        log().completeFlush(task);
+        complete(task);
     }
 
     void append(int records, int valueBytes, long producer) throws LogException {
@@ -248,12 +273,12 @@ final class CrashWorkload {
         note("flush " + checkpoint + appendMeanwhile);
         maybeRequestMark();
         FlushTask task = checkpoint ? log().beginCheckpoint() : log().beginFlush();
+        inFlight = task;
         long covered = end();
         if (appendMeanwhile) {
             append(2, 900, 7);
         }
-        run(task);
-        log().completeFlush(task);
+        complete(task);
         settled();
         durableOffset = Math.max(durableOffset, covered);
         assertEquals(durableOffset, log().flushedOffset());
@@ -336,6 +361,7 @@ final class CrashWorkload {
     void closeCleanlyAndReopen() throws IOException {
         note("close");
         log().close(true);
+        ended = LogException.Category.FAILED;
         Objects.requireNonNull(journal).close(true);
         settled();
         durableOffset = end();
@@ -346,10 +372,15 @@ final class CrashWorkload {
         check();
     }
 
-    void kill() throws IOException {
-        note("kill");
+    void closeFiles() throws IOException {
         log().close(false);
         Objects.requireNonNull(journal).close(false);
+    }
+
+    void kill() throws IOException {
+        note("kill");
+        closeFiles();
+        ended = LogException.Category.FAILED;
         if (abandoned != null && journalBytes > 0) {
             recoverAndCheck(); // Until a truncation is durable, the journal restores the truncated records.
             return;
@@ -408,10 +439,41 @@ final class CrashWorkload {
     // ------------------------------------------------------------------ after a crash
 
     /** Opens the log after a crash, checks it against the guarantees, and adopts its state in the model. */
-    @SuppressWarnings("ReferenceEquality") // Compares the lists by identity.
     void recoverAndCheck() throws IOException {
         note("recover");
         open();
+        adoptAndCheck();
+    }
+
+    /**
+     * Continues after a step has thrown, as a broker does: with the same log if that is usable, with the same journal if
+     * the log has closed itself, and otherwise in a new process. The step may or may not have taken effect.
+     */
+    void carryOn() throws IOException {
+        note("carry on: " + ended);
+        if (inFlight != null) {
+            try {
+                complete(inFlight);
+            } catch (LogException e) {
+                note("its flush failed: " + e);
+            }
+        }
+        if (ended != null && log != null) {
+            log.close(false);
+        }
+        if (ended == LogException.Category.CLOSED) {
+            openLog();
+            ended = null;
+        } else if (ended != null) {
+            Objects.requireNonNull(journal).close(false);
+            open();
+        }
+        complete(log().beginFlush());
+        adoptAndCheck();
+    }
+
+    @SuppressWarnings("ReferenceEquality") // Compares the lists by identity.
+    private void adoptAndCheck() throws IOException {
         long recoveredStart = log().logStartOffset();
         long recoveredEnd = log().logEndOffset();
         List<String> records = readFrom(recoveredStart);
