@@ -3,6 +3,7 @@ package io.odradek.it;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -102,17 +103,16 @@ final class HeapLimitsIT {
     }
 
     @Test
-    void producersAndShareConsumersGetAnErrorAtTheirLimits() throws Exception {
+    void producersAreEvictedAndOtherClientsGetAnErrorAtTheirLimits() throws Exception {
         var spec = ClusterSpec.combined("heap-producers", 1)
                 .withoutJvmReuse()
-                .with("producer.state.max.bytes", "400")
+                .with("producer.state.max.bytes", "1000")
                 .with("transaction.coordinator.state.max.bytes", "1")
                 .with("share.coordinator.state.max.bytes", "1")
                 .with("log.initial.task.delay.ms", "200")
                 .with("log.retention.check.interval.ms", "200");
         try (var cluster = ProcessCluster.start(spec);
                 var existing = producer(cluster, Map.of());
-                var late = producer(cluster, Map.of());
                 var transactional = producer(cluster, Map.of("transactional.id", "job"));
                 var worker = new KafkaShareConsumer<>(
                         cluster.client(Map.of("group.id", "workers")),
@@ -121,18 +121,21 @@ final class HeapLimitsIT {
             cluster.createTopic("t", 1, 1, Map.of());
             var record = new ProducerRecord<String, String>("t", "value");
             existing.send(record).get();
-            assertLimitExceeded("producer.state.max.bytes", late.send(record));
+            for (int deployment = 0; deployment < 3; deployment++) {
+                try (var redeployed = producer(cluster, Map.of())) {
+                    redeployed.send(record).get();
+                }
+            }
+            cluster.node(1).awaitLog("producer.state.max.bytes");
             existing.send(record).get();
+            assertNotEquals(0, producerCount(cluster));
             var expiry = new AlterConfigOp(new ConfigEntry("producer.id.expiration.ms", "1"), AlterConfigOp.OpType.SET);
             cluster.admin()
                     .incrementalAlterConfigs(
                             Map.of(new ConfigResource(ConfigResource.Type.BROKER, ""), List.of(expiry)))
                     .all()
                     .get();
-            Await.until(
-                    "expiry frees memory",
-                    TIMEOUT,
-                    () -> late.send(record).get().hasOffset());
+            Await.until("expiry frees memory", TIMEOUT, () -> producerCount(cluster) == 0);
 
             assertThrows(RuntimeException.class, transactional::initTransactions);
             cluster.node(1).awaitLog("transaction.coordinator.state.max.bytes");
@@ -140,6 +143,16 @@ final class HeapLimitsIT {
             assertThrows(RuntimeException.class, () -> worker.poll(TIMEOUT));
             cluster.node(1).awaitLog("share.coordinator.state.max.bytes");
         }
+    }
+
+    private static int producerCount(ProcessCluster cluster) throws Exception {
+        var partition = new TopicPartition("t", 0);
+        return cluster.admin()
+                .describeProducers(List.of(partition))
+                .partitionResult(partition)
+                .get()
+                .activeProducers()
+                .size();
     }
 
     private static KafkaProducer<String, String> producer(ProcessCluster cluster, Map<String, String> configs) {

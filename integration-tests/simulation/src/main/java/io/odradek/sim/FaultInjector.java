@@ -1,6 +1,7 @@
 package io.odradek.sim;
 
 import io.odradek.controller.ControllerCore;
+import io.odradek.log.io.FlakyDisk.Errno;
 import io.odradek.raft.core.RaftCore;
 import io.odradek.raft.sim.Scheduler;
 import io.odradek.raft.sim.Weights;
@@ -123,6 +124,7 @@ final class FaultInjector {
             host.resume();
             host.disk().crashAtOperation(-1);
             host.disk().failAtOperation(-1);
+            host.brokerDisk().heal();
             host.disk().capacity(Long.MAX_VALUE);
             host.ioNanosMax(host.plannedIoNanosMax());
         }
@@ -178,10 +180,7 @@ final class FaultInjector {
                 count("power cut in a file operation");
                 victim.disk().crashAtOperation(upcomingOperation(victim));
             }
-            case 3 -> {
-                count("disk error");
-                victim.disk().failAtOperation(upcomingOperation(victim));
-            }
+            case 3 -> failCalls(victim);
             case 4 -> freeze(victim);
             case 5 -> cut(victim);
             case 6 -> {
@@ -205,6 +204,18 @@ final class FaultInjector {
             default -> {}
         }
         restartLater();
+    }
+
+    private void failCalls(SimHost victim) {
+        Errno error = List.of(Errno.values()).get(random.nextInt(Errno.values().length));
+        if (error == Errno.EIO || error == Errno.EACCES) {
+            count("disk error");
+            victim.disk().failAtOperation(upcomingOperation(victim));
+        } else {
+            count("passing shortage");
+            world.note("the broker of %d meets %s".formatted(victim.id(), error));
+            victim.brokerDisk().fail(error, random.nextInt(50), random.nextBoolean() ? 1 : random.nextInt(100));
+        }
     }
 
     private long upcomingOperation(SimHost victim) {

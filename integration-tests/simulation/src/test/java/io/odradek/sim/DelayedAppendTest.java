@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.controller.image.Uuids;
 import io.odradek.log.batch.BatchBuilder;
+import io.odradek.log.batch.Compression;
 import io.odradek.sim.client.SimClient;
 import io.odradek.testing.VirtualTime;
 import io.odradek.wire.api.ErrorCode;
@@ -16,6 +17,7 @@ import io.odradek.wire.message.ProduceRequest.PartitionProduceData;
 import io.odradek.wire.message.ProduceRequest.TopicProduceData;
 import io.odradek.wire.message.ProduceResponse;
 import io.odradek.wire.message.ProduceResponse.PartitionProduceResponse;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,7 +28,7 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Produce requests that wait because the disk does not keep up with {@code log.recovery.max.bytes}. */
+/** Produce requests that wait for the disk to keep up with {@code log.recovery.max.bytes}, or for their recompression. */
 @VirtualTime
 final class DelayedAppendTest {
     private static final long MS = 1_000_000;
@@ -88,6 +90,50 @@ final class DelayedAppendTest {
     }
 
     @Test
+    void aMarkerDoesNotOvertakeABatchThatIsBeingDecompressed() {
+        ScriptedPartition table = script.createTopic(
+                        "table",
+                        List.of(List.of(BROKER)),
+                        Map.of("remote.storage.enable", "false", "cleanup.policy", "compact"))
+                .getFirst();
+        ScriptedProducer producer = script.producer("app");
+        ByteBuffer key = ScriptedPartition.bytes("key");
+        producer.send(table, batch -> batch.add(script.nowMs(), key.duplicate(), null));
+        script.host(BROKER).delayIo(1_000 * MS);
+        var compressed = new BatchBuilder()
+                .producer(producer.id(), (short) 0, 1)
+                .transactional()
+                .compression(Compression.LZ4)
+                .add(script.nowMs(), key.duplicate(), null);
+        var delayed = script.send(BROKER, request("table", "app", compressed, 10_000), 12, ProduceResponse.class);
+        script.run(50);
+        script.host(BROKER).delayIo(0);
+        producer.abort();
+        assertFalse(delayed.isDone());
+
+        assertEquals(1, result(script.await(delayed)).baseOffset());
+        script.run(100);
+        assertEquals(3, table.replica(BROKER).log().logEndOffset());
+        assertEquals(-1, table.replica(BROKER).log().firstUnstableOffset());
+    }
+
+    @Test
+    void aBatchBehindASlowRecompressionTimesOutAndIsNeverWritten() {
+        events.configure(Map.of("compression.type", "lz4"));
+        events.produce(null, "first");
+        script.host(BROKER).delayIo(5_000 * MS);
+        var slow = send(null, batch("slow"), 2_000);
+        script.run(50);
+        script.host(BROKER).delayIo(0);
+        var behind = send(null, batch("behind"), 2_000);
+        assertEquals(ErrorCode.REQUEST_TIMED_OUT.code(), script.await(behind).errorCode());
+        assertFalse(slow.isDone());
+
+        assertEquals(1, script.await(slow).baseOffset());
+        assertEquals(2, events.produce(null, "next"));
+    }
+
+    @Test
     void requestsKeepTheirOrderWhileTheLogMovesBetweenDirectories() {
         events.leader();
         script.host(BROKER).delayIo(3 * MS);
@@ -106,7 +152,7 @@ final class DelayedAppendTest {
                 client.call(
                         BROKER,
                         30_000 * MS,
-                        request(null, batch(LARGE), 20_000),
+                        request("events", null, batch(LARGE), 20_000),
                         12,
                         response ->
                                 offsets.add(result((ProduceResponse) response).baseOffset()),
@@ -142,14 +188,15 @@ final class DelayedAppendTest {
 
     private CompletableFuture<PartitionProduceResponse> send(
             @Nullable String transactionalId, BatchBuilder batch, int timeoutMs) {
-        return script.send(BROKER, request(transactionalId, batch, timeoutMs), 12, ProduceResponse.class)
+        return script.send(BROKER, request("events", transactionalId, batch, timeoutMs), 12, ProduceResponse.class)
                 .thenApply(DelayedAppendTest::result);
     }
 
-    private static ProduceRequest request(@Nullable String transactionalId, BatchBuilder batch, int timeoutMs) {
+    private static ProduceRequest request(
+            String topic, @Nullable String transactionalId, BatchBuilder batch, int timeoutMs) {
         var data = List.of(new PartitionProduceData(0, new ByteRecords(batch.build())));
         return new ProduceRequest(
-                transactionalId, (short) -1, timeoutMs, List.of(new TopicProduceData("events", Uuids.ZERO, data)));
+                transactionalId, (short) -1, timeoutMs, List.of(new TopicProduceData(topic, Uuids.ZERO, data)));
     }
 
     private static PartitionProduceResponse result(ProduceResponse response) {

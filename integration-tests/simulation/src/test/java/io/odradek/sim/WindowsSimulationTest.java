@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.log.io.Disk;
-import io.odradek.log.io.SimDisk;
 import io.odradek.log.io.WindowsDisk;
 import io.odradek.log.io.WindowsRulesDisk;
 import io.odradek.sim.node.BugHooks;
@@ -32,9 +31,12 @@ final class WindowsSimulationTest {
         List<String> violations = new ArrayList<>();
         BugHooks windows = new BugHooks() {
             @Override
+            public boolean mayBlockOnReads() {
+                return true;
+            }
+
+            @Override
             public Disk disk(int host, Disk real) {
-                // Windows has no page cache check, so event loops may block on reads there.
-                ((SimDisk) real).onColdRead(_ -> {});
                 return new WindowsDisk(new WindowsRulesDisk(real, violations::add));
             }
         };

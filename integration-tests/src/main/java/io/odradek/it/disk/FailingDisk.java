@@ -75,7 +75,7 @@ public final class FailingDisk extends InterceptedDisk {
     @Override
     public DiskFile open(Path path, Mode mode) throws IOException {
         return new File(super.open(path, mode)) {
-            /** A zero-copy transfer could not fail. */
+            // A zero-copy transfer could not fail.
             @Override
             public @Nullable FileChannel sendable() {
                 return null;

@@ -39,6 +39,11 @@ public final class HeapBudget {
         return used.get();
     }
 
+    /** What is left for allocations of this kind; negative if more is in use. */
+    public long freeBytes(AllocationKind kind) {
+        return (long) ((double) limitBytes * kind.fraction()) - used.get();
+    }
+
     /** Negative {@code bytes} release memory. */
     public void charge(long bytes) {
         used.addAndGet(bytes);

@@ -9,6 +9,7 @@ import io.odradek.controller.image.PartitionImage;
 import io.odradek.controller.image.RemoteLogHead;
 import io.odradek.controller.image.ReplicaReport;
 import io.odradek.log.partition.PartitionLog;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -62,6 +63,11 @@ final class AssignedPartition {
         this.isNew = isNew;
     }
 
+    /** Whether the metadata has all of the replica's ISR changes, which a reopened replica would otherwise not know. */
+    boolean knowsIsrOf(HostedPartition replica) {
+        return replica.replica().hasNoPendingProposal() && replica.replica().partitionEpoch() == image.partitionEpoch();
+    }
+
     /** Whether {@code log} continues the remote log. */
     boolean reachesFloor(PartitionLog log, RemoteLogHead head) {
         return RemoteFloor.isReached(head, log, predatesUncleanElection(log));
@@ -75,6 +81,9 @@ final class AssignedPartition {
     static final class IntegrityState {
         /** The log failed to open, or to be read. */
         boolean unreadable;
+
+        /** While an interrupted log waits for its recovery: the offset below which others rely on its records. */
+        OptionalLong interruptedAt = OptionalLong.empty();
 
         /** The checkpointed high watermark, until the log is confirmed. */
         long checkpointedWatermark;

@@ -3,6 +3,7 @@ package io.odradek.broker.replica;
 import io.odradek.broker.replica.follow.ReplicaFetcherManager;
 import io.odradek.broker.replica.partition.HostedPartition;
 import io.odradek.broker.replica.partition.PartitionAccess;
+import io.odradek.broker.replica.partition.PartitionAppendResult;
 import io.odradek.broker.replica.partition.ReplicaServices;
 import io.odradek.broker.replica.partition.ShardContext;
 import io.odradek.broker.replica.partition.ShardIoScheduler;
@@ -19,6 +20,7 @@ import io.odradek.log.partition.LogCondition;
 import io.odradek.log.partition.LogException;
 import io.odradek.log.partition.PartitionLog;
 import io.odradek.log.shard.Shard;
+import io.odradek.wire.api.ErrorCode;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -51,6 +53,7 @@ final class AssignedPartitions implements SuspendableReplicas {
     private final ReplicaRestarter restarts;
     private final OutdatedLogGuard outdatedLogs;
     private final ClosedLogRepairer closedLogs;
+    private final InterruptedLogReopener interruptedLogs;
     private final Map<PartitionKey, AssignedPartition> partitions = new HashMap<>();
     private final Set<LogDirectory> failedDirectories = new HashSet<>();
     private boolean closed;
@@ -78,6 +81,7 @@ final class AssignedPartitions implements SuspendableReplicas {
         this.restarts = new ReplicaRestarter(context, this, restartQueue);
         this.outdatedLogs = new OutdatedLogGuard(context, integrity, restartQueue);
         this.closedLogs = new ClosedLogRepairer(context, store.disk(), tiers.services(), integrity.stats());
+        this.interruptedLogs = new InterruptedLogReopener(context, this, integrity, store, control);
         tiers.addInitializer(restarts::attach);
         tiers.addInitializer(DamagedPrefixDeleter::attach);
         tiers.addInitializer(new TierRemovals(context, this, store)::attach);
@@ -100,6 +104,18 @@ final class AssignedPartitions implements SuspendableReplicas {
     PartitionAccess access(PartitionKey key) {
         @Nullable HostedPartition hosted = hosted(key);
         return hosted == null ? null : hosted.access();
+    }
+
+    /** The error for a request to a partition whose log is not open, with its current leader. */
+    PartitionAppendResult unavailable(PartitionKey key) {
+        @Nullable AssignedPartition assigned = partitions.get(key);
+        ErrorCode error =
+                assigned != null && assigned.failed ? ErrorCode.KAFKA_STORAGE_ERROR : ErrorCode.NOT_LEADER_OR_FOLLOWER;
+        return context.brokers()
+                .image()
+                .partition(key.topicId(), key.partition())
+                .map(found -> PartitionAppendResult.failed(error, null, found.leader(), found.leaderEpoch()))
+                .orElseGet(() -> PartitionAppendResult.failed(error, null, -1, -1));
     }
 
     Collection<PartitionKey> keys() {
@@ -273,6 +289,13 @@ final class AssignedPartitions implements SuspendableReplicas {
                         assigned.topic,
                         key.partition());
             }
+            case LogOpenResult.Ready(PartitionLog opened, long watermark)
+            when integrity.hasLostRecordsInUse(assigned, opened) -> {
+                ShardIoScheduler.closeUnflushed(opened);
+                var cause = new LogException(
+                        LogException.Category.CORRUPT, opened + " has lost records in its recovery", null);
+                onLogOpened(key, assigned, new LogOpenResult.Failed(cause, watermark));
+            }
             case LogOpenResult.Ready(PartitionLog opened, long watermark) ->
                 resume(key, assigned, opened, integrity.onOpened(key, assigned, opened, watermark));
         }
@@ -292,8 +315,8 @@ final class AssignedPartitions implements SuspendableReplicas {
             return;
         }
         assigned.hosted = hosted;
+        hosted.start(cause -> interruptedLogs.onInterrupted(hosted, cause));
         tiers.update(hosted, assigned.settings.tier());
-        hosted.start();
         opened.reconfigure(assigned.settings.log());
         hosted.setCompaction(assigned.settings.compaction());
         hosted.setThrottled(assigned.settings.leaderThrottled(), assigned.settings.followerThrottled());
@@ -399,11 +422,7 @@ final class AssignedPartitions implements SuspendableReplicas {
 
     private static void close(HostedPartition hosted, Runnable callback) {
         hosted.close(() -> {
-            try {
-                hosted.log().close(false);
-            } catch (LogException e) {
-                LOG.warn("Failed to close {}.", hosted.log(), e);
-            }
+            ShardIoScheduler.closeUnflushed(hosted.log());
             callback.run();
         });
     }
@@ -415,8 +434,7 @@ final class AssignedPartitions implements SuspendableReplicas {
         @Nullable AssignedPartition assigned = partitions.get(partition.key());
         return assigned != null
                 && partition.log().integrity().condition() == LogCondition.COMPLETE
-                && partition.replica().hasNoPendingProposal()
-                && partition.replica().partitionEpoch() == assigned.image.partitionEpoch();
+                && assigned.knowsIsrOf(partition);
     }
 
     @Override

@@ -170,11 +170,7 @@ final class LogRestart {
                 hosted.access().name(),
                 plan.point.offset(),
                 LogException.reason(failure));
-        try {
-            log.close(false);
-        } catch (LogException e) {
-            LOG.warn("Failed to close {}.", log.directory(), e);
-        }
+        ShardIoScheduler.closeUnflushed(log);
         Shard.Timer _ = context.loop().schedule(reopen, ShardIoScheduler.RETRY_NANOS);
     }
 }

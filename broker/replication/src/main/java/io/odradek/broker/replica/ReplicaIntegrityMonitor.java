@@ -21,6 +21,7 @@ import io.odradek.log.shard.Shard;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -62,6 +63,8 @@ final class ReplicaIntegrityMonitor implements CorruptionListener {
     /** Returns the initial high watermark. */
     long onOpened(PartitionKey key, AssignedPartition assigned, PartitionLog log, long watermark) {
         LogIntegrity integrity = log.integrity();
+        boolean stayedInIsr = assigned.integrityState.interruptedAt.isPresent() && isInIsr(assigned);
+        assigned.integrityState.interruptedAt = OptionalLong.empty();
         assigned.integrityState.unreadable = false;
         assigned.integrityState.corruptedInUse = false;
         assigned.integrityState.checkpointedWatermark = watermark;
@@ -74,8 +77,24 @@ final class ReplicaIntegrityMonitor implements CorruptionListener {
         if (integrity.condition().isAtLeast(LogCondition.SUSPECT) && !assigned.integrityState.rebuilt) {
             onDetected(key, assigned, integrity);
         }
+        if (stayedInIsr) {
+            return Math.min(watermark, log.logEndOffset()); // Consumers may have seen it in this leader epoch.
+        }
         // A log that ends below the checkpoint may be an older copy, with a tail that was truncated since.
         return watermark > log.logEndOffset() ? 0 : Math.min(watermark, integrity.epochsConfirmedTo());
+    }
+
+    /** The replica was closed to be recovered. Followers may have all of a leader's records. */
+    void onInterrupted(AssignedPartition assigned, HostedPartition closed) {
+        PartitionReplica replica = closed.replica();
+        assigned.integrityState.interruptedAt =
+                OptionalLong.of(replica.isLeader() ? closed.log().logEndOffset() : replica.highWatermark());
+        report(closed.key(), assigned);
+    }
+
+    /** Whether the recovery of an interrupted log has lost records, while the replica still counts as in sync. */
+    boolean hasLostRecordsInUse(AssignedPartition assigned, PartitionLog log) {
+        return isInIsr(assigned) && log.logEndOffset() < assigned.integrityState.interruptedAt.orElse(0);
     }
 
     /** The log lacks the records from {@code offset} up to its start. Call before {@link #onAssignment}. */
@@ -189,7 +208,10 @@ final class ReplicaIntegrityMonitor implements CorruptionListener {
     /** Brings the replica's report up to date. */
     void report(PartitionKey key, AssignedPartition assigned) {
         AssignedPartition.IntegrityState state = assigned.integrityState;
-        if (assigned.removal != null || (assigned.hosted == null && !state.unreadable)) {
+        // An interrupted log is intact, so an election waits for it instead of comparing the others without it.
+        boolean unreadable =
+                state.unreadable || (state.interruptedAt.isPresent() && assigned.image.leader() != NO_LEADER);
+        if (assigned.removal != null || (assigned.hosted == null && !unreadable)) {
             publish(key, state, null, false);
             return;
         }

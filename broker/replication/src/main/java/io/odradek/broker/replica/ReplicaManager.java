@@ -12,6 +12,7 @@ import io.odradek.broker.replica.partition.AlterPartitionManager;
 import io.odradek.broker.replica.partition.CleanerSettings;
 import io.odradek.broker.replica.partition.HostedPartition;
 import io.odradek.broker.replica.partition.RecoveryBudget;
+import io.odradek.broker.replica.producer.ProducerEvictor;
 import io.odradek.broker.replica.rules.PartitionKey;
 import io.odradek.broker.replica.store.LogCheckpoint;
 import io.odradek.broker.replica.store.LogDirAssignmentReporter;
@@ -153,6 +154,7 @@ public final class ReplicaManager implements MetadataListener {
         for (LogDirectory directory : found) {
             recoveryBudgets.put(directory.path(), new RecoveryBudget(recoveryBytes, shards.count(), found.size()));
         }
+        var producers = new ProducerEvictor(settings.producerBudget(), control, this::gatherProducers);
         for (Shard shard : shards.shards()) {
             replicas.add(new ShardReplicas(
                     shard,
@@ -165,6 +167,7 @@ public final class ReplicaManager implements MetadataListener {
                     throttles,
                     replicaReports,
                     integrityStats,
+                    producers,
                     recoveryBudgets));
         }
         this.cleaner = new LogCleaner(
@@ -515,6 +518,10 @@ public final class ReplicaManager implements MetadataListener {
                 .thenApply(_ -> results.stream().map(CompletableFuture::join).toList());
     }
 
+    private <T> CompletableFuture<List<T>> gatherProducers(Function<List<ProducerEvictor.Producers>, T> query) {
+        return gather(shardReplicas -> query.apply(shardReplicas.producers()));
+    }
+
     /**
      * Stops fetching and serving, and closes the logs. A clean shutdown fsyncs them and marks their directories, so
      * that the next start can skip log recovery.
@@ -564,7 +571,9 @@ public final class ReplicaManager implements MetadataListener {
     private void closeLogs(
             List<HostedPartition> hosted, List<PartitionLog> unclaimed, boolean clean, Runnable callback) {
         Stream<PartitionLog> logs = Stream.concat(hosted.stream().map(HostedPartition::log), unclaimed.stream());
-        var _ = ParallelLogCloser.closeAll(logs, clean, io).thenAccept(allClean -> {
+        boolean interrupted = store.directories().hasInterruptedLogs();
+        var _ = ParallelLogCloser.closeAll(logs, clean, io).thenAccept(closedCleanly -> {
+            boolean allClean = closedCleanly && !interrupted;
             store.journals().close(allClean);
             if (allClean) {
                 LOG.info("Closed {} partitions.", hosted.size());

@@ -8,7 +8,6 @@ import io.odradek.broker.replica.follow.ReplicaFetcherManager;
 import io.odradek.broker.replica.integrity.IntegrityStats;
 import io.odradek.broker.replica.partition.AlterPartitionManager;
 import io.odradek.broker.replica.partition.CheckpointScheduler;
-import io.odradek.broker.replica.partition.DelayedAppendQueue;
 import io.odradek.broker.replica.partition.DeleteRecordsSink;
 import io.odradek.broker.replica.partition.EndOfIterationQueue;
 import io.odradek.broker.replica.partition.FetchWatch;
@@ -31,6 +30,7 @@ import io.odradek.broker.replica.partition.ShardContext;
 import io.odradek.broker.replica.partition.ShardIoScheduler;
 import io.odradek.broker.replica.partition.ShardMaintenance;
 import io.odradek.broker.replica.partition.TruncationGuard;
+import io.odradek.broker.replica.producer.ProducerEvictor;
 import io.odradek.broker.replica.producer.TxnMarkerRequest;
 import io.odradek.broker.replica.producer.UnknownProducerGuard;
 import io.odradek.broker.replica.repair.LogScrubber;
@@ -47,15 +47,11 @@ import io.odradek.broker.tier.read.RemoteWaiter;
 import io.odradek.broker.validation.SchemaValidation;
 import io.odradek.config.TopicConfigs;
 import io.odradek.controller.image.ClusterImage;
-import io.odradek.controller.image.PartitionImage;
-import io.odradek.log.batch.BatchProblem;
-import io.odradek.log.batch.Repacking;
 import io.odradek.log.io.NonBlockingReader;
 import io.odradek.log.io.PageCacheMissException;
 import io.odradek.log.shard.Shard;
 import io.odradek.wire.api.ErrorCode;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -70,6 +66,7 @@ import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.function.LongConsumer;
 import java.util.function.LongPredicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -81,13 +78,11 @@ public final class ShardReplicas {
     private final ShardMaintenance maintenance;
     private final Map<String, LeadershipListener> leadershipListeners = new HashMap<>();
     private final ShardTraffic traffic = new ShardTraffic();
-    private final ProduceValidation validation;
-    private final RecompressionQueue recompression;
     private final ReplicaFetcherManager fetchers;
     private final SegmentRepairer repairs;
     private final TieredReplicas tiers;
     private final AssignedPartitions partitions;
-    private final DelayedAppendQueue delayedAppends;
+    private final AppendQueue appends;
     private final RetentionCheck retention;
     private final LogDirMoveQueue moves;
     private final LogScrubber scrubber;
@@ -105,6 +100,7 @@ public final class ShardReplicas {
             ReplicationQuotas throttles,
             ReplicaReportQueue reports,
             IntegrityStats stats,
+            ProducerEvictor producers,
             Map<Path, RecoveryBudget> recoveryBudgets) {
         PeerTransport peers = ground.peers();
         var disk = new ShardIoScheduler(loop, ground.io(), store.deletions(), store.directories(), store.journals());
@@ -125,8 +121,6 @@ public final class ShardReplicas {
                 new OpenLogCache(loop, settings.openLogsMax()),
                 new IdleReplicaSweeper(loop, settings.idle()),
                 new ShardCompactionCandidates(loop));
-        this.validation = new ProduceValidation(loop, traffic, this::appendValidated);
-        this.recompression = new RecompressionQueue(loop, conversions);
         // Responses on a connection arrive in order, so calls that wait for replication get their own connections and
         // do not block the others.
         IntFunction<Optional<InterBrokerRequestSender.Address>> addresses =
@@ -139,7 +133,7 @@ public final class ShardReplicas {
         this.repairs = new SegmentRepairer(context, settings.fetching().listener(), peers, integrity, stats);
         var shared = new ReplicaServices(
                 new UnknownProducerGuard(),
-                settings.producerBudget(),
+                producers,
                 new RecentWriteWindow(settings.recentBytes()),
                 throttles.leader().newShardThrottle(loop),
                 traffic,
@@ -153,7 +147,7 @@ public final class ShardReplicas {
         this.tiers = new TieredReplicas(context, ground.tier());
         this.partitions = new AssignedPartitions(
                 context, maintenance, shared, store, ground.control(), fetchers, repairs, integrity, tiers);
-        this.delayedAppends = new DelayedAppendQueue(loop, partitions::hosted);
+        this.appends = new AppendQueue(loop, partitions, conversions, traffic);
         this.retention = new RetentionCheck(disk);
         this.moves = new LogDirMoveQueue(
                 context, partitions, store.futures(), throttles.alterLogDirs().newShardThrottle(loop));
@@ -189,7 +183,7 @@ public final class ShardReplicas {
     }
 
     void startValidation(SchemaValidation shared) {
-        validation.start(shared);
+        appends.startValidation(shared);
     }
 
     void addTierInitializer(BiConsumer<HostedPartition, PartitionTier> initializer) {
@@ -212,152 +206,15 @@ public final class ShardReplicas {
      * Appends this event loop's part of a produce request. Each item is completed, or waits for its acknowledgement.
      */
     public void append(ShardAppendRequest batch) {
-        int consumed = 0;
-        for (ShardAppendRequest.Item item : batch.items()) {
-            @Nullable AssignedPartition assigned = partitions.get(item.key());
-            if (assigned == null || !validation.mustHandle(item.key(), assigned)) {
-                consumed += recompressAndAppend(batch, item, assigned, true) ? 1 : 0;
-            } else if (assigned.hosted != null && assigned.hosted.replica().isLeader()) {
-                validation.submit(batch, item, assigned);
-            } else {
-                // Fails at once. In a queue, it could wait until this broker leads, and be written unchecked.
-                consumed += appendNow(batch, item, assigned) ? 1 : 0;
-            }
-        }
-        batch.markConsumed(consumed);
-        batch.startTimer(context.loop());
-    }
-
-    private void appendValidated(ShardAppendRequest batch, ShardAppendRequest.Item item, boolean needsRepacking) {
-        if (recompressAndAppend(batch, item, partitions.get(item.key()), needsRepacking)) {
-            batch.markConsumed(1);
-        }
-        batch.startTimer(context.loop());
-    }
-
-    /** Returns whether the records' buffer can be released. */
-    private boolean recompressAndAppend(
-            ShardAppendRequest batch,
-            ShardAppendRequest.Item item,
-            @Nullable AssignedPartition assigned,
-            boolean needsRepacking) {
-        if (assigned == null
-                || !(needsRepacking
-                        ? recompression.mustHandle(item.key(), item.records(), assigned.settings)
-                        : recompression.hasWaiting(item.key()))) {
-            return append(batch, item, assigned);
-        }
-        recompression.recompress(
-                item.key(), item.records(), assigned.settings, outcome -> appendRecompressed(batch, item, outcome));
-        return false;
-    }
-
-    /** Returns whether the records' buffer can be released. */
-    private boolean append(
-            ShardAppendRequest batch, ShardAppendRequest.Item item, @Nullable AssignedPartition assigned) {
-        if (delayedAppends.mustDelay(item.key(), assigned == null ? null : assigned.hosted)) {
-            delayedAppends.add(item.key(), batch, true, () -> appendDelayed(batch, item), () -> timeOut(batch, item));
-            return false;
-        }
-        return appendNow(batch, item, assigned);
-    }
-
-    private boolean appendNow(
-            ShardAppendRequest batch, ShardAppendRequest.Item item, @Nullable AssignedPartition assigned) {
-        if (assigned == null || assigned.hosted == null) {
-            batch.complete(item.index(), unavailableResult(item.key(), assigned));
-            return true;
-        }
-        return assigned.hosted.asLeader().append(batch, item);
-    }
-
-    private void appendDelayed(ShardAppendRequest batch, ShardAppendRequest.Item item) {
-        if (appendNow(batch, item, partitions.get(item.key()))) {
-            batch.markConsumed(1);
-        }
-        batch.startTimer(context.loop());
-    }
-
-    private void timeOut(ShardAppendRequest batch, ShardAppendRequest.Item item) {
-        @Nullable HostedPartition hosted = partitions.hosted(item.key());
-        if (hosted != null) {
-            hosted.asLeader().onTimedOut(item);
-        }
-        batch.completeUnwritten(item.index());
-        batch.markConsumed(1);
+        appends.append(batch);
     }
 
     /**
      * Writes a transaction marker, which is completed or waits for replication like an append. It does not overtake
-     * batches that are delayed or being validated, which could otherwise become part of their producer's next
-     * transaction.
+     * waiting batches, which could otherwise become part of their producer's next transaction.
      */
     public void writeMarker(PartitionKey key, TxnMarkerRequest marker, ShardAppendRequest batch, int index) {
-        if (!validation.hasWaiting(key)) {
-            writeMarkerAfterDelayed(key, marker, batch, index);
-            return;
-        }
-        validation.runAfterWaiting(key, () -> {
-            writeMarkerAfterDelayed(key, marker, batch, index);
-            batch.startTimer(context.loop());
-        });
-    }
-
-    private void writeMarkerAfterDelayed(
-            PartitionKey key, TxnMarkerRequest marker, ShardAppendRequest batch, int index) {
-        if (!delayedAppends.hasWaiting(key)) {
-            writeMarkerNow(key, marker, batch, index);
-            return;
-        }
-        Runnable write = () -> {
-            writeMarkerNow(key, marker, batch, index);
-            batch.startTimer(context.loop());
-        };
-        delayedAppends.add(key, batch, false, write, () -> batch.completeUnwritten(index));
-    }
-
-    private void writeMarkerNow(PartitionKey key, TxnMarkerRequest marker, ShardAppendRequest batch, int index) {
-        @Nullable AssignedPartition assigned = partitions.get(key);
-        if (assigned == null || assigned.hosted == null) {
-            batch.complete(index, unavailableResult(key, assigned));
-        } else {
-            assigned.hosted.asLeader().writeMarker(marker, batch, index);
-        }
-    }
-
-    private void appendRecompressed(
-            ShardAppendRequest batch, ShardAppendRequest.Item item, Repacking.@Nullable Outcome outcome) {
-        boolean consumed = true;
-        switch (outcome) {
-            case null ->
-                batch.complete(
-                        item.index(), PartitionAppendResult.failed(ErrorCode.UNKNOWN_SERVER_ERROR, null, -1, -1));
-            case Repacking.Outcome.Packed(ByteBuffer batches) ->
-                consumed = append(batch, item.with(batches), partitions.get(item.key()));
-            case Repacking.Outcome.Refused(BatchProblem problem) ->
-                batch.complete(item.index(), PartitionAppendResult.rejected(problem));
-        }
-        if (consumed) {
-            batch.markConsumed(1);
-        }
-        batch.startTimer(context.loop());
-    }
-
-    private PartitionAppendResult unavailableResult(PartitionKey key, @Nullable AssignedPartition assigned) {
-        @Nullable
-        PartitionImage found = context.brokers()
-                .image()
-                .partition(key.topicId(), key.partition())
-                .orElse(null);
-        return PartitionAppendResult.failed(
-                unavailable(assigned),
-                null,
-                found == null ? -1 : found.leader(),
-                found == null ? -1 : found.leaderEpoch());
-    }
-
-    private static ErrorCode unavailable(@Nullable AssignedPartition assigned) {
-        return assigned != null && assigned.failed ? ErrorCode.KAFKA_STORAGE_ERROR : ErrorCode.NOT_LEADER_OR_FOLLOWER;
+        appends.writeMarker(key, marker, batch, index);
     }
 
     private static PartitionKey keyOf(FetchWatch watch) {
@@ -377,7 +234,7 @@ public final class ShardReplicas {
         PartitionKey key = keyOf(request.watch());
         @Nullable AssignedPartition assigned = partitions.get(key);
         if (assigned == null || assigned.hosted == null) {
-            PartitionAppendResult result = unavailableResult(key, assigned);
+            PartitionAppendResult result = partitions.unavailable(key);
             return PartitionReadResult.failed(result.error(), result.leader(), result.leaderEpoch());
         }
         return assigned.hosted.read(request);
@@ -396,7 +253,7 @@ public final class ShardReplicas {
             throws PageCacheMissException {
         @Nullable AssignedPartition assigned = partitions.get(key);
         return assigned == null || assigned.hosted == null
-                ? PartitionReadResult.failed(unavailable(assigned), -1, -1)
+                ? PartitionReadResult.failed(partitions.unavailable(key).error(), -1, -1)
                 : assigned.hosted.readBetween(leaderEpoch, first, last, bytesMax, minOneBatch, reader, waiter);
     }
 
@@ -425,7 +282,7 @@ public final class ShardReplicas {
     public void deleteRecords(PartitionKey key, long before, int index, DeleteRecordsSink sink) {
         @Nullable AssignedPartition assigned = partitions.get(key);
         if (assigned == null || assigned.hosted == null) {
-            sink.deleted(index, unavailable(assigned), -1);
+            sink.deleted(index, partitions.unavailable(key).error(), -1);
         } else {
             assigned.hosted.deleter().deleteRecords(before, index, sink);
         }
@@ -468,11 +325,7 @@ public final class ShardReplicas {
 
     /** The current statistics of every online replica. */
     public List<ReplicaStats> stats() {
-        return partitions.all().stream()
-                .map(assigned -> assigned.hosted)
-                .filter(Objects::nonNull)
-                .map(HostedPartition::stats)
-                .toList();
+        return hosted().map(HostedPartition::stats).toList();
     }
 
     /** The corrupt batches and damaged logs that are known and not yet repaired. */
@@ -566,11 +419,15 @@ public final class ShardReplicas {
     }
 
     void expireProducers() {
-        for (AssignedPartition assigned : partitions.all()) {
-            if (assigned.hosted != null) {
-                assigned.hosted.expireProducers();
-            }
-        }
+        hosted().forEach(HostedPartition::expireProducers);
+    }
+
+    List<ProducerEvictor.Producers> producers() {
+        return hosted().map(HostedPartition::producers).toList();
+    }
+
+    private Stream<HostedPartition> hosted() {
+        return partitions.all().stream().map(assigned -> assigned.hosted).filter(Objects::nonNull);
     }
 
     ShardCompactionCandidates compaction() {

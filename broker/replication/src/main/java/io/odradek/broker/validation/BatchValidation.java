@@ -187,7 +187,7 @@ final class BatchValidation {
         return refusal;
     }
 
-    /** Saves the recompression queue from decompressing the batch again, unless the result cannot be retained. */
+    /** Saves the append from decompressing the batch again, unless the result cannot be retained. */
     @SuppressWarnings("ByteBufferBackingArray") // The whole array is retained, whatever part the buffer covers.
     private void repack() {
         switch (Repacking.ofDecompressed(

@@ -1,6 +1,6 @@
 /**
  * Checks produced batches against the schema registry before the leader appends them. {@link
- * io.odradek.broker.validation.ValidationQueue} keeps each partition's order on its event loop, and {@link
+ * io.odradek.broker.validation.ShardValidator} serves one event loop, and {@link
  * io.odradek.broker.validation.SchemaValidation} holds what the event loops share. The knowledge of schemas is behind
  * {@link io.odradek.common.schemas.validation.RecordValidator}.
  */

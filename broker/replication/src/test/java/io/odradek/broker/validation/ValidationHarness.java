@@ -22,7 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A {@link ValidationQueue} in one thread with virtual time. Its validator reads a field, or else its header, as text:
+ * A {@link ShardValidator} in one thread with virtual time. Its validator reads a field, or else its header, as text:
  * {@code bad...} is invalid, {@code id...} must be registered, {@code slow} takes 1 ms, and {@code crash} throws.
  */
 final class ValidationHarness implements Shard, RecordValidator {
@@ -37,7 +37,7 @@ final class ValidationHarness implements Shard, RecordValidator {
     private final PriorityQueue<Task> tasks =
             new PriorityQueue<>(Comparator.comparingLong(Task::atNanos).thenComparingLong(Task::number));
     final SchemaValidation shared;
-    final ValidationQueue queue;
+    private final ShardValidator validator;
     final List<String> checked = new ArrayList<>();
     BatchRules rules = BatchRules.DEFAULT;
     Packing packing = Packing.AS_SENT;
@@ -51,18 +51,18 @@ final class ValidationHarness implements Shard, RecordValidator {
     ValidationHarness(ValidationLimits limits) {
         shared = new SchemaValidation(
                 this, this::execute, limits, this::nanoTime, () -> CompletableFuture.completedFuture(this));
-        queue = new ValidationQueue(this, shared);
+        validator = new ShardValidator(this, shared);
     }
 
     CompletableFuture<ValidationOutcome> submit(String topic, TopicValidation validation, ByteBuffer records) {
         var outcome = new CompletableFuture<ValidationOutcome>();
-        queue.validate(
+        Runnable release = validator.validate(
                 new ValidationRequest(key(topic), topic, validation, rules, packing, records, timeoutNanos),
                 outcome::complete);
-        return outcome;
+        return outcome.whenComplete((_, _) -> release.run());
     }
 
-    static PartitionKey key(String topic) {
+    private static PartitionKey key(String topic) {
         return new PartitionKey(new UUID(1, topic.hashCode()), 0);
     }
 

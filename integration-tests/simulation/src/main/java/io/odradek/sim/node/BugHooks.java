@@ -24,6 +24,11 @@ public interface BugHooks {
         return real;
     }
 
+    /** Whether an event loop may block on a read, as it does where the page cache cannot be checked. */
+    default boolean mayBlockOnReads() {
+        return false;
+    }
+
     /** Wraps the object store of a broker, which is null while it opens. */
     default ObjectStore store(ObjectStore real, Supplier<@Nullable BrokerCore> broker) {
         return real;

@@ -19,6 +19,7 @@ import io.odradek.controller.runtime.BrokerLivenessMonitor;
 import io.odradek.controller.runtime.LivenessProbe;
 import io.odradek.controller.state.BrokerSessionTimeouts;
 import io.odradek.log.dir.InitialUsers;
+import io.odradek.log.io.FlakyDisk;
 import io.odradek.log.io.SimBucket;
 import io.odradek.log.io.SimDisk;
 import io.odradek.log.io.SimulatedCrash;
@@ -71,6 +72,7 @@ public final class SimHost {
     private final HostPlan plan;
     private final SplittableRandom random;
     private final SimDisk disk;
+    private final FlakyDisk brokerDisk;
     private final Drives drives;
     private final Set<UUID> incarnations = new HashSet<>();
     private IdleSettings idle = IdleSettings.DEFAULT;
@@ -88,9 +90,12 @@ public final class SimHost {
         this.plan = plan;
         this.random = random;
         this.disk = new SimDisk(random.split());
+        this.brokerDisk = new FlakyDisk(disk);
         this.drives = Drives.of(plan.id(), disk, plan.logDirs());
         this.ioNanosMax = plan.ioNanosMax();
-        disk.onColdRead(this::onBlockingRead);
+        if (!world.bugs().mayBlockOnReads()) {
+            disk.onColdRead(this::onBlockingRead);
+        }
     }
 
     /** Sets when its replicas are deactivated, from the next start on. */
@@ -138,6 +143,11 @@ public final class SimHost {
 
     public SimDisk disk() {
         return disk;
+    }
+
+    /** The disk as the broker sees it. A controller waits until a shortage has passed, so to it that is a slow disk. */
+    public FlakyDisk brokerDisk() {
+        return brokerDisk;
     }
 
     /** The bucket that this host's broker uses, if it has tiered storage enabled. */
@@ -294,6 +304,7 @@ public final class SimHost {
             world.streams().processDied(id(), hostAlive);
         }
         toDisk.run();
+        brokerDisk.heal();
     }
 
     /** Starts a controlled shutdown, as on SIGTERM. The process exits when it completes. */
@@ -447,7 +458,7 @@ public final class SimHost {
                     NodeTopology.of(config),
                     new BrokerCore.Identity(plan.clusterId(), drives.mounted()),
                     new BrokerCore.Environment(
-                            world.bugs().disk(id(), disk),
+                            world.bugs().disk(id(), brokerDisk),
                             shards,
                             control,
                             io(4),

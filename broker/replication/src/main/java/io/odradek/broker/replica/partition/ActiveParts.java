@@ -62,7 +62,7 @@ final class ActiveParts {
                 touchFiles,
                 host::afterStateChange);
         this.groupCommit = new GroupCommit(host, access, maintenance, context.disk(), onFlushed);
-        this.transactions = new TransactionVerificationGate(access, context.loop(), shared.transactions());
+        this.transactions = new TransactionVerificationGate(access, shared.transactions());
         this.deleter = new RecordDeleter(
                 host,
                 access,

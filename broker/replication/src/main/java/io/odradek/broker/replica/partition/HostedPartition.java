@@ -1,6 +1,7 @@
 package io.odradek.broker.replica.partition;
 
 import io.odradek.broker.replica.producer.DeferredMarkers;
+import io.odradek.broker.replica.producer.ProducerEvictor;
 import io.odradek.broker.replica.producer.ProducerLimit;
 import io.odradek.broker.replica.rules.AlterIsrResult;
 import io.odradek.broker.replica.rules.Durability;
@@ -22,6 +23,7 @@ import io.odradek.log.partition.LogException;
 import io.odradek.log.partition.PartitionLog;
 import io.odradek.log.partition.Retention;
 import java.util.OptionalLong;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -75,10 +77,9 @@ public final class HostedPartition extends ManagedReplica
         this.shared = shared;
         this.key = key;
         this.log = log;
-        this.producers = new ProducerLimit(shared.producerBudget(), log);
         this.replica = new PartitionReplica(context.rules(), context.brokers(), new ReplicaLogAdapter(log), watermark);
+        this.producers = new ProducerLimit(shared.producers(), log, replica::highWatermark);
         this.access = new PartitionAccess(key, topic, replica, log);
-        log.whenUnusable(this::onLogFailed);
         this.traffic = shared.traffic().addPartition(topic);
         this.watches = new PartitionFetchWatchers(
                 this,
@@ -89,10 +90,11 @@ public final class HostedPartition extends ManagedReplica
                 context.rules().rackAwareReads());
     }
 
-    private void onLogFailed(LogException cause) {
-        context.disk().onLogUnusable(access, cause);
-        if (cause.category() == LogException.Category.CORRUPT) {
-            shared.corruptionListener().unreadable(access);
+    private void onLogFailed(LogException cause, Consumer<LogException> onInterrupted) {
+        switch (cause.category()) {
+            case CLOSED -> onInterrupted.accept(cause);
+            case CORRUPT -> shared.corruptionListener().unreadable(access);
+            case RETRIABLE, FULL, BLOCKED, FAILED -> context.disk().failed(access, cause);
         }
     }
 
@@ -111,6 +113,10 @@ public final class HostedPartition extends ManagedReplica
 
     public PartitionLog log() {
         return log;
+    }
+
+    public ProducerEvictor.Producers producers() {
+        return producers;
     }
 
     public boolean isCompacted() {
@@ -180,8 +186,13 @@ public final class HostedPartition extends ManagedReplica
         return current;
     }
 
-    /** Registers a replica that has come online. A new log's files are still open. */
-    public void start() {
+    /**
+     * Registers a replica that has come online. A new log's files are still open.
+     *
+     * @param onInterrupted called if the log closes itself, because a shortage has interrupted a change
+     */
+    public void start(Consumer<LogException> onInterrupted) {
+        log.whenUnusable(cause -> onLogFailed(cause, onInterrupted));
         log.beforeFileOpen(this::beforeFileOpen);
         maintenance.files().opened(this);
         marks.appended(this);

@@ -68,20 +68,35 @@ public final class LeaderAppender {
         this.replica = access.replica();
     }
 
-    /** Returns false if the records' buffer is still needed; its release is then signalled later. */
-    public boolean append(ShardAppendRequest batch, ShardAppendRequest.Item item) {
+    /** A batch on its way to the log. */
+    public interface Progress {
+        /** Whether it was finished meanwhile, by its timeout. */
+        boolean isFinished();
+
+        /** The batch was appended or failed, and its records will not be read again. */
+        void finish();
+    }
+
+    /** Appends the batch or fails it, which may have to wait for its transaction's coordinator. */
+    public void append(ShardAppendRequest batch, ShardAppendRequest.Item item, Progress progress) {
         if (!checkWritable(batch, item)) {
-            return true;
-        }
-        if (transactions.needsVerification(item.records())) {
-            return transactions.admit(batch, item, () -> {
-                if (checkWritable(batch, item)) {
+            progress.finish();
+        } else if (!transactions.needsVerification(item.records())) {
+            writeInOrder(batch, item);
+            progress.finish();
+        } else {
+            transactions.admit(batch, item, refusal -> {
+                if (progress.isFinished()) {
+                    return;
+                }
+                if (refusal != null) {
+                    batch.complete(item.index(), refusal);
+                } else if (checkWritable(batch, item)) {
                     writeInOrder(batch, item);
                 }
+                progress.finish();
             });
         }
-        writeInOrder(batch, item);
-        return true;
     }
 
     /** The item has timed out before it was appended, and its producer will retry it. */
@@ -106,8 +121,9 @@ public final class LeaderAppender {
      */
     private void writeInOrder(ShardAppendRequest batch, ShardAppendRequest.Item item) {
         if (!producers.admits(item.records())) {
-            String message =
-                    shared.producerBudget().refuse("a new producer id in " + access.topic() + "-" + key.partition());
+            String message = shared.producers()
+                    .budget()
+                    .refuse("a new producer id in " + access.topic() + "-" + key.partition());
             traffic.rejected(ErrorCode.POLICY_VIOLATION, item.records().remaining());
             batch.complete(
                     item.index(),

@@ -280,24 +280,20 @@ final class PartitionCleaner {
             }
             case FAILED -> {
                 Exception cause = finished.failure();
-                boolean transientFailure = cause instanceof IOException e && isTransient(e);
+                boolean transientFailure = cause instanceof IOException e && LogException.isTransient(e);
                 failed = !transientFailure;
                 LOG.warn(
                         "Failed to compact {}-{}; {}. Cause: {}. Reads and writes are not affected.",
                         partition.topic(),
                         partition.key().partition(),
                         transientFailure
-                                ? "retrying when there is free disk space"
+                                ? "retrying later"
                                 : "its compaction is disabled until the broker restarts or the topic's configuration"
                                         + " changes",
                         String.valueOf(cause));
             }
             case VOID, RUNNING -> {}
         }
-    }
-
-    private static boolean isTransient(IOException cause) {
-        return LogException.categoryOf(cause) == LogException.Category.FULL;
     }
 
     private void finish() {

@@ -26,7 +26,7 @@ final class ReplicaEventLogger {
     }
 
     static void logFailed(PartitionAccess partition, LogException e) {
-        if (e.isTransient()) {
+        if (e.isTransient() || e.category() == LogException.Category.CLOSED) {
             // Rate-limited: every producer retries too, and the server log may be on the full disk.
             RETRIES.log(
                     "Transient storage error in partition {}-{}; retrying: {}",

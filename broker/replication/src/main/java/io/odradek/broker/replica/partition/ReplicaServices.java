@@ -1,6 +1,6 @@
 package io.odradek.broker.replica.partition;
 
-import io.odradek.broker.limit.HeapBudget;
+import io.odradek.broker.replica.producer.ProducerEvictor;
 import io.odradek.broker.replica.producer.TransactionVerifier;
 import io.odradek.broker.replica.producer.UnknownProducerGuard;
 import io.odradek.broker.replica.rules.PartitionKey;
@@ -22,7 +22,7 @@ import java.util.function.ObjLongConsumer;
  */
 public record ReplicaServices(
         UnknownProducerGuard unknownProducers,
-        HeapBudget producerBudget,
+        ProducerEvictor producers,
         RecentWriteWindow recentWriteWindow,
         ShardThrottle leaderThrottle,
         ShardTraffic traffic,

@@ -7,7 +7,9 @@ import io.odradek.log.shard.Shard;
 import io.odradek.wire.api.ErrorCode;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +19,9 @@ import org.jspecify.annotations.Nullable;
 public final class ShardAppendRequest {
     /** Bounds the size of a response that rejects many batches. */
     private static final int RECORD_ERRORS_MAX = 1_000;
+
+    /** To a client, the timeout concerns replication. A short one must not keep its records from being checked. */
+    private static final long PATIENCE_NANOS_MIN = 1_000_000_000;
 
     /**
      * One partition's records.
@@ -31,6 +36,12 @@ public final class ShardAppendRequest {
         public Item with(ByteBuffer replacement) {
             return new Item(index, key, replacement, refusal);
         }
+    }
+
+    /** An item that waits to be appended. */
+    public interface Waiter {
+        /** The request's timeout has passed. Unless it calls {@link #endDelay}, it is told again after {@link #startTimer}. */
+        void timeOut();
     }
 
     /** Appended records whose acknowledgement is pending. Confined to the partition's event loop. */
@@ -69,7 +80,10 @@ public final class ShardAppendRequest {
     private int recordErrors;
     private int unconsumed;
     private int pendingCount;
-    private boolean delayed;
+
+    /** Null until an item has had to wait. */
+    private @Nullable Set<Waiter> delayed;
+
     private long delayedSinceNanos;
     private Shard.@Nullable Timer timer;
 
@@ -128,10 +142,9 @@ public final class ShardAppendRequest {
         return client;
     }
 
-    /** Records that the buffers of this many more items will not be read again. */
-    public void markConsumed(int count) {
-        unconsumed -= count;
-        if (unconsumed == 0) {
+    /** Records that the buffer of one more item will not be read again. */
+    public void markConsumed() {
+        if (--unconsumed == 0) {
             // The buffers may be reused from now on, long before the response is sent.
             items.clear();
             sink.onRecordsConsumed();
@@ -152,46 +165,61 @@ public final class ShardAppendRequest {
 
     void finished(int index, PartitionAppendResult result) {
         pendingCount--;
-        if (pendingCount == 0 && timer != null) {
-            timer.cancel();
-            timer = null;
-        }
+        cancelTimerIfDone();
         sink.acked(index, result);
     }
 
-    /** Starts the request timeout, if any appended item is still waiting. */
-    public void startTimer(Shard shard) {
-        if (pendingCount > 0 && timer == null) {
-            timer = shard.schedule(this::timedOut, remainingNanos(shard));
+    private boolean isWaiting() {
+        return pendingCount > 0 || (delayed != null && !delayed.isEmpty());
+    }
+
+    private void cancelTimerIfDone() {
+        if (timer != null && !isWaiting()) {
+            timer.cancel();
+            timer = null;
         }
     }
 
-    /** Notes that an item waits to be appended, which counts towards the timeout. Returns the time that is left. */
-    public long startDelay(Shard shard) {
-        if (!delayed) {
-            delayed = true;
+    /** Starts the request timeout, if any item is still waiting to be appended or acknowledged. */
+    public void startTimer(Shard shard) {
+        if (timer == null && isWaiting()) {
+            long nanos = delayed == null ? timeoutNanos : patienceNanos() - (shard.nanoTime() - delayedSinceNanos);
+            timer = shard.schedule(this::timedOut, Math.max(0, nanos));
+        }
+    }
+
+    /** How long its items may wait to be appended. With acks=0 nobody waits for a response, and nobody would retry. */
+    public long patienceNanos() {
+        return acks == 0 ? Long.MAX_VALUE : Math.max(timeoutNanos, PATIENCE_NANOS_MIN);
+    }
+
+    /** Notes that an item waits to be appended, which counts towards the timeout. */
+    public void delay(Waiter waiter, Shard shard) {
+        if (acks == 0) {
+            return;
+        }
+        if (delayed == null) {
+            delayed = new LinkedHashSet<>();
             delayedSinceNanos = shard.nanoTime();
         }
-        return remainingNanos(shard);
+        delayed.add(waiter);
     }
 
-    private long remainingNanos(Shard shard) {
-        return delayed ? Math.max(0, timeoutNanos - (shard.nanoTime() - delayedSinceNanos)) : timeoutNanos;
-    }
-
-    /** Fails an item that the timeout has overtaken before it was appended. */
-    public void completeUnwritten(int index) {
-        complete(
-                index,
-                PartitionAppendResult.failed(
-                        ErrorCode.REQUEST_TIMED_OUT,
-                        "The records were not written, because the leader's disk did not catch up with"
-                                + " log.recovery.max.bytes within the request's timeout.",
-                        -1,
-                        -1));
+    public void endDelay(Waiter waiter, Shard shard) {
+        if (delayed != null) {
+            delayed.remove(waiter);
+        }
+        cancelTimerIfDone();
+        startTimer(shard);
     }
 
     private void timedOut() {
+        // The timer stays set meanwhile, so that an item that ends does not restart it for one that cannot.
+        for (Waiter waiter : delayed == null ? List.<Waiter>of() : List.copyOf(delayed)) {
+            if (delayed != null && delayed.contains(waiter)) {
+                waiter.timeOut();
+            }
+        }
         timer = null;
         PartitionAppendResult timedOutResult = PartitionAppendResult.failed(
                 ErrorCode.REQUEST_TIMED_OUT,

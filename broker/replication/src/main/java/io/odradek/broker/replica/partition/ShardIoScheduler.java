@@ -7,6 +7,7 @@ import io.odradek.log.io.PageCacheMissException;
 import io.odradek.log.journal.Journal;
 import io.odradek.log.partition.FlushTask;
 import io.odradek.log.partition.LogException;
+import io.odradek.log.partition.PartitionLog;
 import io.odradek.log.partition.SegmentDeletion;
 import io.odradek.log.shard.Shard;
 import java.io.IOException;
@@ -212,10 +213,12 @@ public final class ShardIoScheduler {
         }
     }
 
-    /** A log has failed permanently. Causes other than a disk failure are reported by the code that was using it. */
-    void onLogUnusable(PartitionAccess partition, LogException e) {
-        if (e.category() == LogException.Category.FAILED) {
-            failed(partition, e);
+    /** Closes a log that will be deleted or recovered. */
+    public static void closeUnflushed(PartitionLog log) {
+        try {
+            log.close(false);
+        } catch (LogException e) {
+            LOG.warn("Failed to close {}.", log, e);
         }
     }
 

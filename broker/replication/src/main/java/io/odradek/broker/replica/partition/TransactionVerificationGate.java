@@ -7,7 +7,6 @@ import io.odradek.broker.replica.producer.TxnMarkerRequest;
 import io.odradek.log.batch.BatchFormat;
 import io.odradek.log.batch.RecordBatchView;
 import io.odradek.log.partition.ProducerState;
-import io.odradek.log.shard.Shard;
 import io.odradek.wire.api.ErrorCode;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
@@ -36,7 +35,6 @@ final class TransactionVerificationGate {
     }
 
     private final PartitionAccess partition;
-    private final Shard shard;
     private final TransactionVerifier check;
     private final RecordBatchView view = new RecordBatchView();
     private final Map<Long, Verification> verifications = new HashMap<>(0);
@@ -44,9 +42,8 @@ final class TransactionVerificationGate {
     /** The start times of the transactions opened under this leadership, by producer id. */
     private final Map<Long, Long> startTimes = new HashMap<>(0);
 
-    TransactionVerificationGate(PartitionAccess partition, Shard shard, TransactionVerifier check) {
+    TransactionVerificationGate(PartitionAccess partition, TransactionVerifier check) {
         this.partition = partition;
-        this.shard = shard;
         this.check = check;
     }
 
@@ -63,54 +60,22 @@ final class TransactionVerificationGate {
         return producer != null && producer.isInTransaction();
     }
 
-    /**
-     * Runs {@code write} once the item's producer is verified, or fails the item. Returns false if it has to wait; the
-     * release of the records' buffer is then signalled later.
-     */
-    boolean admit(ShardAppendRequest batch, ShardAppendRequest.Item item, Runnable write) {
+    /** Calls back with null once the item's producer is verified, or with the item's result. */
+    void admit(
+            ShardAppendRequest batch,
+            ShardAppendRequest.Item item,
+            Consumer<@Nullable PartitionAppendResult> callback) {
         view.wrap(item.records(), item.records().position());
-        if (!view.isTransactional()) {
-            batch.complete(
-                    item.index(),
-                    PartitionAppendResult.failed(
-                            ErrorCode.INVALID_TXN_STATE,
-                            "The batch is not transactional, but its producer has an open transaction.",
-                            -1,
-                            -1));
-            return true;
-        }
-        PendingAppend append = new PendingAppend(batch, item, write);
-        verify(new TransactionalWriter(batch.client(), view.producerId(), view.producerEpoch()), append);
-        append.deferred = !append.completed;
-        return append.completed;
-    }
-
-    /** One partition's part of a produce request. */
-    private final class PendingAppend implements Consumer<ErrorCode> {
-        private final ShardAppendRequest batch;
-        private final ShardAppendRequest.Item item;
-        private final Runnable write;
-        private boolean completed;
-        private boolean deferred;
-
-        PendingAppend(ShardAppendRequest batch, ShardAppendRequest.Item item, Runnable write) {
-            this.batch = batch;
-            this.item = item;
-            this.write = write;
-        }
-
-        @Override
-        public void accept(ErrorCode error) {
-            completed = true;
-            if (error == ErrorCode.NONE) {
-                write.run();
-            } else {
-                batch.complete(item.index(), errorResult(error));
-            }
-            if (deferred) {
-                batch.markConsumed(1);
-                batch.startTimer(shard);
-            }
+        if (view.isTransactional()) {
+            verify(
+                    new TransactionalWriter(batch.client(), view.producerId(), view.producerEpoch()),
+                    error -> callback.accept(error == ErrorCode.NONE ? null : errorResult(error)));
+        } else {
+            callback.accept(PartitionAppendResult.failed(
+                    ErrorCode.INVALID_TXN_STATE,
+                    "The batch is not transactional, but its producer has an open transaction.",
+                    -1,
+                    -1));
         }
     }
 

@@ -1,28 +1,33 @@
 package io.odradek.broker.replica.producer;
 
+import static io.odradek.broker.replica.producer.ProducerEvictor.PRODUCER_BYTES;
+
 import io.odradek.broker.limit.AllocationKind;
 import io.odradek.broker.limit.HeapBudget;
 import io.odradek.log.batch.BatchFormat;
 import io.odradek.log.batch.RecordBatchView;
 import io.odradek.log.partition.PartitionLog;
 import java.nio.ByteBuffer;
+import java.util.function.LongConsumer;
+import java.util.function.LongSupplier;
 
 /** Charges one replica's producer state to {@code producer.state.max.bytes}. Confined to the replica's event loop. */
-public final class ProducerLimit {
-    /** One producer id in one replica, with five remembered batches. */
-    static final long PRODUCER_BYTES = 320;
-
+public final class ProducerLimit implements ProducerEvictor.Producers {
     /** A partition with fewer producers may use the reserve, so that a leak in one topic does not block the others. */
     static final int FEW_PRODUCERS = 100;
 
     private final HeapBudget budget;
+    private final ProducerEvictor evictor;
     private final PartitionLog log;
+    private final LongSupplier highWatermark;
     private int charged;
     private int sweepAt;
     private boolean closed;
 
-    public ProducerLimit(HeapBudget budget, PartitionLog log) {
-        this.budget = budget;
+    public ProducerLimit(ProducerEvictor evictor, PartitionLog log, LongSupplier highWatermark) {
+        this.budget = evictor.budget();
+        this.evictor = evictor;
+        this.highWatermark = highWatermark;
         this.log = log;
         update();
     }
@@ -32,13 +37,30 @@ public final class ProducerLimit {
         int count = closed ? 0 : log.producerCount();
         if (count != charged) {
             budget.charge(PRODUCER_BYTES * (count - charged));
+            if (count > charged) {
+                evictor.onGrowth();
+            }
             charged = count;
         }
     }
 
-    /** Whether the leader may append {@code records}. Only a producer id that is new to the partition is rejected. */
+    @Override
+    public void forEachEvictable(LongConsumer lastSeenMs) {
+        log.forEachSettledProducer(highWatermark.getAsLong(), lastSeenMs);
+    }
+
+    @Override
+    public int evict(long seenUpToMs) {
+        int before = log.producerCount();
+        log.evictSettledProducers(highWatermark.getAsLong(), seenUpToMs);
+        update();
+        return before - log.producerCount();
+    }
+
+    /** Whether the leader may append {@code records}. Only a new producer id is rejected, and only if none can be evicted. */
     public boolean admits(ByteBuffer records) {
-        if (budget.allows(charged < FEW_PRODUCERS ? AllocationKind.GROWTH : AllocationKind.NEW, PRODUCER_BYTES)
+        if (!evictor.isStuck()
+                || budget.allows(charged < FEW_PRODUCERS ? AllocationKind.GROWTH : AllocationKind.NEW, PRODUCER_BYTES)
                 || records.remaining() < BatchFormat.RECORDS) {
             return true;
         }

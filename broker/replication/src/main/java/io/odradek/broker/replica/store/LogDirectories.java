@@ -63,6 +63,16 @@ public final class LogDirectories {
         }
     }
 
+    /** The log was closed half changed. It needs recovery, in this process or the next. */
+    public void markInterrupted(PartitionLog log) {
+        of(log).markInterrupted(log);
+    }
+
+    /** If so, a shutdown is not clean. */
+    public boolean hasInterruptedLogs() {
+        return all.stream().anyMatch(LogDirectory::hasInterruptedLogs);
+    }
+
     /** Takes the directory offline, regardless of the type of {@code cause}. */
     void fail(LogDirectory directory, IOException cause) {
         failures.failed(directory, cause);

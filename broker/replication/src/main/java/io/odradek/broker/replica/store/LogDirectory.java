@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
@@ -55,6 +56,9 @@ public final class LogDirectory {
 
     /** For restored logs that have not been opened yet, whether they were closed cleanly. */
     private final Map<Partition, Boolean> restoredClean = new HashMap<>();
+
+    /** The logs that were closed half changed, and have not been recovered since. Thread-safe. */
+    private final Set<Path> interrupted = ConcurrentHashMap.newKeySet();
 
     private final Journal journal;
     private final CheckpointFile watermarkFile;
@@ -222,7 +226,7 @@ public final class LogDirectory {
     /** The checkpointed state that is needed to open a partition's log. */
     OpenInfo openInfo(Partition topicPartition) {
         return new OpenInfo(
-                restoredClean.getOrDefault(topicPartition, clean),
+                restoredClean.getOrDefault(topicPartition, clean) && !interrupted.contains(pathOf(topicPartition)),
                 recoveryPoint(topicPartition),
                 logStart(topicPartition),
                 cleaned.getOrDefault(topicPartition, 0L),
@@ -273,6 +277,18 @@ public final class LogDirectory {
         restoredClean.remove(topicPartition);
     }
 
+    void markInterrupted(PartitionLog log) {
+        interrupted.add(log.directory());
+    }
+
+    void markRecovered(Partition topicPartition) {
+        interrupted.remove(pathOf(topicPartition));
+    }
+
+    boolean hasInterruptedLogs() {
+        return !interrupted.isEmpty();
+    }
+
     void update(Partition topicPartition, LogCheckpoint checkpoint) {
         watermarks.put(topicPartition, checkpoint.highWatermark());
         recoveryPoints.put(topicPartition, checkpoint.recoveryPoint());
@@ -299,6 +315,7 @@ public final class LogDirectory {
 
     void remove(Partition topicPartition) {
         partitionDir.remove(topicPartition);
+        interrupted.remove(pathOf(topicPartition));
         restoredClean.remove(topicPartition);
         boolean any = watermarks.remove(topicPartition) != null;
         any |= recoveryPoints.remove(topicPartition) != null;

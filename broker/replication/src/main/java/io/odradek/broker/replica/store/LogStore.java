@@ -312,6 +312,9 @@ public final class LogStore {
         boolean expected =
                 info.expected() || retained.wasRetainedHere(new PartitionKey(topicId, topicPartition.partition()));
         Consumer<LogOpenResult> finish = result -> {
+            if (result instanceof LogOpenResult.Ready) {
+                directory.markRecovered(topicPartition);
+            }
             done.accept(result);
             control.execute(() -> openDone(topicPartition));
         };

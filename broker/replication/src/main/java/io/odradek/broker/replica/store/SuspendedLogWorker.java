@@ -1,6 +1,7 @@
 package io.odradek.broker.replica.store;
 
 import io.odradek.log.io.Disk;
+import io.odradek.log.partition.LogException;
 import io.odradek.log.partition.PartitionLog;
 import io.odradek.log.shard.Shard;
 import java.io.IOException;
@@ -59,6 +60,9 @@ public final class SuspendedLogWorker {
             work.run(disk);
             return null;
         } catch (IOException e) {
+            if (LogException.categoryOf(e) == LogException.Category.CLOSED) {
+                directories.markInterrupted(log);
+            }
             directories.check(log, e);
             return e;
         }

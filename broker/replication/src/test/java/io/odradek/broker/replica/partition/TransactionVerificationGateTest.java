@@ -53,7 +53,6 @@ final class TransactionVerificationGateTest {
                 0);
         transactions = new TransactionVerificationGate(
                 new PartitionAccess(new PartitionKey(new UUID(1, 1), 0), "t", replica, log),
-                new ManualShard(),
                 (client, writer, topic, partition, callback) -> verifications.add(callback));
     }
 

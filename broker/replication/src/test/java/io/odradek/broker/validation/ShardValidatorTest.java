@@ -3,7 +3,6 @@ package io.odradek.broker.validation;
 import static io.odradek.broker.validation.ValidationHarness.MS;
 import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -36,7 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-final class ValidationQueueTest {
+final class ShardValidatorTest {
     private static final TopicValidation ENFORCE = requireNonNull(TopicValidation.of(
             Map.of("confluent.key.schema.validation", "true", "schema.validation.value.payload", "true")));
     private static final TopicValidation AUDIT = new TopicValidation(ENFORCE.key(), ENFORCE.value(), true);
@@ -169,7 +168,7 @@ final class ValidationQueueTest {
     }
 
     @Test
-    void aSchemaFromAnotherNodeIsAcceptedAtOnceAndInOrder() {
+    void aSchemaFromAnotherNodeIsAcceptedAtOnceAndDelaysNoOtherCheck() {
         validate(ENFORCE, batch(Compression.NONE, "a"));
         List<String> order = new ArrayList<>();
         // The round that is in flight began before the registration, so the second batch must not rely on it.
@@ -181,13 +180,11 @@ final class ValidationQueueTest {
         var known = harness.submit("t", ENFORCE, batch(Compression.NONE, "a"));
         var _ = waiting.thenRun(() -> order.add("waiting"));
         var _ = known.thenRun(() -> order.add("known"));
-        harness.queue.runAfterWaiting(ValidationHarness.key("t"), () -> order.add("marker"));
         var _ = harness.submit("other", ENFORCE, batch(Compression.NONE, "a")).thenRun(() -> order.add("other"));
 
         assertNotNull(harness.await(early).refusal());
         assertNull(harness.await(waiting).refusal());
-        assertEquals(List.of("other", "waiting", "known", "marker"), order);
-        assertFalse(harness.queue.hasWaiting(ValidationHarness.key("t")));
+        assertEquals(List.of("known", "other", "waiting"), order);
         assertEquals(0, harness.shared.retainedBytes());
     }
 

@@ -1,0 +1,334 @@
+package io.odradek.broker.replica;
+
+import io.odradek.broker.convert.ConversionExecutor;
+import io.odradek.broker.replica.partition.HostedPartition;
+import io.odradek.broker.replica.partition.LeaderAppender;
+import io.odradek.broker.replica.partition.PartitionAppendResult;
+import io.odradek.broker.replica.partition.ShardAppendRequest;
+import io.odradek.broker.replica.producer.TxnMarkerRequest;
+import io.odradek.broker.replica.rules.PartitionKey;
+import io.odradek.broker.replica.stats.ShardTraffic;
+import io.odradek.broker.validation.SchemaValidation;
+import io.odradek.broker.validation.ShardValidator;
+import io.odradek.broker.validation.TopicValidation;
+import io.odradek.broker.validation.ValidationOutcome;
+import io.odradek.broker.validation.ValidationRequest;
+import io.odradek.config.SchemaValidationKeys;
+import io.odradek.log.batch.BatchProblem;
+import io.odradek.log.batch.Repacking;
+import io.odradek.log.shard.Shard;
+import io.odradek.wire.api.ErrorCode;
+import java.nio.ByteBuffer;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.SequencedSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Takes produced batches and transaction markers to their partition's log in arrival order. A batch's schemas are
+ * validated from its arrival on. Once it is first, it is recompressed, waits for the recovery budget, and goes to
+ * {@link LeaderAppender}. If that has to ask the transaction coordinator, only the batches of the same producer wait for
+ * the answer, which may depend on a marker behind it.
+ *
+ * <p>A queue belongs to the partition and not to its log, so the order survives a move to another log directory. Each
+ * entry belongs to an in-flight request, which bounds their number. Confined to its event loop.
+ */
+final class AppendQueue {
+    private static final long VALIDATION_NANOS_MAX = 30_000_000_000L;
+
+    private final Shard loop;
+    private final AssignedPartitions partitions;
+    private final ConversionExecutor conversions;
+    private final ShardTraffic traffic;
+
+    /** Only the partitions at which a write waits. */
+    private final Map<PartitionKey, SequencedSet<Write>> queues = new HashMap<>();
+
+    private @Nullable ShardValidator validator;
+
+    AppendQueue(Shard loop, AssignedPartitions partitions, ConversionExecutor conversions, ShardTraffic traffic) {
+        this.loop = loop;
+        this.partitions = partitions;
+        this.conversions = conversions;
+        this.traffic = traffic;
+    }
+
+    void startValidation(SchemaValidation shared) {
+        validator = new ShardValidator(loop, shared);
+    }
+
+    void append(ShardAppendRequest request) {
+        // The request clears the list once its last item is finished.
+        List<ShardAppendRequest.Item> items = request.items();
+        for (int i = 0, count = items.size(); i < count; i++) {
+            var batch = new Batch(request, items.get(i));
+            @Nullable AssignedPartition assigned = batch.ledPartition();
+            if (assigned != null) {
+                batch.validate(assigned);
+                submit(batch);
+            } else {
+                // Fails at once. In a queue, it could wait until this broker leads, and be written unchecked.
+                batch.write(partitions.hosted(batch.key));
+            }
+        }
+        request.startTimer(loop);
+    }
+
+    /** The caller starts the request's timer. */
+    void writeMarker(PartitionKey key, TxnMarkerRequest marker, ShardAppendRequest request, int index) {
+        submit(new Marker(request, key, index, marker));
+    }
+
+    private void submit(Write write) {
+        if ((!queues.isEmpty() && queues.containsKey(write.key)) || !write.proceed()) {
+            queues.computeIfAbsent(write.key, _ -> new LinkedHashSet<>()).add(write);
+        }
+        if (!write.finished) {
+            write.waits = true;
+            write.request.delay(write, loop);
+        }
+    }
+
+    /** Runs in a task of its own, never within a write. */
+    private void advance(PartitionKey key) {
+        @Nullable SequencedSet<Write> queue = queues.get(key);
+        if (queue == null) {
+            return;
+        }
+        while (!queue.isEmpty()) {
+            Write first = queue.getFirst();
+            if (!first.proceed()) {
+                return;
+            }
+            queue.remove(first);
+        }
+        queues.remove(key);
+    }
+
+    private abstract class Write implements ShardAppendRequest.Waiter {
+        final ShardAppendRequest request;
+        final PartitionKey key;
+        final int index;
+        boolean waits;
+        boolean finished;
+
+        Write(ShardAppendRequest request, PartitionKey key, int index) {
+            this.request = request;
+            this.key = key;
+            this.index = index;
+        }
+
+        /** Called while it is first. Returns false if it holds up the others, until it calls {@link #advance}. */
+        abstract boolean proceed();
+
+        /** It has its result, or is in the log and waits for its acknowledgement. */
+        void finish() {
+            finished = true;
+            if (waits) {
+                request.endDelay(this, loop);
+            }
+        }
+
+        void fail(PartitionAppendResult result) {
+            request.complete(index, result);
+            finish();
+        }
+
+        @Override
+        public void timeOut() {
+            fail(PartitionAppendResult.failed(
+                    ErrorCode.REQUEST_TIMED_OUT,
+                    "The records were not written within the request's timeout. They waited for earlier records, for"
+                            + " the transaction coordinator, or for the disk to catch up with log.recovery.max.bytes.",
+                    -1,
+                    -1));
+            @Nullable SequencedSet<Write> queue = queues.get(key);
+            if (queue != null && queue.remove(this)) {
+                advance(key);
+            }
+        }
+    }
+
+    private final class Marker extends Write {
+        private final TxnMarkerRequest marker;
+
+        Marker(ShardAppendRequest request, PartitionKey key, int index, TxnMarkerRequest marker) {
+            super(request, key, index);
+            this.marker = marker;
+        }
+
+        @Override
+        boolean proceed() {
+            @Nullable HostedPartition hosted = partitions.hosted(key);
+            if (hosted == null) {
+                fail(partitions.unavailable(key));
+            } else {
+                hosted.asLeader().writeMarker(marker, request, index);
+                finish();
+            }
+            return true;
+        }
+    }
+
+    private final class Batch extends Write implements LeaderAppender.Progress {
+        private ShardAppendRequest.Item item;
+
+        /** Another thread reads its records, so it cannot be finished. That work has a deadline of its own. */
+        private boolean inWork;
+
+        private boolean awaitsBudget;
+
+        /** Its records are in the topic's format, or will not be written. */
+        private boolean packed;
+
+        private Runnable releaseMemory = () -> {};
+
+        Batch(ShardAppendRequest request, ShardAppendRequest.Item item) {
+            super(request, item.key(), item.index());
+            this.item = item;
+        }
+
+        /** Null unless this broker leads the partition, with an open log. */
+        @Nullable
+        AssignedPartition ledPartition() {
+            @Nullable AssignedPartition assigned = partitions.get(key);
+            return assigned != null
+                            && assigned.hosted != null
+                            && assigned.hosted.replica().isLeader()
+                    ? assigned
+                    : null;
+        }
+
+        void validate(AssignedPartition assigned) {
+            TopicSettings settings = assigned.settings;
+            @Nullable TopicValidation rules = settings.validation();
+            // An import can bring configs that the controller would refuse.
+            if (rules == null || !SchemaValidationKeys.appliesTo(assigned.topic)) {
+                return;
+            }
+            if (validator == null) {
+                refuse(PartitionAppendResult.failed(
+                        ErrorCode.NOT_ENOUGH_REPLICAS, "The broker has not started schema validation yet.", -1, -1));
+                return;
+            }
+            inWork = true;
+            var validation = new ValidationRequest(
+                    key,
+                    assigned.topic,
+                    rules,
+                    settings.log().rules(),
+                    settings.compression(),
+                    item.records(),
+                    Math.min(request.patienceNanos(), VALIDATION_NANOS_MAX));
+            releaseMemory = validator.validate(validation, outcome -> onValidated(assigned.topic, outcome));
+        }
+
+        private void onValidated(String topic, ValidationOutcome outcome) {
+            traffic.validated(topic, outcome.counts());
+            if (outcome.refusal() != null) {
+                refuse(outcome.refusal());
+            } else if (outcome.repacked() != null) {
+                item = item.with(outcome.repacked());
+                packed = true;
+            }
+            endWork();
+        }
+
+        /** It stays in line, because only the log knows whether it is the retry of a batch that was accepted. */
+        private void refuse(PartitionAppendResult refusal) {
+            item = request.refuse(item, refusal);
+            packed = true;
+        }
+
+        /** Also checks the keys for a compacted topic, and finds the maximum timestamp if the header lacks it. */
+        private void repack(TopicSettings settings) {
+            inWork = true;
+            ByteBuffer records = item.records();
+            long nowMs = loop.wallClockMs();
+            conversions.run(() -> {
+                Repacking.@Nullable Outcome[] outcome = new Repacking.Outcome[1];
+                try {
+                    outcome[0] = Repacking.of(records, settings.log().rules(), settings.compression(), nowMs);
+                } finally {
+                    loop.execute(() -> onRepacked(outcome[0]));
+                }
+            });
+        }
+
+        /** @param outcome null after a bug */
+        private void onRepacked(Repacking.@Nullable Outcome outcome) {
+            packed = true;
+            switch (outcome) {
+                case null -> fail(PartitionAppendResult.failed(ErrorCode.UNKNOWN_SERVER_ERROR, null, -1, -1));
+                case Repacking.Outcome.Packed(ByteBuffer batches) -> item = item.with(batches);
+                case Repacking.Outcome.Refused(BatchProblem problem) -> fail(PartitionAppendResult.rejected(problem));
+            }
+            endWork();
+        }
+
+        private void endWork() {
+            inWork = false;
+            advance(key);
+            request.startTimer(loop); // Fires at once if the timeout has passed meanwhile.
+        }
+
+        @Override
+        boolean proceed() {
+            if (finished || inWork || awaitsBudget) {
+                return finished;
+            }
+            @Nullable AssignedPartition assigned = ledPartition();
+            if (assigned != null && assigned.hosted != null) {
+                TopicSettings settings = assigned.settings;
+                if (!packed && Repacking.isNeeded(item.records(), settings.log().rules(), settings.compression())) {
+                    repack(settings);
+                    return false;
+                }
+                if (assigned.hosted.mustDelayAppend()) {
+                    awaitsBudget = true;
+                    assigned.hosted.delayAppend(() -> {
+                        awaitsBudget = false;
+                        advance(key);
+                    });
+                    return false;
+                }
+            }
+            write(assigned == null ? partitions.hosted(key) : assigned.hosted);
+            return true;
+        }
+
+        void write(@Nullable HostedPartition hosted) {
+            if (hosted == null) {
+                fail(partitions.unavailable(key));
+            } else {
+                hosted.asLeader().append(request, item, this);
+            }
+        }
+
+        @Override
+        public void timeOut() {
+            if (inWork) {
+                return;
+            }
+            @Nullable HostedPartition hosted = partitions.hosted(key);
+            if (hosted != null) {
+                hosted.asLeader().onTimedOut(item);
+            }
+            super.timeOut();
+        }
+
+        @Override
+        public boolean isFinished() {
+            return finished;
+        }
+
+        @Override
+        public void finish() {
+            super.finish();
+            releaseMemory.run();
+            request.markConsumed();
+        }
+    }
+}

@@ -1,0 +1,126 @@
+package io.odradek.sim;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.odradek.log.batch.BatchBuilder;
+import io.odradek.log.io.FlakyDisk.Errno;
+import io.odradek.log.partition.CleanShutdownMarker;
+import io.odradek.log.partition.LogException;
+import io.odradek.log.partition.PartitionLog;
+import io.odradek.log.partition.ProducerTracker;
+import io.odradek.sim.node.SimHost;
+import io.odradek.testing.VirtualTime;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** A shortage of space or file descriptors interrupts a change to a log, on a broker that is not restarted. */
+@VirtualTime
+final class InterruptedLogTest {
+    private final TieredScript script = new TieredScript(Map.of("log.roll.ms", "3600000"), 5, 1);
+    private final SimHost host = script.host(4);
+
+    private ScriptedPartition createOn(Integer... replicas) {
+        var configs = Map.of("remote.storage.enable", "false", "min.insync.replicas", "1");
+        ScriptedPartition events = script.createTopic("events", List.of(List.of(replicas)), configs)
+                .getFirst();
+        events.fill(3);
+        return events;
+    }
+
+    @Test
+    void aDeposedLeaderWhoseTruncationFailsDoesNotAcknowledgeTheRemovedRecord() throws LogException {
+        ScriptedPartition events = createOn(4, 5);
+        List<String> expected = new ArrayList<>(events.values(false));
+        long producer = script.producer().id();
+        int reopened = 0;
+        for (int n = 0; n < 8; n++) {
+            PartitionLog log = events.replica(4).log();
+            var _ = log.appendAsLeader(batch(producer, n), events.state().leaderEpoch(), script.nowMs());
+            host.pause();
+            script.await("broker 5 leads", () -> events.state().leader() == 5);
+            events.produce(null, "other " + n);
+            host.brokerDisk().fail(Errno.EMFILE, n, 1);
+            host.resume();
+            script.cluster.awaitInSync();
+            host.brokerDisk().heal();
+            events.moveLeaderTo(4);
+
+            expected.addAll(List.of("other " + n, "retried " + n));
+            assertEquals(expected.size() - 1, events.produce(null, batch(producer, n)));
+            assertEquals(expected, events.values(false));
+            reopened += log.equals(events.replica(4).log()) ? 0 : 1;
+        }
+        assertTrue(reopened > 0);
+    }
+
+    private ByteBuffer batch(long producer, int sequence) {
+        return new BatchBuilder()
+                .producer(producer, (short) 0, sequence)
+                .add(script.nowMs(), null, ScriptedPartition.bytes("retried " + sequence))
+                .build();
+    }
+
+    @Test
+    void theOnlyReplicaLeadsAgainOnceItsLogIsRecovered() {
+        ScriptedPartition events = createOn(4);
+        int epoch = events.state().leaderEpoch();
+        interrupt(events);
+        script.run(3_000);
+        assertTrue(events.findReplica(4).isEmpty());
+
+        host.brokerDisk().heal();
+        assertEquals(ScriptedPartition.valuesAt(0, 3), events.values(false));
+        assertEquals(3, events.produce(null, "next"));
+        assertEquals(epoch, events.state().leaderEpoch());
+    }
+
+    @Test
+    void anotherReplicaTakesOverWhileTheShortageLasts() {
+        ScriptedPartition events = createOn(4, 5);
+        interrupt(events);
+        script.run(400);
+        assertEquals(List.of(5), events.state().isr());
+        assertEquals(3, events.produce(null, "next"));
+
+        host.brokerDisk().heal();
+        script.cluster.awaitInSync();
+        assertEquals(4, events.replica(4).log().logEndOffset());
+    }
+
+    @Test
+    void aLeaderWhoseRecoveryLosesRecordsDoesNotReuseTheirOffsets() throws IOException {
+        ScriptedPartition events = createOn(4);
+        var segment = events.replica(4).log().directory().resolve("00000000000000000000.log");
+        interrupt(events);
+        host.disk().delete(segment);
+        host.brokerDisk().heal();
+        script.run(3_000);
+        assertTrue(events.findReplica(4).isEmpty());
+    }
+
+    @Test
+    void aShutdownBeforeTheRecoveryIsNotClean() throws IOException {
+        interrupt(createOn(4));
+        host.brokerDisk().heal();
+        host.stop();
+        script.await("the broker has stopped", () -> !host.isUp());
+        assertFalse(
+                CleanShutdownMarker.take(host.disk(), host.drives().logDirs().getFirst()));
+    }
+
+    /** Leaves the broker without file descriptors, from the middle of a change that removes no record. */
+    private void interrupt(ScriptedPartition events) {
+        PartitionLog log = events.replica(4).log();
+        host.brokerDisk().fail(Errno.EMFILE, 0, Long.MAX_VALUE);
+        var failure = assertThrows(LogException.class, () -> log.adoptProducers(new ProducerTracker(), script.nowMs()));
+        assertEquals(LogException.Category.CLOSED, failure.category());
+        script.run(10);
+    }
+}
