@@ -97,7 +97,7 @@ final class SystemErrorsTest {
         german.environment().put("LANG", "de_DE.UTF-8");
         String output = run(german);
         assertTrue(output.contains("FULL Auf dem Ger"), output);
-        assertTrue(output.contains("FULL Zu viele offene Dateien"), output);
+        assertTrue(output.contains("RETRIABLE Zu viele offene Dateien"), output);
         assertTrue(output.contains("BLOCKED Der Dateiname ist zu lang"), output);
     }
 
