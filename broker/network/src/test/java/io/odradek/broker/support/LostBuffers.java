@@ -8,7 +8,6 @@ import io.netty.util.ResourceLeakDetector;
 import io.netty.util.ResourceLeakDetectorFactory;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.extension.AfterAllCallback;
@@ -19,7 +18,8 @@ import org.junit.jupiter.api.extension.ExtensionContext;
  * it. JUnit registers this extension through {@code META-INF/services} for every test of the module.
  */
 public final class LostBuffers implements AfterAllCallback {
-    private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(10);
+    /** Not a deadline: a JVM at idle priority may get no CPU time for minutes. */
+    private static final int COLLECTIONS_MAX = 200;
 
     private static final Pattern LIBRARY_FRAME = Pattern.compile("\\s+(io\\.netty|java\\.base|org\\.junit)[./]");
 
@@ -34,14 +34,15 @@ public final class LostBuffers implements AfterAllCallback {
 
     /** Leaks a buffer on purpose: once that leak is reported, so are all earlier ones. */
     @Override
-    public void afterAll(ExtensionContext context) {
+    public void afterAll(ExtensionContext context) throws InterruptedException {
         // Netty reports identical access records only once.
         String onPurpose = "lost on purpose after " + context.getUniqueId();
         leak(onPurpose);
-        long deadline = System.nanoTime() + TIMEOUT_NANOS;
+        int collections = 0;
         do {
-            assertTrue(System.nanoTime() < deadline, "the leak detector did not report the deliberate leak");
+            assertTrue(collections < COLLECTIONS_MAX, "the leak detector did not report the deliberate leak");
             System.gc();
+            Thread.sleep(collections++); // Another thread enqueues the collected references.
             // Netty reports leaks whenever a buffer is allocated.
             PooledByteBufAllocator.DEFAULT.buffer(1).release();
         } while (!FOUND.removeIf(where -> where.contains(onPurpose)));
