@@ -29,6 +29,7 @@ import org.apache.kafka.clients.admin.AlterConfigOp.OpType;
 import org.apache.kafka.clients.admin.AlterConfigsOptions;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.CreateTopicsOptions;
+import org.apache.kafka.clients.admin.DescribeConfigsOptions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -114,8 +115,11 @@ final class ConfigFuzzIT {
     }
 
     private List<ConfigEntry> keysOf(ConfigResource resource) throws Exception {
-        return List.copyOf(Objects.requireNonNull(
-                        admin.describeConfigs(List.of(resource)).all().get().get(resource))
+        var options = new DescribeConfigsOptions().timeoutMs(CHANGE_TIMEOUT_MS); // It waits behind the changes.
+        return List.copyOf(Objects.requireNonNull(admin.describeConfigs(List.of(resource), options)
+                        .all()
+                        .get()
+                        .get(resource))
                 .entries());
     }
 
