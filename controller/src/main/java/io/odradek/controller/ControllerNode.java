@@ -31,6 +31,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
@@ -142,15 +143,20 @@ public final class ControllerNode implements AutoCloseable {
             throws IOException {
         int id = config.nodeId();
         Consumer<Throwable> once = once(fatal);
-        ShardThread shard = new ShardThread("controller-" + id, once);
+        EventLoopGroup loops = new MultiThreadIoEventLoopGroup(
+                1, ControllerThreads.named("controller-net-" + id), NioIoHandler.newFactory());
+        ShardThread shard = new ShardThread("controller-" + id, problem -> {
+            // The shard stops after the loops, which reject a response that it sends meanwhile.
+            if (!(problem instanceof RejectedExecutionException && loops.isShuttingDown())) {
+                once.accept(problem);
+            }
+        });
         ExecutorService disk = ControllerThreads.disk(id);
         AtomicReference<@Nullable ControllerCore> running = new AtomicReference<>();
         // The process may also be a broker, so a full disk must not terminate it. Leadership should move to a
         // controller that can write, though.
         RetryingDisk retryingDisk = new RetryingDisk(files, () -> resignLeadership(shard, running.get()));
         ExecutorService network = ControllerThreads.network();
-        EventLoopGroup loops = new MultiThreadIoEventLoopGroup(
-                1, ControllerThreads.named("controller-net-" + id), NioIoHandler.newFactory());
         try {
             AtomicReference<GrpcRaftTransport> built = new AtomicReference<>();
             ControllerCore core = ControllerCore.open(
