@@ -175,7 +175,7 @@ final class AppendQueue {
     private final class Batch extends Write implements LeaderAppender.Progress {
         private ShardAppendRequest.Item item;
 
-        /** Another thread reads its records, so it cannot be finished. That work has a deadline of its own. */
+        /** Another thread reads its records, so it cannot be finished, not even by the request's timeout. */
         private boolean inWork;
 
         private boolean awaitsBudget;
