@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class FaultInjector {
     private static final long MS = 1_000_000;
+    private static final List<Errno> SHORTAGES = List.of(Errno.EMFILE, Errno.ENOSPC, Errno.EDQUOT);
     private static final int FREE_BYTES_MAX = 100_000;
 
     private final SimEnvironment world;
@@ -169,7 +170,8 @@ final class FaultInjector {
             disks.replacements(),
             disks.ofControllers(),
             faultyDisk == null ? 0 : 1.5,
-            storeFaults == null ? 0 : storeFaults.weight()
+            storeFaults == null ? 0 : storeFaults.weight(),
+            faults.diskErrors()
         };
         SimHost victim = randomHost();
         int kind = Weights.draw(random, weights);
@@ -180,7 +182,10 @@ final class FaultInjector {
                 count("power cut in a file operation");
                 victim.disk().crashAtOperation(upcomingOperation(victim));
             }
-            case 3 -> failCalls(victim);
+            case 3 -> {
+                count("disk error");
+                victim.disk().failAtOperation(upcomingOperation(victim));
+            }
             case 4 -> freeze(victim);
             case 5 -> cut(victim);
             case 6 -> {
@@ -201,21 +206,17 @@ final class FaultInjector {
             case 12, 13 -> moveDisk(kind == 13);
             case 14 -> count(Objects.requireNonNull(faultyDisk).inject(random));
             case 15 -> count(Objects.requireNonNull(storeFaults).inject(victim.id(), random));
+            case 16 -> causeShortage(victim);
             default -> {}
         }
         restartLater();
     }
 
-    private void failCalls(SimHost victim) {
-        Errno error = List.of(Errno.values()).get(random.nextInt(Errno.values().length));
-        if (error == Errno.EIO || error == Errno.EACCES) {
-            count("disk error");
-            victim.disk().failAtOperation(upcomingOperation(victim));
-        } else {
-            count("passing shortage");
-            world.note("the broker of %d meets %s".formatted(victim.id(), error));
-            victim.brokerDisk().fail(error, random.nextInt(50), random.nextBoolean() ? 1 : random.nextInt(100));
-        }
+    private void causeShortage(SimHost victim) {
+        Errno error = SHORTAGES.get(random.nextInt(SHORTAGES.size()));
+        count("passing shortage");
+        world.note("the broker of %d meets %s".formatted(victim.id(), error));
+        victim.brokerDisk().fail(error, random.nextInt(50), random.nextBoolean() ? 1 : random.nextInt(100));
     }
 
     private long upcomingOperation(SimHost victim) {

@@ -37,9 +37,10 @@ final class PlantedBugsTest {
             case CHECKPOINTS_LEFT_OPEN -> new PinnedSeed(6, "NoUnboundedGrowth", "open files");
             case MOUNT_POINT_FORMATTED -> new PinnedSeed(6, "InSyncHoldCommitted");
             case MARKS_NOT_TOLD -> new PinnedSeed(34, "InSyncHoldCommitted");
-            case VOTERS_KNOWN_BY_ID -> new PinnedSeed(11, "LeaderCompleteness");
-            case TRANSACTIONS_NOT_ASKED_FOR, MARKERS_DISAGREE -> new PinnedSeed(2, "TransactionWorkload");
-            case MARKERS_NOT_REPEATED -> new PinnedSeed(54, "TransactionWorkload");
+            case VOTERS_KNOWN_BY_ID -> new PinnedSeed(22, "LeaderCompleteness");
+            case TRANSACTIONS_NOT_ASKED_FOR -> new PinnedSeed(37, "TransactionWorkload");
+            case MARKERS_DISAGREE -> new PinnedSeed(2, "TransactionWorkload");
+            case MARKERS_NOT_REPEATED -> new PinnedSeed(44, "TransactionWorkload");
             case MARKERS_FENCE_NOBODY -> new PinnedSeed(2, "Convergence", "every transaction is decided");
             case ABORTS_NOT_SYNCED -> new PinnedSeed(21, "TransactionWorkload");
             case STALE_LEADER_COMMITS -> new PinnedSeed(7, "CommitsAreFenced");
