@@ -10,6 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -60,7 +61,7 @@ public final class ProducerEvictor {
         return budget;
     }
 
-    /** Whether memory is short, and the last round found no producer that it may evict. */
+    /** Whether memory is short, and the last round failed or found no producer that it may evict. */
     boolean isStuck() {
         return stuck;
     }
@@ -86,7 +87,20 @@ public final class ProducerEvictor {
         long wanted = Math.ceilDiv(excessBytes + budget.usedBytes() / SLACK_DIVISOR, PRODUCER_BYTES);
         long stride = 1 + budget.usedBytes() / PRODUCER_BYTES / SAMPLES;
         var _ = replicas.gather(all -> sample(all, stride))
-                .thenAcceptAsync(samples -> evict(samples, (wanted - 1) / stride), control::execute);
+                .thenComposeAsync(samples -> evict(samples, (wanted - 1) / stride), control::execute)
+                .whenCompleteAsync(this::onRoundEnded, control::execute);
+    }
+
+    private void onRoundEnded(@Nullable Boolean evicted, @Nullable Throwable failure) {
+        if (failure != null) {
+            warnings.log("Failed to evict idle producers", failure);
+        }
+        stuck = !Boolean.TRUE.equals(evicted);
+        if (stuck) {
+            Shard.Timer _ = control.schedule(this::round, RETRY_NANOS);
+        } else {
+            round();
+        }
     }
 
     private static List<Long> sample(List<Producers> all, long stride) {
@@ -102,26 +116,31 @@ public final class ProducerEvictor {
         return sample;
     }
 
-    /** @param rank of the most recently active producer to evict, among the samples */
-    private void evict(List<List<Long>> samples, long rank) {
+    /**
+     * @param rank of the most recently active producer to evict, among the samples
+     * @return whether there was a producer to evict
+     */
+    private CompletableFuture<Boolean> evict(List<List<Long>> samples, long rank) {
         List<Long> times = samples.stream().flatMap(List::stream).sorted().toList();
-        stuck = times.isEmpty();
-        if (stuck) {
-            Shard.Timer _ = control.schedule(this::round, RETRY_NANOS);
-            return;
+        if (times.isEmpty()) {
+            return CompletableFuture.completedFuture(false);
         }
         long seenUpToMs = times.get((int) Math.min(rank, times.size() - 1));
-        var _ = replicas.gather(all -> all.stream()
+        return replicas.gather(all -> all.stream()
                         .mapToLong(producers -> producers.evict(seenUpToMs))
                         .sum())
-                .thenAcceptAsync(counts -> onEvicted(counts, seenUpToMs), control::execute);
+                .thenApplyAsync(
+                        counts -> {
+                            logEviction(counts, seenUpToMs);
+                            return true;
+                        },
+                        control::execute);
     }
 
-    private void onEvicted(List<Long> counts, long seenUpToMs) {
+    private void logEviction(List<Long> counts, long seenUpToMs) {
         warnings.log(
                 "Forgot {} producer ids that were idle for {} ms or longer, to stay within producer.state.max.bytes.",
                 counts.stream().reduce(0L, Long::sum),
                 Math.max(0, control.wallClockMs() - seenUpToMs));
-        round();
     }
 }

@@ -1,6 +1,7 @@
 package io.odradek.broker.replica.producer;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -20,6 +21,8 @@ import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class ProducerLimitTest {
     private static final long NOW_MS = 10 * LogConfig.DEFAULT.producerIdExpirationMs();
@@ -29,9 +32,12 @@ final class ProducerLimitTest {
     private final List<ProducerEvictor.Producers> limits = new ArrayList<>();
     private final ProducerEvictor evictor = new ProducerEvictor(budget, control, this::gather);
     private long highWatermark;
+    private int queriesBeforeFailure = -1;
 
     private <T> CompletableFuture<List<T>> gather(Function<List<ProducerEvictor.Producers>, T> query) {
-        return CompletableFuture.completedFuture(List.of(query.apply(limits)));
+        return queriesBeforeFailure-- == 0
+                ? CompletableFuture.failedFuture(new IllegalStateException("a query failed"))
+                : CompletableFuture.completedFuture(List.of(query.apply(limits)));
     }
 
     private ProducerLimit limit(PartitionLog log) {
@@ -88,6 +94,26 @@ final class ProducerLimitTest {
         assertEquals(131, busy.producerCount());
         assertNotNull(busy.producer(20));
         assertEquals(131 * ProducerEvictor.PRODUCER_BYTES, budget.usedBytes());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void afterAFailedRoundNewProducersAreRejectedUntilTheNextOneEvicts(int queries) throws LogException {
+        PartitionLog log = log();
+        var limit = limit(log);
+        highWatermark = Long.MAX_VALUE;
+        queriesBeforeFailure = queries;
+        for (int id = 0; id < 151; id++) {
+            var _ = log.appendAsLeader(batch(id, NOW_MS), 0, NOW_MS + id);
+        }
+        limit.update();
+        control.run();
+        assertFalse(limit.admits(batch(999, NOW_MS)));
+
+        control.advanceMs(1_000);
+
+        assertEquals(131, log.producerCount());
+        assertTrue(limit.admits(batch(999, NOW_MS)));
     }
 
     @Test
