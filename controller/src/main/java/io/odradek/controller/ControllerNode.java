@@ -31,7 +31,6 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
@@ -143,20 +142,15 @@ public final class ControllerNode implements AutoCloseable {
             throws IOException {
         int id = config.nodeId();
         Consumer<Throwable> once = once(fatal);
-        EventLoopGroup loops = new MultiThreadIoEventLoopGroup(
-                1, ControllerThreads.named("controller-net-" + id), NioIoHandler.newFactory());
-        ShardThread shard = new ShardThread("controller-" + id, problem -> {
-            // The shard stops after the loops, which reject a response that it sends meanwhile.
-            if (!(problem instanceof RejectedExecutionException && loops.isShuttingDown())) {
-                once.accept(problem);
-            }
-        });
+        ShardThread shard = new ShardThread("controller-" + id, once);
         ExecutorService disk = ControllerThreads.disk(id);
         AtomicReference<@Nullable ControllerCore> running = new AtomicReference<>();
         // The process may also be a broker, so a full disk must not terminate it. Leadership should move to a
         // controller that can write, though.
         RetryingDisk retryingDisk = new RetryingDisk(files, () -> resignLeadership(shard, running.get()));
         ExecutorService network = ControllerThreads.network();
+        EventLoopGroup loops = new MultiThreadIoEventLoopGroup(
+                1, ControllerThreads.named("controller-net-" + id), NioIoHandler.newFactory());
         try {
             AtomicReference<GrpcRaftTransport> built = new AtomicReference<>();
             ControllerCore core = ControllerCore.open(
@@ -189,10 +183,10 @@ public final class ControllerNode implements AutoCloseable {
             }
             return new ControllerNode(shard, disk, network, core, new PeerNetwork(loops, transport), server);
         } catch (IOException | RuntimeException e) {
+            shard.close();
             var _ = loops.shutdownGracefully(0, 1, TimeUnit.SECONDS);
             network.shutdownNow();
             disk.shutdownNow();
-            shard.close();
             throw e;
         }
     }
@@ -225,9 +219,9 @@ public final class ControllerNode implements AutoCloseable {
             ControlServer server = ControlServer.inProcess(link, config.clusterId(), core.service());
             return new ControllerNode(shard, disk, network, core, null, server);
         } catch (IOException | RuntimeException e) {
+            shard.close();
             network.shutdownNow();
             disk.shutdownNow();
-            shard.close();
             throw e;
         }
     }
@@ -346,6 +340,8 @@ public final class ControllerNode implements AutoCloseable {
             });
         });
         await(stopped, "closing the metadata log");
+        // Before the executors that it hands work to: a rejected task would be a fatal error.
+        shard.close();
         if (peers != null) {
             // A loop that is told to stop during a task ends without closing its channels, so they are closed first.
             server.awaitClosed(STOP_TIMEOUT_MS);
@@ -353,7 +349,6 @@ public final class ControllerNode implements AutoCloseable {
         }
         network.shutdownNow();
         disk.shutdown();
-        shard.close();
     }
 
     private static void await(CountDownLatch latch, String what) {
