@@ -100,9 +100,11 @@ final class QueueMainTest {
 
     @Test
     void theTimeOfASpareJobCountsFromTheEndOfTheOthers() throws Exception {
-        String slow = "sleep 2; echo >> ended";
-        String starved = "--step=spare:starved:touch ended; until [ $(wc -l < ended) = 3 ]; do sleep 0.1; done";
-        run(0, "--limit=5", "--step=alone:a:" + slow, "--step=alone:b:" + slow, "--step=alone:c:" + slow, starved);
+        // It never ends, so the test does not depend on when it gets a CPU.
+        String starved = "--step=spare:starved:sleep 600";
+        String output = run(
+                1, "--limit=5", "--step=alone:a:sleep 2", "--step=alone:b:sleep 2", "--step=alone:c:sleep 2", starved);
+        assertTrue(output.matches("(?s).*passed[^\\n]* c\\n.*FAILED +\\d[^\\n]* starved\\n.*"), output);
     }
 
     @Test
