@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.odradek.broker.replica.integrity.IntegrityIncidents;
 import io.odradek.common.undelete.DeletedTopicAddress;
 import io.odradek.controller.image.PartitionImage;
-import io.odradek.log.segment.SegmentFiles;
 import io.odradek.sim.node.Drives;
 import io.odradek.testing.VirtualTime;
 import java.io.IOException;
@@ -186,50 +185,39 @@ final class TieredOldDiskTest {
     }
 
     @Test
-    void aLostMarkerIsWrittenAgainWhileTheTopicIsTiered() throws IOException {
+    void aReplicaThatHasLostItsStateIsCopiedAgainAndMarkedAsTiered() throws IOException {
         ScriptedPartition events = offloaded(2, 5, 4);
-        Path marker = marker(events, 5);
-        script.kill(5);
-        script.host(5).disk().delete(marker);
-        script.start(5);
+        restartWithoutState(events, 5, copyDisk(5));
         assertWholeOn(5, events);
-        assertTrue(script.host(5).disk().exists(marker));
-        assertEquals(0, detected(5));
+        assertTrue(events.replica(5).log().isMarkedTiered());
+        assertEquals(1, detected(5));
     }
 
     @Test
-    void anOldCopyWithoutItsMarkerIsStillCopiedAgainUnderANewRemoteLog() throws IOException {
+    void anOldCopyWithoutItsStateIsCopiedAgainUnderANewRemoteLog() throws IOException {
         ScriptedPartition events = offloaded(1, 4, 5);
         Drives old = copyDisk(5);
         switchOff(events);
         events.configure(ON_WITHOUT_UPLOADS);
         script.await("it has a new head", events::hasHead);
-        restartWithoutMarker(events, 5, old);
+        restartWithoutState(events, 5, old);
         assertWholeOn(5, events);
     }
 
-    /** The limit that docs/guarantees.md states. */
     @Test
-    void anOldCopyWithoutItsMarkerShortensAnUntieredPartitionOnceItLeads() throws IOException {
+    void anOldCopyWithoutItsStateDoesNotShortenAnUntieredPartition() throws IOException {
         ScriptedPartition events = offloaded(1, 4, 5);
         Drives old = copyDisk(5);
         switchOff(events);
-        restartWithoutMarker(events, 5, old);
-        script.cluster.awaitInSync();
-        assertEquals(valuesAt(0, 20), events.values(false));
-        events.moveLeaderTo(5);
-        assertEquals(20, events.offset(ScriptedPartition.EARLIEST));
+        restartWithoutState(events, 5, old);
+        assertWholeOn(5, events);
     }
 
-    private void restartWithoutMarker(ScriptedPartition events, int broker, Drives old) throws IOException {
-        Path marker = marker(events, broker);
+    private void restartWithoutState(ScriptedPartition events, int broker, Drives old) throws IOException {
+        Path state = events.replica(broker).log().directory().resolve("replica.state");
         script.kill(broker);
         putBack(broker, old);
-        script.host(broker).disk().delete(marker);
+        script.host(broker).disk().delete(state);
         script.start(broker);
-    }
-
-    private static Path marker(ScriptedPartition events, int broker) {
-        return SegmentFiles.of(events.replica(broker).log().directory(), 0, SegmentFiles.TIERED);
     }
 }

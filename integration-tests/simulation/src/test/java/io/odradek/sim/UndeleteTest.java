@@ -29,6 +29,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
@@ -226,7 +227,13 @@ final class UndeleteTest {
         absent.start();
         cluster.awaitInSync();
         assertEquals(List.of(), retainedFiles(absent));
-        assertEquals(List.of(), files(absent, ".condition"));
+        assertEquals(
+                0,
+                Objects.requireNonNull(absent.broker())
+                        .replicas()
+                        .integrityStats()
+                        .detected()
+                        .sum());
 
         delete("t");
         delete("other");

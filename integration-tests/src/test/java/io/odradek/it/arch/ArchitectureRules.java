@@ -94,7 +94,6 @@ record ArchitectureRules(String root) {
                     "store.RetainedLogs",
                     "store.RetainedLogPurger",
                     "store.HistoryFile",
-                    "store.StaleChecksumCleaner",
                     "store.StartupRecovery",
                     "store.ServedOffsetWriter",
                     "store.ReservedSpaceDisk",

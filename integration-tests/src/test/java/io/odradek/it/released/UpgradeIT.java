@@ -10,6 +10,7 @@ import io.odradek.it.LogTails;
 import io.odradek.it.SideBySide;
 import io.odradek.it.ToolCall;
 import io.odradek.it.cluster.Await;
+import io.odradek.it.cluster.Command;
 import io.odradek.it.cluster.Distribution;
 import io.odradek.it.cluster.NodeProcess;
 import io.odradek.it.cluster.ProcessCluster;
@@ -34,7 +35,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Upgrades a cluster of an earlier release, with that release's data, by {@code kafka-rolling-restart.sh} while clients
- * write. Old and new nodes replicate from each other, and no record is rejected, lost or duplicated. With
+ * write. Old and new nodes replicate from each other, and no record is rejected, lost or duplicated. One node returns to release 3 for a while. With
  * {@code -Dupgrade.back=true} it also rolls back and forward, and again after finalizing features.
  */
 @ExtendWith(LogTails.class)
@@ -66,6 +67,19 @@ final class UpgradeIT {
                 awaitMore(producer);
                 failuresStopTheRoll(cluster, release);
                 roll(cluster, Distribution.underTest(), producer);
+                if (!release.isBeforeRelease3() && !Boolean.getBoolean("upgrade.back")) {
+                    NodeProcess node = cluster.node(KILLED);
+                    node.kill();
+                    downgrade(node);
+                    node.install(old);
+                    node.start();
+                    cluster.awaitWhole();
+                    awaitMore(producer);
+                    node.stop(SOON);
+                    node.install(Distribution.underTest());
+                    node.start();
+                    cluster.awaitWhole();
+                }
                 if (Boolean.getBoolean("upgrade.back")) {
                     roll(cluster, old, producer);
                     roll(cluster, Distribution.underTest(), producer);
@@ -121,12 +135,23 @@ final class UpgradeIT {
             } else {
                 node.stop(SOON);
             }
+            if (!to.equals(Distribution.underTest())) {
+                downgrade(node);
+            }
             node.install(to);
             node.start();
         });
         assertEquals(List.of(1, 2, 3), order.stream().sorted().toList());
         useCluster(cluster);
         awaitMore(producer);
+    }
+
+    private static void downgrade(NodeProcess node) {
+        String config = node.config().file().toString();
+        String output = Command.script(Distribution.underTest(), "kafka-storage.sh", "downgrade", "-c", config)
+                .run()
+                .ok();
+        assertTrue(output.matches("(?s).* is in the format of release 0.3.0. Replicas converted: [1-9].*"), output);
     }
 
     /** Fails if the rolling restart did not wait for the previous node. */

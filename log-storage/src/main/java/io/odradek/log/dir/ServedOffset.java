@@ -20,8 +20,8 @@ public final class ServedOffset {
     private static final Logger LOG = LoggerFactory.getLogger(ServedOffset.class);
     private static final String NAME = ".served-offset";
 
-    /** A second copy, so that one corrupt file does not make the whole directory look outdated. */
-    private static final String COPY = ".served-offset.copy";
+    /** A second copy, so that the directory does not look outdated if one is corrupt, or if hidden files are left behind. */
+    public static final String COPY = "served-offset";
 
     private static final int BYTES_MAX = 100;
 

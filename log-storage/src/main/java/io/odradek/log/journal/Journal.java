@@ -86,6 +86,12 @@ public final class Journal {
         return previous == null ? 0 : previous.end(ticket, baseOffset);
     }
 
+    /** Like {@link #backlogEnd}, for the entries whose payload is torn or corrupt. */
+    public long damagedEnd(long ticket, long baseOffset) throws IOException {
+        JournalBacklog previous = backlog;
+        return previous == null ? 0 : previous.damagedEnd(ticket, baseOffset);
+    }
+
     /** Returns whether the journal file exists. Blocks. */
     public boolean hasFile() throws IOException {
         return disk.exists(path);

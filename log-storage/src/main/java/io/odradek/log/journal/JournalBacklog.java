@@ -35,6 +35,8 @@ final class JournalBacklog {
         long[] all = new long[4];
         int count;
         long end;
+        /** Where the last entry ends of which only the header is intact. */
+        long damagedEnd;
 
         void add(JournalEntry entry, long at) {
             if (count == all.length) {
@@ -89,6 +91,12 @@ final class JournalBacklog {
         return locations == null ? 0 : locations.end;
     }
 
+    /** See {@link Journal#damagedEnd}. */
+    long damagedEnd(long ticket, long baseOffset) throws IOException {
+        EntryLocations locations = index().get(new SegmentKey(ticket, baseOffset));
+        return locations == null ? 0 : locations.damagedEnd;
+    }
+
     private static @Nullable JournalEntry read(DiskFile file, int at, ByteBuffer buffer) throws IOException {
         fill(file, at, buffer.clear().limit(JournalEntry.HEADER_BYTES));
         JournalEntry entry = JournalEntry.read(buffer, 0);
@@ -126,13 +134,18 @@ final class JournalBacklog {
                 fill(file, at, chunk.clear());
             }
             JournalEntry entry = JournalEntry.read(chunk, (int) (at - chunkAt));
-            if (entry != null && entry.isIntact(chunk, (int) (at - chunkAt))) {
-                found.computeIfAbsent(new SegmentKey(entry.ticket(), entry.baseOffset()), _ -> new EntryLocations())
-                        .add(entry, at);
-                at += JournalEntry.HEADER_BYTES + entry.length();
-            } else {
-                at = (at / Disk.BLOCK_BYTES + 1) * Disk.BLOCK_BYTES;
+            long next = (at / Disk.BLOCK_BYTES + 1) * Disk.BLOCK_BYTES;
+            if (entry != null) {
+                EntryLocations locations = found.computeIfAbsent(
+                        new SegmentKey(entry.ticket(), entry.baseOffset()), _ -> new EntryLocations());
+                if (entry.isIntact(chunk, (int) (at - chunkAt))) {
+                    locations.add(entry, at);
+                    next = at + JournalEntry.HEADER_BYTES + entry.length();
+                } else {
+                    locations.damagedEnd = Math.max(locations.damagedEnd, (long) entry.position() + entry.length());
+                }
             }
+            at = next;
         }
     }
 

@@ -1,33 +1,28 @@
 package io.odradek.log.partition;
 
-import io.odradek.log.io.Disk;
+import static io.odradek.log.partition.ReplicaFact.CLEANER_OFFSET_STALE;
+
 import java.io.IOException;
-import java.nio.file.Path;
 
 /**
  * The offset up to which a log has been compacted. It is checkpointed lazily, in a file shared by all partitions. A
- * truncation below it therefore first creates an empty marker file in the log's directory, so that a stale checkpoint
- * is not applied to records written later. Confined to its log.
+ * truncation below it therefore first marks it as stale, so that it is not applied to records written later. Confined
+ * to its log.
  */
 final class CleanerOffset {
-
-    private static final String STALE_MARKER = "cleaner-offset-doubt";
-
-    private final Disk disk;
-    private final Path directory;
+    private final ReplicaStateFile state;
     private long cleanedTo;
 
-    /** While the marker file exists: the highest offset that may have been checkpointed. */
+    /** While the checkpoint is stale: the highest offset that it may have. */
     private long staleBelow = -1;
 
-    CleanerOffset(Disk disk, Path directory) {
-        this.disk = disk;
-        this.directory = directory;
+    CleanerOffset(ReplicaStateFile state) {
+        this.state = state;
     }
 
     /** Initializes from the checkpointed offset, unless that is stale. */
-    void open(long checkpointed, long logStart, long logEnd) throws IOException {
-        boolean stale = checkpointed > 0 && disk.exists(staleMarker());
+    void open(long checkpointed, long logStart, long logEnd) {
+        boolean stale = state.has(CLEANER_OFFSET_STALE);
         staleBelow = stale ? checkpointed : -1;
         cleanedTo = stale || checkpointed > logEnd ? logStart : Math.max(checkpointed, logStart);
     }
@@ -39,7 +34,7 @@ final class CleanerOffset {
     void advanceTo(long offset) throws IOException {
         cleanedTo = Math.max(cleanedTo, offset);
         if (staleBelow >= 0 && cleanedTo >= staleBelow) {
-            disk.delete(staleMarker());
+            state.set(CLEANER_OFFSET_STALE, false);
             staleBelow = -1;
         }
     }
@@ -47,13 +42,9 @@ final class CleanerOffset {
     /** Called before a truncation. The directory is fsynced before the next write. */
     void beforeTruncate(long offset) throws IOException {
         if (offset < cleanedTo) {
-            disk.open(staleMarker(), Disk.Mode.CREATE).close();
+            state.set(CLEANER_OFFSET_STALE, true);
             staleBelow = Math.max(staleBelow, cleanedTo);
             cleanedTo = offset;
         }
-    }
-
-    private Path staleMarker() {
-        return directory.resolve(STALE_MARKER);
     }
 }

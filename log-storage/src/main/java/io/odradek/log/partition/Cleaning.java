@@ -201,7 +201,7 @@ public final class Cleaning {
                 // Open all segments first, so that a page cache miss aborts before any file is retained.
                 var _ = parts.segments.get(first + i, interval());
             }
-            parts.gaps.allowBelow(next.end); // Becomes durable together with the copy.
+            OffsetGaps.allowBelow(parts, next.end); // Becomes durable together with the copy.
             List<SourceFile> sources = new ArrayList<>();
             for (int i = 0; i < next.bases.size(); i++) {
                 sources.add(source(first + i));

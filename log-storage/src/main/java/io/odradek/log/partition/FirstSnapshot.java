@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * is all that remains of their producers. A roll writes it without an fsync, and sometimes not at all, so it may have
  * to be rebuilt from those segments. Blocks; usable on any thread.
  */
-record FirstSnapshot(Disk disk, Path directory, LogStartMarker marker, int generation, long nowMs) {
+record FirstSnapshot(Disk disk, Path directory, StoredLogStart start, int generation, long nowMs) {
 
     /**
      * The snapshot is durable with the directory's next fsync. Does nothing on a full disk, because freeing space must
@@ -60,7 +60,7 @@ record FirstSnapshot(Disk disk, Path directory, LogStartMarker marker, int gener
             file.write(ProducerSnapshot.encode(table), 0);
             file.sync();
         }
-        if (!marker.runIfCurrent(
+        if (!start.runIfCurrent(
                 generation, () -> disk.rename(temporary, ProducerSnapshotFiles.path(directory, base)))) {
             disk.delete(temporary);
         }

@@ -77,6 +77,17 @@ final class JournalReplay {
         return false;
     }
 
+    /** Whether the journal has later bytes of the segment in an entry that is torn or corrupt. */
+    boolean hasDamagedEntry(Segment segment) throws IOException {
+        Journal journal = parts.ticket.journal();
+        for (long ticket : tickets) {
+            if (journal != null && journal.damagedEnd(ticket, segment.baseOffset()) > segment.sizeInBytes()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /** False if a release without journal tickets has since truncated the log and written to it. */
     private boolean continues(Segment segment, ByteBuffer bytes) {
         var batch = new RecordBatchView().wrap(bytes, bytes.position());

@@ -143,7 +143,7 @@ final class LogAppender {
             if (discontinuity != null) {
                 return new AppendOutcome.Rejected(RejectReason.UNEXPECTED_OFFSET, discontinuity);
             }
-            parts.gaps.expect(Math.min(next, view.baseOffset()), view.baseOffset());
+            OffsetGaps.expect(parts, Math.min(next, view.baseOffset()), view.baseOffset());
             first = first < 0 ? view.baseOffset() : first;
             next = view.nextOffset();
             maxTimestamp = Math.max(maxTimestamp, view.maxTimestamp());

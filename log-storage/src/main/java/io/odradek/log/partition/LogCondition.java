@@ -1,5 +1,7 @@
 package io.odradek.log.partition;
 
+import java.util.List;
+
 /**
  * How certain it is that a log still has all the records that it acknowledged, from best to worst. The order is part of
  * the control protocol.
@@ -19,6 +21,18 @@ public enum LogCondition {
     CORRUPT,
     /** It cannot be opened or read. */
     UNREADABLE;
+
+    private static final List<LogCondition> ALL = List.of(values());
+
+    /** Its number in the control protocol and in a log's state file. */
+    public int code() {
+        return ALL.indexOf(this);
+    }
+
+    /** {@link #UNREADABLE} for an unknown code. */
+    public static LogCondition ofCode(long code) {
+        return code >= 0 && code < ALL.size() ? ALL.get((int) code) : UNREADABLE;
+    }
 
     public boolean isAtLeast(LogCondition other) {
         return compareTo(other) >= 0;

@@ -55,8 +55,12 @@ final class LogFlusher {
         try {
             boolean hadTicket = parts.ticket.isHeld();
             parts.ticket.release(parts.segments.active());
-            if (hadTicket) {
-                // The journal is deleted next, and a ticket that a power loss brought back would report it as lost.
+            if (parts.offsets.logStart() > 0) {
+                // Deleted records must not come back if the log is opened without its checkpoints.
+                parts.storedStart.advance(parts.offsets.logStart(), parts.storedStart.generation());
+            }
+            // The journal is deleted next, and a ticket that a power loss brought back would report it as lost.
+            if (hadTicket || parts.state.has(ReplicaFact.UNSYNCED)) {
                 parts.disk.syncDirectory(parts.directory);
             }
             // A clean shutdown must not vouch for a log that was never confirmed.

@@ -1,27 +1,23 @@
 package io.odradek.log.partition;
 
-import io.odradek.log.io.Disk;
+import static io.odradek.log.partition.ReplicaFact.CONDITION;
+import static io.odradek.log.partition.ReplicaFact.MISSING_OFFSETS;
+
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * A log's {@link LogCondition}, and the findings behind it. Recovery destroys most evidence, so the condition is persisted as an
- * empty file {@code CONDITION-MISSING.condition}, which a full disk still accepts, until {@link #confirm}. Confined to its log.
+ * A log's {@link LogCondition}, and the findings behind it. Recovery destroys most evidence, so the condition is stored
+ * until {@link #confirm}. Confined to its log.
  */
 public final class LogIntegrity {
-    private static final Pattern MARKER = Pattern.compile("([a-z]+)-(\\d{1,18})\\.condition");
     private static final int FINDINGS_MAX = 20;
 
     private final LogState parts;
 
     // Immutable, so that an intact log needs no lists of its own.
-    private List<Path> markers = List.of();
     private List<String> findings = List.of();
 
     /** Immutable while it is empty. Unlike the others, it can grow long. */
@@ -29,7 +25,6 @@ public final class LogIntegrity {
 
     private LogCondition condition = LogCondition.COMPLETE;
     private long missingOffsets;
-    private long missingBeforeRestart;
     private long offsetJump;
     private long epochsConfirmedTo = Long.MAX_VALUE;
 
@@ -45,14 +40,14 @@ public final class LogIntegrity {
 
     /** What is wrong, with the affected offsets; for the operator. */
     public List<String> findings() {
-        return findings.isEmpty() && !markers.isEmpty()
+        return findings.isEmpty() && parts.state.has(CONDITION)
                 ? List.of("see the server log of an earlier startup")
                 : findings;
     }
 
     /** How many offsets below the log end are in holes. */
     public long missingOffsets() {
-        return Math.max(missingOffsets, missingBeforeRestart);
+        return Math.max(missingOffsets, parts.state.get(MISSING_OFFSETS));
     }
 
     /** Like {@link #missingOffsets}, without those that are known to be below {@code offset}. */
@@ -101,36 +96,15 @@ public final class LogIntegrity {
     public void confirm() throws LogException {
         condition = LogCondition.COMPLETE;
         missingOffsets = 0;
-        missingBeforeRestart = 0;
         offsetJump = 0;
         findings = List.of();
         holes = List.of();
         try {
-            while (!markers.isEmpty()) {
-                Path marker = markers.getLast();
-                markers = List.copyOf(markers.subList(0, markers.size() - 1));
-                parts.disk.delete(marker);
-                parts.dirty.directories.add(parts.directory);
-            }
+            parts.store(MISSING_OFFSETS, 0);
+            parts.store(CONDITION, 0);
         } catch (IOException e) {
             throw parts.health.failedMidway(e, "confirm");
         }
-    }
-
-    /** Inspects one file of the log's directory. */
-    void found(Path file) {
-        if (!file.toString().endsWith(".condition")) {
-            return;
-        }
-        Matcher name = MARKER.matcher(String.valueOf(file.getFileName()));
-        if (!name.matches()) {
-            return;
-        }
-        markers = with(markers, file);
-        missingBeforeRestart = Math.max(missingBeforeRestart, Long.parseLong(name.group(2)));
-        Stream.of(LogCondition.values())
-                .filter(one -> one.name().equalsIgnoreCase(name.group(1)))
-                .forEach(this::worsen);
     }
 
     void worsen(LogCondition found) {
@@ -142,7 +116,7 @@ public final class LogIntegrity {
     void note(LogCondition found, String finding) {
         worsen(found);
         if (findings.size() < FINDINGS_MAX) {
-            findings = with(findings, finding);
+            findings = Stream.concat(findings.stream(), Stream.of(finding)).toList();
         }
     }
 
@@ -173,16 +147,10 @@ public final class LogIntegrity {
         if (!condition.isAtLeast(threshold)) {
             return;
         }
-        Path marker = parts.directory.resolve(
-                condition.name().toLowerCase(Locale.ROOT) + "-" + missingOffsets() + ".condition");
-        if (!markers.contains(marker)) {
-            parts.disk.open(marker, Disk.Mode.CREATE).close();
-            markers = with(markers, marker);
+        parts.state.set(CONDITION, condition.code());
+        parts.state.set(MISSING_OFFSETS, missingOffsets());
+        if (parts.state.has(ReplicaFact.UNSYNCED)) {
             parts.disk.syncDirectory(parts.directory);
         }
-    }
-
-    private static <T> List<T> with(List<T> list, T last) {
-        return Stream.concat(list.stream(), Stream.of(last)).toList();
     }
 }

@@ -54,13 +54,13 @@ final class LogRecovery {
 
     private LogRecovery(
             Disk disk, Path directory, LogConfig config, OpenInfo info, @Nullable Journal journal, long nowMs) {
-        var observed = new ObservedDisk(disk);
-        this.disk = observed;
+        var own = new LogDisk(disk, directory);
+        this.disk = own;
         this.directory = directory;
         this.config = config;
         this.info = info;
         this.nowMs = nowMs;
-        this.parts = new LogState(observed, directory, config, journal);
+        this.parts = new LogState(own, directory, config, journal);
         this.replay = new JournalReplay(parts);
         this.listing = new SegmentListing(parts);
         this.bases = listing.bases();
@@ -114,7 +114,7 @@ final class LogRecovery {
     }
 
     private LogState run() throws IOException {
-        listing.read(replay);
+        listing.read(replay, info);
         listing.deleteBelow(logStart(), nowMs);
         loadEpochs();
         boolean epochsVerified = true;
@@ -132,7 +132,7 @@ final class LogRecovery {
                 parts.integrity.corrupt(
                         "partition.metadata is missing, so the records may be those of a deleted topic of that name");
             }
-            if (parts.startMarker.offset() >= 0) {
+            if (parts.storedStart.offset() >= 0) {
                 parts.integrity.hole(logStart(), bases.first(), "the first segment is missing");
             }
             if (!info.cleanShutdown() || replay.isNeeded() || !openClean()) {
@@ -147,7 +147,7 @@ final class LogRecovery {
         parts.epochs.clampTo(end);
         parts.epochs.startAt(parts.offsets.logStart());
         parts.cleaned.open(info.cleanedTo(), parts.offsets.logStart(), end);
-        parts.compactedByAll.lowerTo(end);
+        parts.clampCompactedByAll(end);
         if (parts.deleteStateAbove(end)) {
             disk.syncDirectory(directory);
         }
@@ -157,7 +157,7 @@ final class LogRecovery {
         }
         verifyEnd(end);
         if (parts.segments.count() > 1) {
-            parts.startMarker.createIfAbsent(parts.segments.baseOffset(0));
+            parts.storedStart.storeIfAbsent(parts.segments.baseOffset(0));
         }
         if (newTopicId != null) {
             initialize(newTopicId);
@@ -166,7 +166,7 @@ final class LogRecovery {
     }
 
     private long logStart() {
-        return Math.max(info.logStartOffset(), parts.startMarker.offset());
+        return Math.max(info.logStartOffset(), parts.storedStart.offset());
     }
 
     private void loadEpochs() throws IOException {
@@ -344,6 +344,10 @@ final class LogRecovery {
                             LogCondition.SUSPECT,
                             "the journal shows records after offset %d that it cannot restore"
                                     .formatted(segment.nextOffset()));
+                } else if (replay.hasDamagedEntry(segment)) {
+                    parts.integrity.note(
+                            LogCondition.TORN,
+                            "the journal entry after offset %d is torn or corrupt".formatted(segment.nextOffset()));
                 }
                 break;
             }

@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class LogState {
 
-    final ObservedDisk disk;
+    final LogDisk disk;
+    final ReplicaStateFile state;
     final Path directory;
     final SegmentList segments;
     final EpochHistory epochs = new EpochHistory();
@@ -21,12 +22,9 @@ final class LogState {
     final LogOffsets offsets = new LogOffsets();
     final LogHealth health;
     final CleanerOffset cleaned;
-    final GapMarker gaps = new GapMarker(this);
-    final CompactedByAllMarker compactedByAll = new CompactedByAllMarker(this);
-    final TieredMarker tiered = new TieredMarker(this);
     final JournalTicket ticket;
     final PendingTruncation truncation;
-    final LogStartMarker startMarker;
+    final StoredLogStart storedStart;
     final LogIntegrity integrity = new LogIntegrity(this);
 
     /** Replaced by {@link PartitionLog#reconfigure}. */
@@ -47,17 +45,30 @@ final class LogState {
     @Nullable
     RecoveryMarks marks;
 
-    LogState(ObservedDisk disk, Path directory, LogConfig config, @Nullable Journal journal) {
+    LogState(LogDisk disk, Path directory, LogConfig config, @Nullable Journal journal) {
         this.disk = disk;
+        this.state = disk.state;
         this.directory = directory;
         this.config = config;
         this.health = new LogHealth(directory);
-        this.cleaned = new CleanerOffset(disk, directory);
+        this.cleaned = new CleanerOffset(state);
         this.ticket = new JournalTicket(disk, directory, journal);
         this.truncation = new PendingTruncation(disk, directory, ticket);
         this.segments = new SegmentList(disk, directory);
-        this.startMarker = new LogStartMarker(disk, directory);
+        this.storedStart = new StoredLogStart(state);
         this.snapshots = new ProducerSnapshotFiles(disk, directory);
+    }
+
+    /** Changes a fact, durably with the next flush. */
+    void store(ReplicaFact fact, long value) throws IOException {
+        if (state.set(fact, value)) {
+            dirty.directories.add(directory);
+        }
+    }
+
+    /** The log now ends at {@code end}. */
+    void clampCompactedByAll(long end) throws IOException {
+        store(ReplicaFact.COMPACTED_BY_ALL, Math.min(end, state.get(ReplicaFact.COMPACTED_BY_ALL)));
     }
 
     RecoveryMarks marks() {

@@ -119,14 +119,14 @@ final class LogTrimmer {
     private void afterTruncation() throws IOException {
         long end = end();
         if (end < parts.offsets.logStart()) {
-            parts.startMarker.clear();
+            parts.storedStart.clear();
         }
         long base = parts.segments.active().baseOffset();
         SegmentChecksums.read(parts.disk, parts.directory, base).truncated();
         parts.offsets.truncatedTo(end);
         parts.segments.truncated();
         parts.cleaned.beforeTruncate(end);
-        parts.compactedByAll.lowerTo(end);
+        parts.clampCompactedByAll(end);
         parts.epochs.truncateTo(end);
         var _ = parts.segments.active().firstTimestamp(); // Loaded now, so that an append never has to read.
         // Roll back in memory if possible: after a leader change, followers truncate a few batches while producers
@@ -180,7 +180,7 @@ final class LogTrimmer {
 
     private void complete(RestartIntent intent, boolean savesEpoch) throws LogException {
         try {
-            parts.startMarker.clear(); // Cancels the deletions in flight, which may write a snapshot.
+            parts.storedStart.clear(); // Cancels the deletions in flight, which may write a snapshot.
             restart(intent.offset(), intent.start());
             parts.snapshots.writeSynced(intent.offset(), intent.producers().duplicate());
             parts.snapshots.loadAtMost(intent.offset(), parts.producers);
@@ -202,16 +202,21 @@ final class LogTrimmer {
         parts.health.requireUsable();
         try {
             begin(offset);
+        } catch (IOException e) {
+            throw parts.health.failed(e, "restart");
+        }
+        try {
             parts.ticket.abandon();
 
             boolean several = parts.segments.count() > 1;
             Segment last = parts.segments.active();
             boolean ahead = last.nextOffset() == last.baseOffset() && offset >= last.baseOffset();
-            if (start > 0 && start >= parts.offsets.logStart() && (!ahead || parts.startMarker.offset() >= 0)) {
-                // A crash may neither bring back an older marker nor forget the start.
-                parts.startMarker.advance(start, parts.startMarker.generation());
+            if (start > 0 && start >= parts.offsets.logStart() && (!ahead || parts.storedStart.offset() >= 0)) {
+                // A crash may neither bring back an older start nor forget this one.
+                parts.storedStart.advance(start, parts.storedStart.generation());
+                parts.disk.syncDirectory(parts.directory);
             } else {
-                parts.startMarker.clear();
+                parts.storedStart.clear();
             }
             deleteSnapshotsAbove(-1, several);
             while (parts.segments.count() > 1) {
@@ -230,7 +235,7 @@ final class LogTrimmer {
             EpochCheckpoint.delete(parts.disk, parts.directory);
             parts.segments.add(Segment.create(parts.disk, parts.directory, offset, interval()));
             parts.producers.clear();
-            parts.compactedByAll.lowerTo(offset);
+            parts.clampCompactedByAll(offset);
             parts.offsets.restartedAt(offset);
             parts.offsets.startedAt(start);
         } catch (IOException e) {

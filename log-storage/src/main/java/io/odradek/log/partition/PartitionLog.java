@@ -629,7 +629,7 @@ public final class PartitionLog {
     public void allowRemovalBelow(long offset) {
         try {
             parts.health.requireUsable();
-            parts.compactedByAll.raiseTo(Math.min(offset, logEndOffset()));
+            parts.store(ReplicaFact.COMPACTED_BY_ALL, Math.max(compactedByAll(), Math.min(offset, logEndOffset())));
             parts.gate().removableBelow(offset);
         } catch (IOException _) {
             // The next call retries, and the next append or flush reports a failed disk.
@@ -639,7 +639,7 @@ public final class PartitionLog {
 
     /** The highest offset given to {@link #allowRemovalBelow}, also before a restart; at most the log end offset. */
     public long compactedByAll() {
-        return parts.compactedByAll.offset();
+        return parts.state.get(ReplicaFact.COMPACTED_BY_ALL);
     }
 
     /**
@@ -670,14 +670,14 @@ public final class PartitionLog {
 
     /** Whether this log was last {@linkplain #markTiered marked} as the local part of a tiered partition. */
     public boolean isMarkedTiered() {
-        return parts.tiered.isPresent();
+        return parts.state.has(ReplicaFact.TIERED);
     }
 
     /** Records whether a remote log may have records below this log's start. Durable with the next flush. */
     public void markTiered(boolean tiered) {
         try {
             parts.health.requireUsable();
-            parts.tiered.set(tiered);
+            parts.store(ReplicaFact.TIERED, tiered ? 1 : 0);
         } catch (IOException _) {
             // The next call retries, and the next append or flush reports a failed disk.
         }
@@ -742,7 +742,8 @@ public final class PartitionLog {
 
     private void closeHandles(String reason) throws LogException {
         parts.health.closed(reason);
-        parts.startMarker.close();
+        parts.storedStart.cancelAdvances();
+        parts.state.close();
         try {
             segments.closeHandles();
         } catch (IOException e) {

@@ -130,7 +130,7 @@ final class RecoveryScan {
      * No checksum covers a base offset either, and no later batch contradicts that of the last one.
      */
     void checkLastOffset(long knownEnd) {
-        if (parts.gaps.isSuspicious(lastExpected, lastBase) && parts.segments.end() > knownEnd) {
+        if (OffsetGaps.isSuspicious(parts, lastExpected, lastBase) && parts.segments.end() > knownEnd) {
             parts.integrity.offsetJump(lastExpected, lastBase);
         }
     }

@@ -1,6 +1,5 @@
 package io.odradek.log.partition;
 
-import io.odradek.log.io.Disk;
 import io.odradek.log.segment.Segment;
 import io.odradek.log.segment.SegmentFiles;
 import java.io.IOException;
@@ -14,11 +13,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SegmentDeletion {
 
-    private final Disk disk;
+    private final LogDisk disk;
     private final Path directory;
     private final List<Long> baseOffsets;
     private final List<Segment> open;
-    private final LogStartMarker marker;
+    private final StoredLogStart storedStart;
     private final int generation;
     private final long logStart;
     private final long firstBase;
@@ -30,15 +29,15 @@ public final class SegmentDeletion {
     SegmentDeletion(LogState log, List<Long> baseOffsets, List<Segment> open, long nowMs) {
         this.disk = log.disk;
         this.directory = log.directory;
-        this.marker = log.startMarker;
-        this.generation = marker.generation();
+        this.storedStart = log.storedStart;
+        this.generation = storedStart.generation();
         this.logStart = log.offsets.logStart();
         this.baseOffsets = baseOffsets;
         this.open = open;
         this.firstBase = log.segments.baseOffset(0);
         this.firstSnapshot = baseOffsets.isEmpty() || log.producers.size() == 0
                 ? null
-                : new FirstSnapshot(disk, directory, marker, generation, nowMs);
+                : new FirstSnapshot(disk, directory, storedStart, generation, nowMs);
     }
 
     /** The number of segments that this task deletes. */
@@ -55,7 +54,7 @@ public final class SegmentDeletion {
         for (Segment segment : open) {
             segment.closeHandles();
         }
-        if (marker.isClosed()) {
+        if (disk.state.isClosed()) {
             // The directory's name may belong to another log by now. Opening this one again deletes what is below its
             // start.
             return;
@@ -63,11 +62,17 @@ public final class SegmentDeletion {
         if (firstSnapshot != null) {
             firstSnapshot.secure(baseOffsets, firstBase);
         }
+        // Deleting must work even on a full copy-on-write file system, where overwriting needs space.
+        boolean stored = OptionalWrites.tryWrite(() -> storedStart.advance(logStart, generation));
         // Fsync the directory first, so that later segments are durable and a crash cannot leave a log with a later
         // start.
-        marker.advance(logStart, generation);
+        disk.syncDirectory(directory);
         for (long baseOffset : baseOffsets) {
             SegmentFiles.delete(disk, directory, baseOffset);
+            disk.syncDirectory(directory);
+        }
+        if (!stored) {
+            storedStart.advance(logStart, generation);
             disk.syncDirectory(directory);
         }
     }

@@ -1,6 +1,7 @@
 package io.odradek.log.partition;
 
 import io.odradek.log.io.Disk;
+import io.odradek.log.io.DiskFile;
 import io.odradek.log.segment.SegmentFiles;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -19,7 +20,6 @@ final class SegmentListing {
     private final Path directory;
     private final TreeSet<Long> bases = new TreeSet<>();
     private final Set<Long> indexed = new HashSet<>();
-    private long importedTo = -1;
 
     SegmentListing(LogState parts) {
         this.parts = parts;
@@ -39,11 +39,12 @@ final class SegmentListing {
 
     /** Apache Kafka wrote the segments below this offset; -1 for none. */
     long importedTo() {
-        return importedTo;
+        return parts.state.get(ReplicaFact.IMPORTED_TO);
     }
 
-    void read(JournalReplay replay) throws IOException {
+    void read(JournalReplay replay, OpenInfo info) throws IOException {
         List<Path> files = disk.list(directory);
+        loadState(files, info);
         if (SegmentSwap.recover(disk, directory, files)) {
             files = disk.list(directory);
         }
@@ -61,16 +62,7 @@ final class SegmentListing {
             SegmentFiles.offset(file, SegmentFiles.LOG).ifPresent(bases::add);
             SegmentFiles.offset(file, SegmentFiles.OFFSET_INDEX).ifPresent(offsetIndexes::add);
             SegmentFiles.offset(file, SegmentFiles.PRODUCER_SNAPSHOT).ifPresent(parts.snapshots::found);
-            importedTo = SegmentFiles.offset(file, SegmentFiles.IMPORTED).orElse(importedTo);
             replay.found(file);
-            parts.integrity.found(file);
-            parts.startMarker.found(file);
-            parts.gaps.found(file);
-            parts.compactedByAll.found(file);
-            parts.tiered.found(file);
-            if (file.endsWith(PendingTruncation.MARKER_FILE)) {
-                parts.truncation.found();
-            }
             if (file.endsWith(RestartIntent.FILE)) {
                 parts.unfinishedRestart = RestartIntent.read(disk, directory);
             } else if (SegmentFiles.offset(file, SegmentFiles.RECOVERY_MARKS).isPresent()) {
@@ -91,6 +83,47 @@ final class SegmentListing {
         }
     }
 
+    private void loadState(List<Path> files, OpenInfo info) throws IOException {
+        ReplicaState found = ReplicaState.read(disk, directory).orElse(null);
+        if (found == null) {
+            found = inPlaceOfMissingState(files, info);
+        }
+        found = FormatMigration.absorbMarkers(disk, directory, files, found);
+        parts.state.open(found);
+        parts.integrity.worsen(found.condition());
+        if (parts.state.has(ReplicaFact.UNSYNCED)) {
+            parts.dirty.directories.add(directory);
+        }
+    }
+
+    private ReplicaState inPlaceOfMissingState(List<Path> files, OpenInfo info) throws IOException {
+        if (!isUsed(files, info)) {
+            // The log is new, or a crash has interrupted its creation.
+            return ReplicaState.INITIAL.with(ReplicaFact.UNSYNCED, 1);
+        }
+        if (!info.hasStateFile() && !files.contains(directory.resolve(ReplicaState.FILE))) {
+            return FormatMigration.createState(disk, directory, files);
+        }
+        parts.integrity.corrupt(ReplicaState.FILE + " is missing or corrupt");
+        return ReplicaState.UNKNOWN.with(ReplicaFact.LOG_START, info.logStartOffset());
+    }
+
+    private boolean isUsed(List<Path> files, OpenInfo info) throws IOException {
+        for (Path file : files) {
+            OptionalLong base = SegmentFiles.offset(file, SegmentFiles.LOG);
+            if (base.isPresent() && (info.expected() || base.getAsLong() > 0 || hasBytes(file))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private boolean hasBytes(Path path) throws IOException {
+        try (DiskFile file = disk.open(path, Disk.Mode.READ)) {
+            return file.size() > 0;
+        }
+    }
+
     private void deleteIfOrphan(Path file, OptionalLong base) throws IOException {
         if (base.isPresent() && !bases.contains(base.getAsLong())) {
             disk.delete(file);
@@ -101,7 +134,7 @@ final class SegmentListing {
     void deleteBelow(long logStart, long nowMs) throws IOException {
         Long first = bases.floor(logStart);
         if (first != null && first > bases.first()) {
-            new FirstSnapshot(disk, directory, parts.startMarker, parts.startMarker.generation(), nowMs)
+            new FirstSnapshot(disk, directory, parts.storedStart, parts.storedStart.generation(), nowMs)
                     .secure(List.copyOf(bases.headSet(first)), first);
             disk.syncDirectory(directory);
             parts.snapshots.discover(first);

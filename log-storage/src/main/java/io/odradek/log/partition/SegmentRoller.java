@@ -93,7 +93,7 @@ final class SegmentRoller {
     }
 
     private void startSegment(Segment old, long nowMs) throws IOException {
-        parts.startMarker.createIfAbsent(parts.segments.baseOffset(0));
+        parts.storedStart.storeIfAbsent(parts.segments.baseOffset(0));
         Segment fresh =
                 Segment.create(parts.disk, parts.directory, old.nextOffset(), parts.config.indexIntervalBytes());
         parts.segments.add(fresh);

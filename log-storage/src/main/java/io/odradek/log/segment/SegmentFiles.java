@@ -18,21 +18,6 @@ public final class SegmentFiles {
     /** Specific to Odradek: the checksums of the three indexes. */
     public static final String CHECKSUMS = ".checksums";
 
-    /** An empty file: the records below its offset were deleted on purpose. */
-    public static final String LOG_START = ".log-start";
-
-    /** An empty file: Apache Kafka wrote the segments below its offset, and its compaction leaves gaps between them. */
-    public static final String IMPORTED = ".imported";
-
-    /** An empty file: below its offset, compaction may have left gaps between batches. */
-    public static final String GAPS = ".gaps";
-
-    /** An empty file: below its offset, every replica has compacted its log. */
-    public static final String COMPACTED = ".compacted";
-
-    /** An empty file with offset 0: the log is tiered, so it may lack records that its partition still has. */
-    public static final String TIERED = ".tiered";
-
     /** Specific to Odradek: points from which recovery may start. Earlier releases delete it as a temporary file. */
     public static final String RECOVERY_MARKS = ".marks.tmp";
 

@@ -3,6 +3,7 @@ package io.odradek.log.io;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Path;
+import java.util.function.Predicate;
 
 /** A disk on which a run of calls fails with one error, before they take effect. Not thread-safe. */
 public final class FlakyDisk extends InterceptedDisk {
@@ -37,6 +38,7 @@ public final class FlakyDisk extends InterceptedDisk {
     }
 
     private Errno error = Errno.EIO;
+    private Predicate<Path> affected = _ -> true;
     private long toSkip;
     private long toFail;
     private long failures;
@@ -47,6 +49,12 @@ public final class FlakyDisk extends InterceptedDisk {
 
     /** Of the next calls that can have this error, lets {@code skip} pass and then fails {@code count}. */
     public void fail(Errno errno, long skip, long count) {
+        fail(errno, skip, count, _ -> true);
+    }
+
+    /** The same, for the calls on certain paths. */
+    public void fail(Errno errno, long skip, long count, Predicate<Path> paths) {
+        affected = paths;
         error = errno;
         toSkip = skip;
         toFail = count;
@@ -63,7 +71,7 @@ public final class FlakyDisk extends InterceptedDisk {
 
     @Override
     protected void before(Call call, Path path) throws IOException {
-        if (toFail > 0 && error.canFail(call) && toSkip-- <= 0) {
+        if (toFail > 0 && error.canFail(call) && affected.test(path) && toSkip-- <= 0) {
             toFail--;
             failures++;
             throw error.at(path);

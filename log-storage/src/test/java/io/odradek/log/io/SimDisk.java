@@ -63,6 +63,7 @@ public final class SimDisk implements Disk {
     private long failAt = -1;
     private long crashAt = -1;
     private long capacity = Long.MAX_VALUE;
+    private boolean isQuota;
     private boolean down;
     private int generation;
     private int inodes;
@@ -124,6 +125,13 @@ public final class SimDisk implements Disk {
     /** Limits the total size of all files. */
     public synchronized void capacity(long bytes) {
         capacity = bytes;
+        isQuota = false;
+    }
+
+    /** Like {@link #capacity}, but {@link #usableBytes} does not show the limit. */
+    public synchronized void quota(long bytes) {
+        capacity = bytes;
+        isQuota = true;
     }
 
     /** Empties the page cache, as a {@link #crash} does. */
@@ -427,7 +435,7 @@ public final class SimDisk implements Disk {
     public synchronized long usableBytes(Path path) throws IOException {
         begin(Operation.LIST, path);
         crashIfDown(path);
-        return capacity == Long.MAX_VALUE ? 1L << 40 : Math.max(0, capacity - usedBytes());
+        return capacity == Long.MAX_VALUE || isQuota ? 1L << 40 : Math.max(0, capacity - usedBytes());
     }
 
     // ---------------------------------------------------------------- for SimFile

@@ -100,7 +100,7 @@ final class TrimmedLogTest {
         log.replica.flush();
         // A power cut during retention: the snapshot at offset 1 is left, and the one at offset 3 was never synced.
         for (Path file : log.replica.disk.files()) {
-            if (file.toString().matches(".*([01].log|3.snapshot|log-start)")) {
+            if (file.toString().matches(".*([01].log|3.snapshot|replica.state)")) {
                 log.replica.disk.delete(file);
             }
         }

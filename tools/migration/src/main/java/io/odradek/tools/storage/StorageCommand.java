@@ -4,10 +4,11 @@ import io.odradek.tools.cli.Launcher;
 import io.odradek.tools.cli.Tool;
 import picocli.CommandLine.Command;
 
-/** {@code kafka-storage.sh}: generates ids, and formats, inspects, imports, exports, recovers and restores a node's log directories. */
+/** {@code kafka-storage.sh}: generates ids, and formats, inspects, imports, exports, recovers, restores and downgrades a node's log directories. */
 @Command(
         name = "kafka-storage.sh",
-        description = "Generates ids; formats, imports, exports, recovers and restores a node's log directories.",
+        description =
+                "Generates ids; formats, imports, exports, recovers, restores and downgrades a node's log directories.",
         subcommands = {
             InfoCommand.class,
             FormatCommand.class,
@@ -15,6 +16,7 @@ import picocli.CommandLine.Command;
             ExportCommand.class,
             RecoverCommand.class,
             RestoreCommand.class,
+            DowngradeCommand.class,
             VersionMappingCommand.class,
             FeatureDependenciesCommand.class,
             RandomUuidCommand.class
@@ -27,7 +29,7 @@ public final class StorageCommand extends Tool {
 
     @Override
     public Integer call() {
-        throw usage("Specify a subcommand: info, format, import, export, recover, restore, version-mapping,"
+        throw usage("Specify a subcommand: info, format, import, export, recover, restore, downgrade, version-mapping,"
                 + " feature-dependencies or random-uuid");
     }
 }

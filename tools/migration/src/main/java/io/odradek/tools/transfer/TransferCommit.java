@@ -5,12 +5,14 @@ import io.odradek.log.dir.InitialVoters;
 import io.odradek.log.dir.MetaProperties;
 import io.odradek.log.dir.RecoveryFiles;
 import io.odradek.log.dir.ReplicaFolder;
+import io.odradek.log.dir.ServedOffset;
 import io.odradek.log.dir.TransferFiles;
 import io.odradek.log.io.DirectoryLock;
 import io.odradek.log.io.Disk;
 import io.odradek.log.journal.Journal;
 import io.odradek.log.partition.CheckpointFile;
 import io.odradek.log.partition.CheckpointFile.Partition;
+import io.odradek.log.partition.FormatMigration;
 import io.odradek.log.partition.JournalTicket;
 import io.odradek.tools.cli.CommandException;
 import io.odradek.tools.overlay.OverlayDisk;
@@ -51,6 +53,8 @@ record TransferCommit(Disk disk, TargetNode node, PrintWriter out) {
             "bootstrap.checkpoint",
             ".served-offset",
             ".served-offset.copy",
+            ServedOffset.COPY,
+            FormatMigration.FORMAT_FILE,
             ".disk-probe",
             HistoryFormat.DIRECTORY,
             ".metadata-history",

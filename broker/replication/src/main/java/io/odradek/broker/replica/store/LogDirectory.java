@@ -9,6 +9,7 @@ import io.odradek.log.partition.CheckpointFile;
 import io.odradek.log.partition.CheckpointFile.Partition;
 import io.odradek.log.partition.CleanShutdownMarker;
 import io.odradek.log.partition.FailedFlushMarker;
+import io.odradek.log.partition.FormatMigration;
 import io.odradek.log.partition.LogException;
 import io.odradek.log.partition.OpenInfo;
 import io.odradek.log.partition.PartitionLog;
@@ -101,8 +102,9 @@ public final class LogDirectory {
 
     /** Like {@link #scan(Disk, Path, UUID)}, given the directory's listing and threads on which to read it. */
     static LogDirectory scan(Disk disk, Path path, UUID id, List<Path> entries, Executor io) throws IOException {
-        PartitionDirScan scan = PartitionDirScan.of(disk, path, entries, io);
-        StaleChecksumCleaner.deleteAfterDowngrade(disk, path, scan.partitionDir());
+        var migration = new FormatMigration(disk, path);
+        PartitionDirScan scan = PartitionDirScan.of(disk, path, entries, migration, io);
+        migration.finish();
         LogDirectory directory = new LogDirectory(disk, path, id, scan.partitionDir(), scan.leftovers());
         if (FailedFlushMarker.exists(disk, path)) {
             directory.rewriteAfterFailedFlush();
@@ -226,12 +228,14 @@ public final class LogDirectory {
     /** The checkpointed state that is needed to open a partition's log. */
     OpenInfo openInfo(Partition topicPartition) {
         return new OpenInfo(
-                restoredClean.getOrDefault(topicPartition, clean) && !interrupted.contains(pathOf(topicPartition)),
-                recoveryPoint(topicPartition),
-                logStart(topicPartition),
-                cleaned.getOrDefault(topicPartition, 0L),
-                durableOffset(topicPartition),
-                watermarks.containsKey(topicPartition) || recoveryPoints.containsKey(topicPartition));
+                        restoredClean.getOrDefault(topicPartition, clean)
+                                && !interrupted.contains(pathOf(topicPartition)),
+                        recoveryPoint(topicPartition),
+                        logStart(topicPartition),
+                        cleaned.getOrDefault(topicPartition, 0L),
+                        durableOffset(topicPartition),
+                        watermarks.containsKey(topicPartition) || recoveryPoints.containsKey(topicPartition))
+                .withStateFile();
     }
 
     /** The high watermark, where the flush policy guarantees that the records below it were fsynced. */

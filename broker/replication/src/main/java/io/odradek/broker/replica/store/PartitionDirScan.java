@@ -4,6 +4,7 @@ import io.odradek.log.dir.ReplicaFolder;
 import io.odradek.log.dir.ReplicaSwap;
 import io.odradek.log.io.Disk;
 import io.odradek.log.partition.CheckpointFile.Partition;
+import io.odradek.log.partition.FormatMigration;
 import io.odradek.log.partition.LogException;
 import io.odradek.log.partition.PartitionMetadata;
 import java.io.IOException;
@@ -56,14 +57,16 @@ record PartitionDirScan(Map<Partition, PartitionDir> partitionDir, List<Path> le
      * Blocks. Fails only if the disk does.
      *
      * @param entries the listing of {@code directory}
+     * @param migration converts the logs of earlier releases
      * @param io inspects the entries, unless there are only a few
      */
-    static PartitionDirScan of(Disk disk, Path directory, List<Path> entries, Executor io) throws IOException {
+    static PartitionDirScan of(Disk disk, Path directory, List<Path> entries, FormatMigration migration, Executor io)
+            throws IOException {
         PartitionDirScan scan = new PartitionDirScan(LinkedHashMap.newLinkedHashMap(entries.size()), new ArrayList<>());
         List<String> unknown = new ArrayList<>();
         Map<String, String> topics = new HashMap<>();
         Map<PartitionDir, PartitionDir> distinct = new HashMap<>();
-        for (Entry entry : inspectInParallel(disk, entries, io)) {
+        for (Entry entry : inspectInParallel(disk, entries, migration, io)) {
             if (entry.partition != null && entry.found != null) {
                 scan.partitionDir.put(
                         new Partition(
@@ -110,9 +113,10 @@ record PartitionDirScan(Map<Partition, PartitionDir> partitionDir, List<Path> le
                 || ReplicaFolder.isAside(name, ReplicaSwap.MOVED);
     }
 
-    private static List<Entry> inspectInParallel(Disk disk, List<Path> paths, Executor io) throws IOException {
+    private static List<Entry> inspectInParallel(Disk disk, List<Path> paths, FormatMigration migration, Executor io)
+            throws IOException {
         if (paths.size() <= ENTRIES_PER_TASK) {
-            return inspectAll(disk, paths);
+            return inspectAll(disk, paths, migration);
         }
         List<CompletableFuture<List<Entry>>> tasks = new ArrayList<>();
         for (int from = 0; from < paths.size(); from += ENTRIES_PER_TASK) {
@@ -120,7 +124,7 @@ record PartitionDirScan(Map<Partition, PartitionDir> partitionDir, List<Path> le
             tasks.add(CompletableFuture.supplyAsync(
                     () -> {
                         try {
-                            return inspectAll(disk, part);
+                            return inspectAll(disk, part, migration);
                         } catch (IOException e) {
                             throw new CompletionException(e);
                         }
@@ -139,12 +143,13 @@ record PartitionDirScan(Map<Partition, PartitionDir> partitionDir, List<Path> le
     }
 
     /** Omits the paths that are not directories. */
-    private static List<Entry> inspectAll(Disk disk, List<Path> paths) throws IOException {
+    private static List<Entry> inspectAll(Disk disk, List<Path> paths, FormatMigration migration) throws IOException {
         List<Entry> entries = new ArrayList<>(paths.size());
         for (Path path : paths) {
             ReplicaFolder.@Nullable Replica replica = ReplicaFolder.replica(String.valueOf(path.getFileName()));
             @Nullable
-            PartitionDir found = replica == null || replica.topic().equals(METADATA) ? null : inspect(disk, path);
+            PartitionDir found =
+                    replica == null || replica.topic().equals(METADATA) ? null : inspect(disk, path, migration);
             if (replica != null && found != null) {
                 entries.add(new Entry(path, new Partition(replica.topic(), replica.partition()), found));
             } else if (disk.isDirectory(path)) {
@@ -155,8 +160,9 @@ record PartitionDirScan(Map<Partition, PartitionDir> partitionDir, List<Path> le
     }
 
     /** Null if it holds something other than a log. An empty directory is what a crash leaves of a new partition. */
-    private static @Nullable PartitionDir inspect(Disk disk, Path entry) throws IOException {
+    private static @Nullable PartitionDir inspect(Disk disk, Path entry, FormatMigration migration) throws IOException {
         try {
+            migration.convert(entry);
             Optional<UUID> topicId = PartitionMetadata.read(disk, entry);
             return topicId.isPresent()
                             || (disk.isDirectory(entry)

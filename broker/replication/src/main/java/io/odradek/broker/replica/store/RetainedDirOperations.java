@@ -10,7 +10,6 @@ import io.odradek.log.io.DiskFile;
 import io.odradek.log.partition.CheckpointFile.Partition;
 import io.odradek.log.partition.LogException;
 import io.odradek.log.partition.PartitionLog;
-import io.odradek.log.segment.SegmentFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -56,12 +55,6 @@ final class RetainedDirOperations {
     boolean close(LogDirectory directory, PartitionLog log) {
         try {
             log.close(true);
-            if (log.logStartOffset() > 0) {
-                // If a crash prevents the move, records that DeleteRecords removed must not come back.
-                Path marker = SegmentFiles.of(log.directory(), log.logStartOffset(), SegmentFiles.LOG_START);
-                disk.open(marker, Disk.Mode.CREATE).close();
-                disk.syncDirectory(log.directory());
-            }
             return true;
         } catch (IOException e) {
             failed("flush", log.directory(), directory, e);

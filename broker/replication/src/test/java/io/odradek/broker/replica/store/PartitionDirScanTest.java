@@ -16,6 +16,7 @@ import io.odradek.log.io.NioDisk;
 import io.odradek.log.io.WrappedDisk;
 import io.odradek.log.partition.CheckpointFile;
 import io.odradek.log.partition.CheckpointFile.Partition;
+import io.odradek.log.partition.FormatMigration;
 import io.odradek.log.partition.LogConfig;
 import io.odradek.log.partition.OpenInfo;
 import io.odradek.log.partition.PartitionLog;
@@ -127,8 +128,11 @@ final class PartitionDirScanTest {
                 return super.list(path);
             }
         };
+        new FormatMigration(disk, directory).finish();
+        var upToDate = new FormatMigration(disk, directory);
+        operations.set(0);
         var tasks = new AtomicInteger();
-        PartitionDirScan scan = PartitionDirScan.of(disk, directory, new NioDisk().list(directory), task -> {
+        PartitionDirScan scan = PartitionDirScan.of(disk, directory, new NioDisk().list(directory), upToDate, task -> {
             tasks.incrementAndGet();
             Thread.ofPlatform().start(task);
         });

@@ -9,6 +9,7 @@ import io.odradek.log.partition.AppendOutcome;
 import io.odradek.log.partition.LogConfig;
 import io.odradek.log.partition.OpenInfo;
 import io.odradek.log.partition.PartitionLog;
+import io.odradek.log.partition.ReplicaState;
 import io.odradek.log.segment.SegmentFiles;
 import io.odradek.tools.cli.CommandException;
 import io.odradek.tools.overlay.OverlayDisk;
@@ -35,13 +36,7 @@ import java.util.UUID;
  */
 public final class LogTransfer {
     /** Odradek's own files, which Apache Kafka would neither update nor delete. */
-    private static final List<String> ODRADEK_FILES = List.of(
-            SegmentFiles.IMPORTED,
-            SegmentFiles.CHECKSUMS,
-            SegmentFiles.LOG_START,
-            SegmentFiles.GAPS,
-            SegmentFiles.COMPACTED,
-            SegmentFiles.TIERED);
+    private static final List<String> ODRADEK_FILES = List.of(ReplicaState.FILE, SegmentFiles.CHECKSUMS);
 
     private static final int COPY_BYTES = 1 << 20;
 
@@ -176,10 +171,10 @@ public final class LogTransfer {
         write(
                 to.resolve(PartitionDirectory.PARTITION_METADATA),
                 "version: 0\ntopic_id: " + KafkaUuid.print(spec.topicId) + (spec.forApache ? "" : "\n"));
-        for (String empty :
-                List.of(SegmentFiles.LOG, SegmentFiles.OFFSET_INDEX, SegmentFiles.TIME_INDEX, SegmentFiles.IMPORTED)) {
+        for (String empty : List.of(SegmentFiles.LOG, SegmentFiles.OFFSET_INDEX, SegmentFiles.TIME_INDEX)) {
             disk.open(SegmentFiles.of(to, end, empty), Disk.Mode.CREATE).close();
         }
+        ReplicaState.writeImported(disk, to, end);
         recover(to, trustedTo);
         if (spec.forApache) {
             for (Path file : disk.list(to)) {

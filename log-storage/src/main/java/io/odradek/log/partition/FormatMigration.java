@@ -1,0 +1,258 @@
+package io.odradek.log.partition;
+
+import static io.odradek.log.partition.ReplicaFact.CLEANER_OFFSET_STALE;
+import static io.odradek.log.partition.ReplicaFact.COMPACTED_BY_ALL;
+import static io.odradek.log.partition.ReplicaFact.CONDITION;
+import static io.odradek.log.partition.ReplicaFact.GAPS_BELOW;
+import static io.odradek.log.partition.ReplicaFact.IMPORTED_TO;
+import static io.odradek.log.partition.ReplicaFact.LOG_START;
+import static io.odradek.log.partition.ReplicaFact.MISSING_OFFSETS;
+import static io.odradek.log.partition.ReplicaFact.TIERED;
+import static io.odradek.log.partition.ReplicaFact.TRUNCATION_UNSYNCED;
+
+import io.odradek.log.dir.RetainedReplicaFiles;
+import io.odradek.log.dir.ServedOffset;
+import io.odradek.log.dir.StateSector;
+import io.odradek.log.io.Disk;
+import io.odradek.log.io.WholeFile;
+import io.odradek.log.segment.SegmentFiles;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Converts log directories between data format 4, where each log has a {@link ReplicaState}, and the formats of releases
+ * 1 to 3, which keep its facts in the names of empty marker files. Every step can be repeated after a crash. All methods
+ * block; an instance is immutable.
+ */
+public final class FormatMigration {
+    /** Exists in a log directory once all its logs have a state file. */
+    public static final String FORMAT_FILE = "data-format";
+
+    private static final String FORMAT_KEY = "format";
+    private static final long FORMAT = 4;
+    /** Only release 3 writes it. */
+    private static final String HIDDEN_COPY = ".served-offset.copy";
+
+    private static final Map<ReplicaFact, String> OFFSET_SUFFIXES = new EnumMap<>(Map.of(
+            LOG_START, ".log-start", IMPORTED_TO, ".imported", GAPS_BELOW, ".gaps", COMPACTED_BY_ALL, ".compacted"));
+    private static final Map<ReplicaFact, String> FLAG_NAMES = new EnumMap<>(Map.of(
+            TIERED, "00000000000000000000.tiered",
+            CLEANER_OFFSET_STALE, "cleaner-offset-doubt",
+            TRUNCATION_UNSYNCED, "truncation-not-synced"));
+    private static final String CONDITION_SUFFIX = ".condition";
+    private static final Pattern CONDITION_NAME = Pattern.compile("([a-z]+)-(\\d{1,18})\\.condition");
+
+    private final Disk disk;
+    private final Path directory;
+    private final boolean converted;
+    // An earlier release that runs on a converted directory changes its logs, but not their state files.
+    private final boolean usedByRelease3;
+    private final boolean usedByRelease1Or2;
+
+    /** Starts the upgrade of a log directory: {@link #convert} each log, then {@link #finish}, and only then open any. */
+    public FormatMigration(Disk disk, Path directory) throws IOException {
+        this.disk = disk;
+        this.directory = directory;
+        this.converted = isConverted(disk, directory);
+        this.usedByRelease3 = disk.exists(directory.resolve(HIDDEN_COPY));
+        // Checks two files, so that corruption of one does not switch the checks off.
+        this.usedByRelease1Or2 =
+                lacksChecksum(CheckpointFile.HIGH_WATERMARKS) && lacksChecksum(CheckpointFile.RECOVERY_POINTS);
+    }
+
+    private static boolean isConverted(Disk disk, Path directory) throws IOException {
+        Path file = directory.resolve(FORMAT_FILE);
+        long format = StateSector.read(disk, file).orElse(Map.of()).getOrDefault(FORMAT_KEY, FORMAT);
+        if (format > FORMAT) {
+            throw new IOException(("%s has data format %d, but this release supports only formats up to %d; convert it"
+                            + " with kafka-storage.sh downgrade of the release that wrote it")
+                    .formatted(directory, format, FORMAT));
+        }
+        return disk.exists(file);
+    }
+
+    private boolean lacksChecksum(String checkpoint) throws IOException {
+        try {
+            return new CheckpointFile(disk, directory, checkpoint).lacksChecksum();
+        } catch (IOException e) {
+            return switch (LogException.categoryOf(e)) {
+                case CORRUPT, BLOCKED -> false; // Reported where the file is read.
+                case FULL, RETRIABLE, CLOSED, FAILED -> throw e;
+            };
+        }
+    }
+
+    private boolean isNeeded() {
+        return !converted || usedByRelease3 || usedByRelease1Or2;
+    }
+
+    /** Gives a log its state file. Its markers stay until it is opened, so that this can be repeated. */
+    public void convert(Path log) throws IOException {
+        if (!isNeeded()) {
+            return;
+        }
+        if (usedByRelease1Or2) {
+            // They compact, truncate and delete segments without updating these, which would report intact logs as
+            // corrupt.
+            for (Path file : disk.list(log)) {
+                if (file.toString().endsWith(SegmentFiles.CHECKSUMS)
+                        || factsIn(file).containsKey(LOG_START)) {
+                    disk.delete(file);
+                }
+            }
+            disk.syncDirectory(log);
+        }
+        List<Path> files = disk.list(log);
+        Optional<ReplicaState> stored = ReplicaState.read(disk, log);
+        if (stored.isPresent() && (usedByRelease3 || usedByRelease1Or2)) {
+            ReplicaState kept = stored.get().with(LOG_START, LOG_START.initial);
+            withMarkers(usedByRelease3 ? kept.with(TIERED, 0) : kept, files).replace(disk, log);
+        } else if (!files.contains(log.resolve(ReplicaState.FILE)) && PartitionMetadata.hasLog(disk, log)) {
+            createState(disk, log, files);
+        }
+    }
+
+    /** Also converts the replicas of deleted topics. */
+    public void finish() throws IOException {
+        if (!isNeeded()) {
+            return;
+        }
+        for (RetainedReplicaFiles.Found retained : RetainedReplicaFiles.list(disk, directory)) {
+            try {
+                convert(retained.path());
+            } catch (IOException e) {
+                // It then counts as damaged, which must not take the directory offline.
+                if (LogException.categoryOf(e) != LogException.Category.BLOCKED) {
+                    throw e;
+                }
+            }
+        }
+        WholeFile.replace(disk, directory.resolve(FORMAT_FILE), StateSector.encode(Map.of(FORMAT_KEY, FORMAT)));
+        if (usedByRelease3) {
+            disk.rename(directory.resolve(HIDDEN_COPY), directory.resolve(ServedOffset.COPY));
+            disk.syncDirectory(directory);
+        }
+    }
+
+    /** @param files the listing of {@code log} */
+    static ReplicaState createState(Disk disk, Path log, List<Path> files) throws IOException {
+        ReplicaState state = withMarkers(ReplicaState.INITIAL, files);
+        state.replace(disk, log);
+        return state;
+    }
+
+    /** Returns {@code state} with the facts of the markers among {@code files}, which are durably replaced by it. */
+    static ReplicaState absorbMarkers(Disk disk, Path log, List<Path> files, ReplicaState state) throws IOException {
+        List<Path> markers =
+                files.stream().filter(file -> !factsIn(file).isEmpty()).toList();
+        if (markers.isEmpty()) {
+            return state;
+        }
+        ReplicaState merged = withMarkers(state, markers);
+        merged.replace(disk, log);
+        for (Path marker : markers) {
+            disk.delete(marker);
+        }
+        disk.syncDirectory(log);
+        return merged;
+    }
+
+    private static ReplicaState withMarkers(ReplicaState state, List<Path> files) {
+        ReplicaState merged = state;
+        for (Path file : files) {
+            for (var fact : factsIn(file).entrySet()) {
+                merged = merged.with(fact.getKey(), Math.max(fact.getValue(), merged.get(fact.getKey())));
+            }
+        }
+        return merged;
+    }
+
+    /** Empty unless the file is a marker. */
+    private static Map<ReplicaFact, Long> factsIn(Path file) {
+        for (var kind : OFFSET_SUFFIXES.entrySet()) {
+            long offset = SegmentFiles.offset(file, kind.getValue()).orElse(-1);
+            if (offset >= 0) {
+                return Map.of(kind.getKey(), offset);
+            }
+        }
+        String name = String.valueOf(file.getFileName());
+        for (var kind : FLAG_NAMES.entrySet()) {
+            if (name.equals(kind.getValue())) {
+                return Map.of(kind.getKey(), 1L);
+            }
+        }
+        Matcher parts = CONDITION_NAME.matcher(name);
+        if (parts.matches()) {
+            for (LogCondition condition : LogCondition.values()) {
+                if (condition.name().equalsIgnoreCase(parts.group(1))) {
+                    return Map.of(CONDITION, (long) condition.code(), MISSING_OFFSETS, Long.parseLong(parts.group(2)));
+                }
+            }
+        }
+        return Map.of();
+    }
+
+    /** Converts a log directory that no process uses to data format 3. Returns the number of logs that it changed. */
+    public static int downgrade(Disk disk, Path directory) throws IOException {
+        boolean converted = isConverted(disk, directory);
+        List<Path> logs = new ArrayList<>();
+        for (Path log : subdirectories(disk, directory)) {
+            if (PartitionMetadata.hasLog(disk, log) && (converted || disk.exists(log.resolve(ReplicaState.FILE)))) {
+                writeMarkers(disk, log, ReplicaState.read(disk, log).orElse(ReplicaState.UNKNOWN));
+                logs.add(log);
+            }
+        }
+        if (disk.exists(directory.resolve(ServedOffset.COPY))) {
+            disk.rename(directory.resolve(ServedOffset.COPY), directory.resolve(HIDDEN_COPY));
+        }
+        disk.delete(directory.resolve(FORMAT_FILE));
+        disk.syncDirectory(directory);
+        for (Path log : logs) {
+            disk.delete(log.resolve(ReplicaState.FILE));
+            disk.syncDirectory(log);
+        }
+        return logs.size();
+    }
+
+    private static List<Path> subdirectories(Disk disk, Path directory) throws IOException {
+        List<Path> found = new ArrayList<>();
+        for (Path entry : disk.list(directory)) {
+            // The others, such as lost+found, may be unreadable.
+            if (String.valueOf(entry.getFileName()).matches(".+-\\d+(\\..+)?") && disk.isDirectory(entry)) {
+                found.add(entry);
+            }
+        }
+        RetainedReplicaFiles.list(disk, directory).forEach(retained -> found.add(retained.path()));
+        return found;
+    }
+
+    private static void writeMarkers(Disk disk, Path log, ReplicaState state) throws IOException {
+        List<Path> markers = new ArrayList<>();
+        OFFSET_SUFFIXES.forEach((fact, suffix) -> {
+            if (state.get(fact) != fact.initial) {
+                markers.add(SegmentFiles.of(log, state.get(fact), suffix));
+            }
+        });
+        FLAG_NAMES.forEach((flag, name) -> {
+            if (state.get(flag) != 0) {
+                markers.add(log.resolve(name));
+            }
+        });
+        if (state.condition() != LogCondition.COMPLETE) {
+            markers.add(log.resolve(state.condition().name().toLowerCase(Locale.ROOT) + "-" + state.get(MISSING_OFFSETS)
+                    + CONDITION_SUFFIX));
+        }
+        for (Path marker : markers) {
+            disk.open(marker, Disk.Mode.CREATE).close();
+        }
+        disk.syncDirectory(log);
+    }
+}

@@ -1,0 +1,43 @@
+package io.odradek.log.partition;
+
+import io.odradek.log.io.Disk;
+import io.odradek.log.io.DiskFile;
+import io.odradek.log.io.WrappedDisk;
+import java.io.IOException;
+import java.nio.file.Path;
+
+/**
+ * The disk of one log. It tells the log's owner about every file that is opened, and fsyncs the log's state file along
+ * with its directory. Thread-safe.
+ */
+final class LogDisk extends WrappedDisk {
+    final ReplicaStateFile state;
+    private final Path directory;
+    private volatile Runnable listener = () -> {};
+
+    LogDisk(Disk delegate, Path directory) {
+        super(delegate);
+        this.directory = directory;
+        this.state = new ReplicaStateFile(delegate, directory);
+    }
+
+    /** See {@link PartitionLog#beforeFileOpen}. */
+    void setListener(Runnable newListener) {
+        listener = newListener;
+    }
+
+    @Override
+    public DiskFile open(Path path, Mode mode) throws IOException {
+        listener.run();
+        return super.open(path, mode);
+    }
+
+    @Override
+    public void syncDirectory(Path path) throws IOException {
+        if (path.equals(directory)) {
+            state.syncWithDirectory();
+        } else {
+            super.syncDirectory(path);
+        }
+    }
+}
