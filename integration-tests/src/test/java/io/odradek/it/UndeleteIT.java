@@ -69,6 +69,8 @@ final class UndeleteIT {
             .with("auto.create.topics.enable", "false")
             .with("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer")
             .with("allow.everyone.if.no.acl.found", "true")
+            // A coordinator that moves while a consumer closes misses its leaving.
+            .with("auto.leader.rebalance.enable", "false")
             .with("offsets.topic.num.partitions", "1")
             .with("transaction.state.log.num.partitions", "1")
             .with("share.coordinator.state.topic.num.partitions", "1"));
