@@ -139,7 +139,7 @@ public final class LogKeys {
             "log.quarantine.retention.ms",
             604_800_000,
             0,
-            "Odradek's own. How long corrupt replicas, and records truncated after an unclean election, stay in .quarantine of their log directory. They are purged earlier when less than 1 GiB is free.");
+            "Odradek's own. How long corrupt replicas, and records truncated after an unclean or unverified election, stay in .quarantine of their log directory. They are purged earlier when less than 1 GiB is free.");
     public static final ConfigKey<Long> SCRUB_BYTES_PER_SECOND = ofLong(
             "log.scrub.bytes.per.second",
             10 << 20,

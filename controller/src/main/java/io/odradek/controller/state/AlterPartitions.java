@@ -206,7 +206,8 @@ public record AlterPartitions(int brokerId, long brokerEpoch, List<Item> partiti
             throws ItemRejectedException {
         for (Member member : item.newIsr()) {
             int id = member.brokerId();
-            if (context.sessions().health().isDemoted(id) && !current.isr().contains(id)) {
+            if (context.sessions().health().demotions().ofReplica(current, id)
+                    && !current.isr().contains(id)) {
                 String topic =
                         context.image().topic(item.topicId()).orElseThrow().name();
                 if (current.isr().size() >= context.configs().minInsyncReplicas(topic)) {

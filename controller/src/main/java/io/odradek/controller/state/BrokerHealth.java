@@ -2,9 +2,11 @@ package io.odradek.controller.state;
 
 import io.odradek.controller.image.Cause;
 import io.odradek.controller.image.CauseCode;
+import io.odradek.controller.image.Demotions;
 import io.odradek.wire.control.Demotion;
 import io.odradek.wire.control.HealthReport;
 import io.odradek.wire.control.HealthVerdict;
+import io.odradek.wire.control.metadata.UuidList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -67,6 +69,10 @@ public final class BrokerHealth {
         };
     }
 
+    Demotions demotions() {
+        return new Demotions(verdict);
+    }
+
     boolean isDemoted(int brokerId) {
         return verdict.containsDemoted(brokerId);
     }
@@ -89,7 +95,8 @@ public final class BrokerHealth {
         brokers.keySet().removeIf(id -> !context.image().brokers().containsKey(id));
         SortedMap<Integer, HealthReport> current = new TreeMap<>(reports);
         current.keySet().removeAll(context.sessions().unresponsive(context.nowMs()));
-        var comparison = new HealthComparison(current, demoted());
+        var comparison =
+                new HealthComparison(current, demoted(), context.sessions().reported()::isOpeningLogs);
         Map<Integer, Demotion> outliers = comparison.outliers();
         brokers.forEach((id, broker) -> {
             if (current.containsKey(id)) {
@@ -107,8 +114,18 @@ public final class BrokerHealth {
             if (broker.demotion() != Demotion.NOT_DEMOTED) {
                 next.putDemoted(id, broker.demotion());
             }
-            if (broker.demotion() == Demotion.UNREACHABLE && reports.containsKey(id)) {
+            @Nullable HealthReport report = reports.get(id);
+            if (report == null || broker.demotion() == Demotion.NOT_DEMOTED) {
+                return;
+            }
+            if (broker.demotion() == Demotion.UNREACHABLE) {
                 next.setProbePeers(true);
+            } else if (report.getHealthyDirectoriesCount() > 0) {
+                next.putHealthyDirectories(
+                        id,
+                        UuidList.newBuilder()
+                                .addAllValues(report.getHealthyDirectoriesList())
+                                .build());
             }
         });
         verdict = next.build();

@@ -57,6 +57,8 @@ public final class BrokerSessionTracker {
         Cause lost;
 
         boolean timedOut;
+        /** Whether it began under an earlier leader, and this one has had no heartbeat yet. */
+        boolean inherited;
         /** Whether the session has expired, and {@link GradualFencing} has begun to move the broker's partitions. */
         boolean draining;
 
@@ -80,6 +82,7 @@ public final class BrokerSessionTracker {
         void onHeartbeat(long nowMs) {
             long sinceHeartbeatMs = nowMs - lastHeartbeatMs;
             lastHeartbeatMs = nowMs;
+            inherited = false;
             if (timedOut || draining) {
                 // An interrupted fencing delays preferred leader elections like a complete one.
                 unfencedSinceMs = draining ? nowMs : unfencedSinceMs;
@@ -110,7 +113,9 @@ public final class BrokerSessionTracker {
         sessions.awakeSinceMs = nowMs;
         for (BrokerImage broker : image.brokers().values()) {
             if (!broker.fenced()) {
-                sessions.byBroker.put(broker.id(), new SessionState(broker.epoch(), sessionTimeouts, nowMs));
+                var session = new SessionState(broker.epoch(), sessionTimeouts, nowMs);
+                session.inherited = true;
+                sessions.byBroker.put(broker.id(), session);
             }
         }
         return sessions;
@@ -129,6 +134,7 @@ public final class BrokerSessionTracker {
             session.unfencedSinceMs = old.draining ? nowMs : old.unfencedSinceMs;
             session.suspectMs = Math.min(old.suspectMs, sessionTimeouts.sessionMs());
             session.resumedMs = old.resumedMs;
+            session.inherited = old.inherited;
         }
     }
 
@@ -227,10 +233,13 @@ public final class BrokerSessionTracker {
         return session != null && session.isAttached();
     }
 
-    /** Removes an ended stream; returns whether it was the broker's last. */
+    /**
+     * Removes an ended stream; returns whether that ends the session. It does not before an inherited session's first
+     * heartbeat: a broker that searches for the new leader drops this stream if the former one responds first.
+     */
     boolean detach(int brokerId, long stream) {
         @Nullable SessionState session = byBroker.get(brokerId);
-        if (session == null || !session.streams.remove(stream) || !session.streams.isEmpty()) {
+        if (session == null || !session.streams.remove(stream) || !session.streams.isEmpty() || session.inherited) {
             return false;
         }
         session.lost = CauseCode.SESSION_CLOSED.because("the session stream of broker " + brokerId + " closed");

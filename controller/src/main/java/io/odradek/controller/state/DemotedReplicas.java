@@ -1,13 +1,15 @@
 package io.odradek.controller.state;
 
 import io.odradek.controller.image.Cause;
+import io.odradek.controller.image.Demotions;
+import io.odradek.controller.image.PartitionImage;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
 /**
- * Moves leadership off demoted brokers wherever a healthy replica is in sync, and removes them from every ISR that
+ * Moves leadership off demoted brokers wherever a healthy replica is in sync, and removes their affected replicas from every ISR that
  * still has {@code min.insync.replicas} without them. A slow partition is better than an unavailable one.
  */
 final class DemotedReplicas {
@@ -16,6 +18,7 @@ final class DemotedReplicas {
     /** Decides one batch and replies with its size; the next review continues. */
     static Decision<Integer> moveOff(CommandContext context) {
         Set<Integer> demoted = context.sessions().health().demoted();
+        Demotions demotions = context.sessions().health().demotions();
         Set<Integer> unresponsive = context.sessions().unresponsive(context.nowMs());
         PartitionEditFactory partitionEditFactory = new PartitionEditFactory(context, context::isActive);
         MetadataBatchBuilder metadataBatchBuilder = new MetadataBatchBuilder(context);
@@ -23,8 +26,9 @@ final class DemotedReplicas {
             if (metadataBatchBuilder.full()) {
                 break;
             }
-            List<Integer> healthyIsr = BrokerStateChanges.partition(context, tp).isr().stream()
-                    .filter(id -> !demoted.contains(id))
+            PartitionImage partition = BrokerStateChanges.partition(context, tp);
+            List<Integer> healthyIsr = partition.isr().stream()
+                    .filter(id -> !demotions.ofReplica(partition, id))
                     .toList();
             // A broker that misses heartbeats may be dead, and then the demoted one is needed.
             if (!healthyIsr.isEmpty() && Collections.disjoint(healthyIsr, unresponsive)) {

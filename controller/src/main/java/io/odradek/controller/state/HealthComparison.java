@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 
 /**
@@ -22,13 +23,16 @@ final class HealthComparison {
 
     private final SortedMap<Integer, HealthReport> reports;
     private final Set<Integer> demoted;
+    private final IntPredicate openingLogs;
 
     /**
      * @param reports those of the active brokers
+     * @param openingLogs such a broker may be too busy to send or answer a probe in time, which says nothing about its links
      */
-    HealthComparison(SortedMap<Integer, HealthReport> reports, Set<Integer> demoted) {
+    HealthComparison(SortedMap<Integer, HealthReport> reports, Set<Integer> demoted, IntPredicate openingLogs) {
         this.reports = reports;
         this.demoted = demoted;
+        this.openingLogs = openingLogs;
     }
 
     Map<Integer, Demotion> outliers() {
@@ -78,7 +82,7 @@ final class HealthComparison {
         Set<Set<Integer>> links = new HashSet<>();
         reports.forEach((from, report) -> {
             for (int to : report.getUnreachableBrokersList()) {
-                if (to != from && reports.containsKey(to)) {
+                if (to != from && reports.containsKey(to) && !openingLogs.test(from) && !openingLogs.test(to)) {
                     links.add(Set.of(from, to));
                 }
             }

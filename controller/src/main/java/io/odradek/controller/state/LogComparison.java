@@ -51,6 +51,20 @@ record LogComparison(
         return report(leader).logEndOffset() >= committedOffset() ? leader : NO_LEADER;
     }
 
+    /** The ISR with which {@code leader} starts after a clean election: every undamaged replica that has the same log. */
+    List<Integer> inSyncWith(int leader) {
+        return reports.keySet().stream()
+                .filter(id -> id == leader
+                        || (!report(id).condition().isAtLeast(LogCondition.SUSPECT)
+                                && report(id).isSameLog(report(leader))))
+                .toList();
+    }
+
+    /** Whether a replica that has not reported may have acknowledged records that {@code leader} lacks. */
+    boolean isUnverified(int leader) {
+        return report(leader).condition() != LogCondition.COMPLETE && !allReported();
+    }
+
     /** Whether {@link #cleanLeader} may find a leader once the wait is over. */
     boolean isWaiting() {
         return !waited && !allReported() && best(this::mayBeIntact) != NO_LEADER;

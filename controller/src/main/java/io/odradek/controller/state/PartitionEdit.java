@@ -64,6 +64,7 @@ final class PartitionEdit {
     private boolean uncleanAllowed;
     private boolean recovering;
     private boolean unclean;
+    private boolean unverified;
     private boolean bumpLeaderEpoch;
 
     /** Changed log directory assignments, by broker. */
@@ -203,11 +204,8 @@ final class PartitionEdit {
         List<Integer> inSync = trustedAndActive(isr);
         int leader = elect(inSync);
         if (leader == NO_LEADER) {
-            inSync = List.of();
-            leader = electWithoutIsr();
-            if (leader != NO_LEADER) {
-                inSync = List.of(leader);
-            }
+            inSync = electWithoutIsr();
+            leader = firstActive(context.sessions().health().preferHealthy(inSync));
         }
         recovering |= unclean;
         if (isReassignmentComplete(inSync)) {
@@ -288,25 +286,29 @@ final class PartitionEdit {
         return NO_LEADER;
     }
 
-    private int electWithoutIsr() {
+    /** Returns the new ISR, any of which may lead; empty if none can be elected. */
+    private List<Integer> electWithoutIsr() {
         List<Integer> eligible = eligible(List.of());
         List<Integer> candidates = eligible.isEmpty() ? lastKnown(NO_LEADER) : eligible;
         LogComparison logs = compareLogs(candidates, !eligible.isEmpty());
         int leader =
                 firstActive(candidates.stream().filter(id -> !sendsReports(id)).toList());
-        if (leader == NO_LEADER) {
-            leader = logs.cleanLeader();
-        }
         if (leader != NO_LEADER) {
             unclean = eligible.isEmpty();
-            return leader;
+            return List.of(leader);
+        }
+        leader = logs.cleanLeader();
+        if (leader != NO_LEADER) {
+            unclean = eligible.isEmpty();
+            unverified = logs.isUnverified(leader);
+            return unclean ? List.of(leader) : logs.inSyncWith(leader);
         }
         leader = logs.bestRemainingLeader();
         if (leader == NO_LEADER && (election == Election.UNCLEAN || (uncleanAllowed && !awaitsReports(logs)))) {
             leader = uncleanLeader(logs);
         }
         unclean = leader != NO_LEADER;
-        return leader;
+        return unclean ? List.of(leader) : List.of();
     }
 
     private LogComparison compareLogs(List<Integer> candidates, boolean anyEligible) {
@@ -462,6 +464,7 @@ final class PartitionEdit {
         if (unclean || recovering != old.recovering()) {
             change.setLeaderRecoveryState(recovering ? 1 : 0);
         }
+        change.setUnverifiedElection(unverified);
         List<UUID> directories = directories();
         if (!directories.equals(old.directories())) {
             change.setDirectories(MetadataRecords.ids(directories));

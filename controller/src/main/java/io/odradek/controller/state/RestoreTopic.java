@@ -186,7 +186,8 @@ final class RestoreTopic {
                 old.partitionEpoch() + 1,
                 old.recovering(),
                 old.directories(),
-                old.uncleanLeaderEpoch());
+                old.uncleanLeaderEpoch(),
+                old.unverifiedLeaderEpoch());
     }
 
     private List<Integer> candidates(PartitionImage partition) {

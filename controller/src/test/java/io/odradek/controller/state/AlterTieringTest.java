@@ -294,7 +294,8 @@ final class AlterTieringTest {
                     0,
                     0,
                     epochs,
-                    false);
+                    false,
+                    0);
             controller
                     .state
                     .sessions()

@@ -89,6 +89,19 @@ final class BrokerRegistrationTest {
     }
 
     @Test
+    void aStreamThatEndsBeforeItsFirstHeartbeatAfterAFailoverDoesNotEndTheSession() {
+        harness.join(1, "");
+        harness.takeover();
+        harness.reattach(1);
+        assertFalse(harness.state.streamEnded(1, harness.stream(1)));
+        assertFalse(harness.state.hasExpired(harness.nowMs));
+
+        harness.reattach(1);
+        harness.heartbeat(1);
+        assertTrue(harness.state.streamEnded(1, harness.stream(1)));
+    }
+
+    @Test
     void aNewIncarnationMayRegisterAfterAFailoverIfTheOldOneHasNoStream() {
         harness.join(1, "");
         harness.join(2, "");

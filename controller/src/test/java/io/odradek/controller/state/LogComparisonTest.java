@@ -30,7 +30,8 @@ final class LogComparisonTest {
 
     private void report(int id, LogCondition condition, long committed, long missing, Map<Integer, Long> epochEnds) {
         long end = epochEnds.values().stream().max(Long::compare).orElse(0L);
-        reports.put(id, new ReplicaReport(new UUID(1, 1), 0, 9, condition, end, committed, missing, epochEnds, false));
+        reports.put(
+                id, new ReplicaReport(new UUID(1, 1), 0, 9, condition, end, committed, missing, epochEnds, false, 0));
     }
 
     private LogComparison now(List<Integer> candidates) {
@@ -42,8 +43,20 @@ final class LogComparisonTest {
     }
 
     @Test
+    void onlyAnUndamagedReplicaWithTheSameRecordsStartsInSync() {
+        report(1, UNVERIFIED, 10);
+        report(2, LogCondition.TORN, 10);
+        report(3, LogCondition.SUSPECT, 10);
+        assertEquals(List.of(1, 2), now(ALL).inSyncWith(1));
+
+        report(2, UNVERIFIED, 0, 0, Map.of(0, 10L));
+        reports.put(3, new ReplicaReport(new UUID(1, 1), 0, 9, UNVERIFIED, 10, 0, 0, Map.of(1, 10L), false, 4));
+        assertEquals(List.of(1), now(ALL).inSyncWith(1));
+    }
+
+    @Test
     void aDeposedLeadersTailDoesNotExtendACandidateWhoseRecordsWereDeleted() {
-        reports.put(3, new ReplicaReport(new UUID(1, 1), 0, 9, UNVERIFIED, 164, 164, 0, Map.of(), false));
+        reports.put(3, new ReplicaReport(new UUID(1, 1), 0, 9, UNVERIFIED, 164, 164, 0, Map.of(), false, 164));
         report(1, COMPLETE, 100);
         report(2, UNVERIFIED, 163, 0, Map.of(7, 165L));
         assertEquals(3, now(List.of(3)).cleanLeader());
@@ -55,18 +68,18 @@ final class LogComparisonTest {
 
     @Test
     void aDeposedLeadersTailDoesNotExtendADamagedCandidateWhoseRecordsWereDeleted() {
-        reports.put(3, new ReplicaReport(new UUID(1, 1), 0, 9, INCOMPLETE, 164, 164, 0, Map.of(), false));
+        reports.put(3, new ReplicaReport(new UUID(1, 1), 0, 9, INCOMPLETE, 164, 164, 0, Map.of(), false, 164));
         report(1, COMPLETE, 100);
         report(2, UNVERIFIED, 163, 0, Map.of(7, 170L));
         assertEquals(3, now(List.of(3)).bestRemainingLeader());
 
-        reports.put(3, new ReplicaReport(new UUID(1, 1), 0, 9, INCOMPLETE, 164, 168, 0, Map.of(), false));
+        reports.put(3, new ReplicaReport(new UUID(1, 1), 0, 9, INCOMPLETE, 164, 168, 0, Map.of(), false, 164));
         assertEquals(2, now(List.of(3)).bestRemainingLeader(), "it may have the last copy of committed records");
     }
 
     @Test
     void aDeposedLeaderDoesNotHideAReplicaThatContinuesAnEmptiedLog() {
-        reports.put(3, new ReplicaReport(new UUID(1, 1), 0, 9, UNVERIFIED, 164, 164, 0, Map.of(), false));
+        reports.put(3, new ReplicaReport(new UUID(1, 1), 0, 9, UNVERIFIED, 164, 164, 0, Map.of(), false, 164));
         report(1, UNVERIFIED, 166, 0, Map.of(6, 166L));
         report(2, UNVERIFIED, 163, 0, Map.of(7, 170L));
         assertEquals(1, now(List.of(3)).cleanLeader());
@@ -74,7 +87,7 @@ final class LogComparisonTest {
 
     @Test
     void aCandidateThatWasEmptiedAndLacksCommittedRecordsIsStillExtended() {
-        reports.put(3, new ReplicaReport(new UUID(1, 1), 0, 9, UNVERIFIED, 164, 165, 0, Map.of(), false));
+        reports.put(3, new ReplicaReport(new UUID(1, 1), 0, 9, UNVERIFIED, 164, 165, 0, Map.of(), false, 164));
         report(1, COMPLETE, 100);
         report(2, UNVERIFIED, 163, 0, Map.of(8, 165L));
         assertEquals(2, now(List.of(3)).cleanLeader());

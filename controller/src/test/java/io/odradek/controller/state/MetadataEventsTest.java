@@ -74,7 +74,8 @@ final class MetadataEventsTest {
                 10,
                 0,
                 Map.of(0, 10L),
-                leaderLacksCommitted);
+                leaderLacksCommitted,
+                0);
         sendReports(broker, List.of(report));
         harness.run(ControllerState.recoverReplicas());
     }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.odradek.controller.image.ReplicaReport;
 import io.odradek.log.partition.LogCondition;
+import io.odradek.wire.control.HealthReport;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -62,7 +63,8 @@ final class RecoveringBrokerElectionTest {
                         0,
                         0,
                         Map.of(0, end),
-                        false)));
+                        false,
+                        0)));
     }
 
     private void reportOtherPartitionsFor(int seconds) {
@@ -81,11 +83,42 @@ final class RecoveringBrokerElectionTest {
     }
 
     @Test
+    void replicasWithTheSameLogStartInTheIsrTogether() {
+        report(2, "t", 10);
+        assertEquals(List.of(1, 2), harness.partition("t").isr());
+        assertEquals(0, harness.partition("t").unverifiedLeaderEpoch());
+    }
+
+    @Test
+    void aBrokerThatIsOpeningItsLogsIsNotDemotedForUnansweredProbes() {
+        opening.add(2);
+        probesOfBroker2GoUnanswered();
+        assertEquals(Set.of(), harness.state.sessions().health().demoted());
+        opening.clear();
+        probesOfBroker2GoUnanswered();
+        assertEquals(Set.of(2), harness.state.sessions().health().demoted());
+    }
+
+    private void probesOfBroker2GoUnanswered() {
+        for (int review = 0; review < 20; review++) {
+            harness.nowMs += 250;
+            for (int id = 1; id <= 3; id++) {
+                send(id, List.of());
+                var report = HealthReport.newBuilder().setSlowFsyncMs(500).addUnreachableBrokers(2);
+                harness.state.sessions().health().receive(id, report.build());
+            }
+            harness.state.reviewHealth(harness.nowMs);
+        }
+    }
+
+    @Test
     void itDoesNotWaitForOneThatHasStoppedReporting() {
         reportOtherPartitionsFor(2);
         harness.nowMs += LogComparison.WAIT_MS;
         send(2, List.of());
         assertEquals(1, harness.partition("t").leader());
+        assertEquals(
+                harness.partition("t").leaderEpoch(), harness.partition("t").unverifiedLeaderEpoch());
     }
 
     private void heartbeatFor(int seconds) {

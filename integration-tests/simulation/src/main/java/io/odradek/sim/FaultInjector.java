@@ -215,6 +215,9 @@ final class FaultInjector {
     private void causeShortage(SimHost victim) {
         Errno error = SHORTAGES.get(random.nextInt(SHORTAGES.size()));
         count("passing shortage");
+        if (error != Errno.EMFILE) {
+            victim.lackedSpace();
+        }
         world.note("the broker of %d meets %s".formatted(victim.id(), error));
         victim.brokerDisk().fail(error, random.nextInt(50), random.nextBoolean() ? 1 : random.nextInt(100));
     }
@@ -274,6 +277,7 @@ final class FaultInjector {
     /** Fills the disk almost completely, as another process might, and frees the space some seconds later. */
     private void fill(SimHost victim) {
         count("full disk");
+        victim.lackedSpace();
         world.note("the disk of %d is nearly full".formatted(victim.id()));
         victim.disk().capacity(victim.disk().usedBytes() + random.nextInt(FREE_BYTES_MAX));
         scheduler().after(random.nextLong(6000) * MS, () -> {

@@ -1,5 +1,6 @@
 package io.odradek.sim;
 
+import io.odradek.log.io.FlakyDisk;
 import io.odradek.sim.node.SimHost;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -20,7 +21,11 @@ enum PermanentFault {
     /** Replication between it and one other broker fails in both directions. */
     ONE_LINK,
     /** All nodes lose power, and the others return. */
-    LOST_IN_POWER_CUT;
+    LOST_IN_POWER_CUT,
+    /** Its files cannot grow, although the file system has free space. */
+    OVER_QUOTA,
+    /** Its broker cannot open any more files. */
+    OUT_OF_FILES;
 
     private static final int FREE_BYTES_MAX = 500_000;
 
@@ -40,6 +45,8 @@ enum PermanentFault {
             case SLOW_DISK -> victim.delayIo(TimeUnit.SECONDS.toNanos(2));
             case FULL_DISK ->
                 victim.disk().capacity(victim.disk().usedBytes() + cluster.random.nextInt(FREE_BYTES_MAX));
+            case OVER_QUOTA -> victim.disk().quota(victim.disk().usedBytes());
+            case OUT_OF_FILES -> victim.brokerDisk().fail(FlakyDisk.Errno.EMFILE, 0, Long.MAX_VALUE);
             case UNREACHABLE_BY_FOLLOWERS -> others.forEach(victim::blockKafkaPort);
             case CANNOT_FETCH -> others.forEach(other -> other.blockKafkaPort(victim));
             case ONE_LINK -> {

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 /** Verifies that the mixed workload reaches every combination of features. It searches only if the pinned seeds do not. */
 @VirtualTime
 final class FeatureCoverageTest {
-    private static final List<Long> PINNED = List.of(18L, 30L, 81L, 108L, 117L, 123L, 261L, 342L);
+    private static final List<Long> PINNED = List.of(30L, 48L, 90L, 123L, 144L, 342L);
     private static final int SEEDS_MAX = 300;
 
     private final Map<Long, FeatureCoverage> runs = new LinkedHashMap<>();

@@ -7,10 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.odradek.broker.health.GrayFailureStatus;
 import io.odradek.broker.health.ReplicaHealth;
 import io.odradek.controller.image.PartitionImage;
+import io.odradek.log.io.FlakyDisk.Errno;
 import io.odradek.sim.client.SimPartition;
 import io.odradek.sim.node.BugHooks;
 import io.odradek.sim.node.SimHost;
 import io.odradek.testing.VirtualTime;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -71,6 +73,52 @@ final class GrayFailureTest {
         cluster.world.streams().heal();
         cluster.await("it leads again", 20_000, () -> cluster.partition(AT).leader() == degraded.id());
         cluster.verify(AT);
+    }
+
+    @Test
+    void aLeaderWhoseAppendsFailGivesUpLeadershipAlthoughItsProbeSucceeds() {
+        SimHost leader = leaderOfNewTopic(3);
+        leader.brokerDisk()
+                .fail(Errno.EDQUOT, 0, Long.MAX_VALUE, path -> path.toString().endsWith(".log"));
+        cluster.produce(AT, 8_000);
+        assertEquals(1, status(leader).readinessProblems().size());
+        assertFalse(cluster.partition(AT).isr().contains(leader.id()));
+        cluster.verify(AT);
+    }
+
+    /** Two replicas, on brokers 4 and 5, where the other log directory of broker 4 rejects writes. */
+    private static ScriptedPartition besideAFaultyDirectory(TieredScript script) {
+        var configs = Map.of("remote.storage.enable", "false", "min.insync.replicas", "1");
+        ScriptedPartition events =
+                script.createTopic("t", List.of(List.of(4, 5)), configs).getFirst();
+        events.fill(5);
+        Path healthy =
+                Objects.requireNonNull(events.replica(4).log().directory().getParent());
+        script.host(4).brokerDisk().fail(Errno.EDQUOT, 0, Long.MAX_VALUE, path -> !path.startsWith(healthy));
+        script.await("it is demoted", () -> status(script.host(4)).isDemoted());
+        script.run(2_000);
+        return events;
+    }
+
+    @Test
+    void aReplicaInAHealthyDirectoryOfADemotedBrokerStaysInSync() {
+        var script = new TieredScript(Map.of(), 5, 2);
+        ScriptedPartition events = besideAFaultyDirectory(script);
+        assertEquals(5, events.leader());
+        events.fill(5);
+        script.kill(5);
+        assertEquals(4, events.state().leader());
+        assertEquals(ScriptedPartition.valuesAt(0, 10), events.values(false));
+    }
+
+    @Test
+    void itLeavesTheIsrAsSoonAsItHoldsUpAWrite() {
+        var script = new TieredScript(Map.of("replica.lag.time.max.ms", "30000"), 5, 2);
+        ScriptedPartition events = besideAFaultyDirectory(script);
+        script.host(4).delayIo(5_000_000_000L);
+        events.produceUncommitted("late");
+        script.run(1_000);
+        assertEquals(List.of(5), events.state().isr());
     }
 
     @Test

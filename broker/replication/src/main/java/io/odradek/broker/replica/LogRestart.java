@@ -1,6 +1,5 @@
 package io.odradek.broker.replica;
 
-import io.odradek.broker.replica.integrity.IntegrityIncidents;
 import io.odradek.broker.replica.integrity.IntegrityStats;
 import io.odradek.broker.replica.partition.HostedPartition;
 import io.odradek.broker.replica.partition.ShardContext;
@@ -127,15 +126,10 @@ final class LogRestart {
                     next = Math.max(next + 1, slice.nextOffset());
                 }
             }
-            stats.quarantinedOffsets().add(to - from);
-            stats.incidents()
-                    .add(
-                            IntegrityIncidents.Kind.QUARANTINED,
-                            context.wallClockMs(),
-                            hosted.key(),
-                            "offsets %d to %d are in %s".formatted(from, to - 1, directory));
+            boolean unclean = hosted.replica().predatesUncleanElection();
+            stats.onQuarantined(unclean, context.wallClockMs(), hosted.key(), from, to, String.valueOf(directory));
             LOG.warn(
-                    "Quarantined offsets {} to {} of {} in {}: they diverge from the remote log after an unclean election",
+                    "Quarantined offsets {} to {} of {} in {}: they diverge from the remote log after an unclean or unverified election",
                     from,
                     to - 1,
                     name,

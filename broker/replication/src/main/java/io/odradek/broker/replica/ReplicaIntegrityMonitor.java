@@ -265,7 +265,16 @@ final class ReplicaIntegrityMonitor implements CorruptionListener {
         @Nullable HostedPartition hosted = assigned.hosted;
         if (hosted == null) {
             return new ReplicaReport(
-                    key.topicId(), key.partition(), epoch, LogCondition.UNREADABLE, 0, committed, 0, Map.of(), false);
+                    key.topicId(),
+                    key.partition(),
+                    epoch,
+                    LogCondition.UNREADABLE,
+                    0,
+                    committed,
+                    0,
+                    Map.of(),
+                    false,
+                    -1);
         }
         LogIntegrity integrity = hosted.log().integrity();
         return new ReplicaReport(
@@ -277,7 +286,8 @@ final class ReplicaIntegrityMonitor implements CorruptionListener {
                 Math.max(committed, hosted.replica().highWatermark()),
                 integrity.missingOffsets(),
                 epochEnds(hosted.log()),
-                refuses);
+                refuses,
+                hosted.log().logStartOffset());
     }
 
     private static Map<Integer, Long> epochEnds(PartitionLog log) {

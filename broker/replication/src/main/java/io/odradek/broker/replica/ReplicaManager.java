@@ -41,6 +41,7 @@ import io.odradek.config.ResourceKey;
 import io.odradek.config.TopicConfigs;
 import io.odradek.controller.image.BrokerImage;
 import io.odradek.controller.image.ClusterImage;
+import io.odradek.controller.image.Demotions;
 import io.odradek.controller.image.ImageDelta;
 import io.odradek.controller.image.PartitionImage;
 import io.odradek.log.batch.BatchRules;
@@ -281,8 +282,8 @@ public final class ReplicaManager implements MetadataListener {
     }
 
     /** Keeps these brokers out of every ISR that is large enough without them. */
-    public void setDemoted(Set<Integer> brokers) {
-        onEachShard(shardReplicas -> shardReplicas.setDemoted(brokers));
+    public void setDemotions(Demotions demotions) {
+        onEachShard(shardReplicas -> shardReplicas.setDemotions(demotions));
     }
 
     /** Runs the action on every event loop, with its replicas. */

@@ -155,7 +155,11 @@ final class RestartAttempt {
         tier.services().counters().add(hosted.topic(), TierCounters.Counter.BUILD_STATE_REQUESTS, 1);
         long end = log.logEndOffset();
         int lastEpoch = log.epochAt(end - 1);
-        var _ = RestartPoint.read(tier, head, assigned.predatesUncleanElection(log))
+        var _ = RestartPoint.read(
+                        tier,
+                        head,
+                        assigned.predatesUncleanElection(log)
+                                || hosted.replica().predatesUnverifiedElection())
                 .whenComplete((point, failure) -> context.loop().execute(() -> {
                     if (isCurrent() && failure == null && helps(point.offset())) {
                         // A follower that has truncated meanwhile has quarantined its diverged records itself.

@@ -47,6 +47,7 @@ import io.odradek.broker.tier.read.RemoteWaiter;
 import io.odradek.broker.validation.SchemaValidation;
 import io.odradek.config.TopicConfigs;
 import io.odradek.controller.image.ClusterImage;
+import io.odradek.controller.image.Demotions;
 import io.odradek.log.io.NonBlockingReader;
 import io.odradek.log.io.PageCacheMissException;
 import io.odradek.log.shard.Shard;
@@ -387,8 +388,8 @@ public final class ShardReplicas {
         }
     }
 
-    void setDemoted(Set<Integer> brokers) {
-        context.brokers().setDemoted(brokers);
+    void setDemotions(Demotions demotions) {
+        context.brokers().setDemotions(demotions);
         partitions.apply(List.of(), true);
     }
 

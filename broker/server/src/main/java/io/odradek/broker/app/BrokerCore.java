@@ -25,6 +25,7 @@ import io.odradek.broker.diagnostics.StatusReporter;
 import io.odradek.broker.fetch.FetchSessionCache;
 import io.odradek.broker.health.DiskProbe;
 import io.odradek.broker.health.HealthMonitor;
+import io.odradek.broker.health.LogDirHealth;
 import io.odradek.broker.health.PeerProbe;
 import io.odradek.broker.health.TimedDisk;
 import io.odradek.broker.limit.CoordinatorBudget;
@@ -192,10 +193,11 @@ public final class BrokerCore {
                 env.control(),
                 view,
                 replicas,
-                disk,
-                new DiskProbe(env.disk(), env.control(), env.probeIo()),
-                new PeerProbe(env.control(), peers, view, plan.interBrokerListener()),
-                config.get(NodeKeys.SLOW_FSYNC_MS));
+                new LogDirHealth(
+                        disk,
+                        new DiskProbe(env.disk(), env.control(), env.probeIo()),
+                        config.get(NodeKeys.SLOW_FSYNC_MS)),
+                new PeerProbe(env.control(), peers, view, plan.interBrokerListener()));
         this.shareCoordinators = new HostedCoordinators<>(
                 new CoordinatorKind<>(
                         CoordinatorTopics.SHARES,

@@ -3,7 +3,7 @@ package io.odradek.broker.health;
 import io.odradek.broker.replica.store.ReservedSpaceDisk;
 import io.odradek.log.io.Disk;
 import io.odradek.log.io.DiskFile;
-import io.odradek.log.io.DiskFullException;
+import io.odradek.log.partition.LogException;
 import io.odradek.log.shard.Shard;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,6 +32,8 @@ public final class DiskProbe {
     /** A disk is full once a batch of the default maximum size no longer fits. */
     private static final long BATCH_BYTES = 1 << 20;
 
+    private static final int GROWTH_BYTES = 64 << 10;
+
     private record Result(long ms, boolean full) {}
 
     private final Disk disk;
@@ -41,7 +44,10 @@ public final class DiskProbe {
     /** Directories whose last probe failed. Used by the one probe in flight. */
     private final Set<Path> failing = new HashSet<>();
 
-    private boolean inFlight;
+    /** Directories that have rejected a write. Their probe grows its file, because a quota never prevents an overwrite. */
+    private final Set<Path> suspects = new HashSet<>();
+
+    private @Nullable Path inFlight;
     private long sinceNanos;
 
     /** @param io runs nothing else, so that a busy I/O pool does not look like a slow disk */
@@ -53,50 +59,73 @@ public final class DiskProbe {
 
     /** Starts a round of probes, unless the previous round is still in flight. */
     void probe(List<Path> directories) {
-        if (!inFlight) {
+        if (inFlight == null) {
             results.keySet().retainAll(directories);
             next(directories.iterator());
         }
     }
 
-    /** Returns the latency of the slowest directory. */
-    long latencyMs() {
-        return results.values().stream().mapToLong(Result::ms).reduce(inFlightMs(), Math::max);
+    void suspect(Path directory) {
+        suspects.add(directory);
     }
 
-    boolean isFull() {
-        return results.values().stream().anyMatch(Result::full);
+    long latencyMs(Path directory) {
+        return Math.max(result(directory).ms, directory.equals(inFlight) ? inFlightMs() : 0);
+    }
+
+    boolean isFull(Path directory) {
+        return result(directory).full;
+    }
+
+    private Result result(Path directory) {
+        return results.getOrDefault(directory, new Result(0, false));
     }
 
     private long inFlightMs() {
-        return inFlight ? TimeUnit.NANOSECONDS.toMillis(control.nanoTime() - sinceNanos) : 0;
+        return TimeUnit.NANOSECONDS.toMillis(control.nanoTime() - sinceNanos);
     }
 
     private void next(Iterator<Path> directories) {
-        inFlight = directories.hasNext();
-        if (inFlight) {
+        inFlight = null;
+        if (directories.hasNext()) {
             Path directory = directories.next();
+            boolean grow = suspects.remove(directory);
+            inFlight = directory;
             sinceNanos = control.nanoTime();
             io.execute(() -> {
-                boolean full = syncAndCheckFull(directory);
+                boolean full = syncAndCheckFull(directory, grow);
                 control.execute(() -> {
                     results.put(directory, new Result(inFlightMs(), full));
+                    if (full) {
+                        suspect(directory);
+                    }
                     next(directories);
                 });
             });
         }
     }
 
-    private boolean syncAndCheckFull(Path directory) {
+    private boolean syncAndCheckFull(Path directory, boolean grow) {
         try (DiskFile file = disk.open(directory.resolve(FILE), Disk.Mode.CREATE)) {
+            if (disk.usableBytes(directory)
+                    < ReservedSpaceDisk.reserveBytes(disk.totalBytes(directory)) + BATCH_BYTES) {
+                return true;
+            }
+            if (grow) {
+                try {
+                    file.write(ByteBuffer.allocate(GROWTH_BYTES), 0);
+                } finally {
+                    file.truncate(1);
+                }
+            }
             file.write(ByteBuffer.allocate(1), 0);
             file.sync();
             failing.remove(directory);
-            return disk.usableBytes(directory)
-                    < ReservedSpaceDisk.reserveBytes(disk.totalBytes(directory)) + BATCH_BYTES;
-        } catch (DiskFullException e) {
-            return true;
+            return false;
         } catch (IOException e) {
+            if (LogException.isTransient(e)) {
+                return true;
+            }
             // Whether a directory has failed is decided by the I/O on its logs.
             if (failing.add(directory)) {
                 LOG.warn(

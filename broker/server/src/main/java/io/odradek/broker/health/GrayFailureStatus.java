@@ -30,7 +30,9 @@ public record GrayFailureStatus(Demotion demotion, long fsyncMs) {
                 demoted(
                         "its disk is much slower than those of the other brokers (latest fsync: %d ms). Check the disks of log.dirs."
                                 .formatted(fsyncMs));
-            case FULL_DISK -> demoted("a log directory is full. Free some space in log.dirs.");
+            case FULL_DISK ->
+                demoted(
+                        "a log directory is full. Free some space in log.dirs, and check its quota and the limit on open files.");
             case UNREACHABLE ->
                 demoted(
                         "connections between it and other brokers fail. Check the network and the advertised inter-broker listener.");

@@ -1,12 +1,13 @@
 package io.odradek.broker.health;
 
-import io.odradek.broker.config.ConfiguredLogDirs;
 import io.odradek.broker.metadata.HealthExchange;
 import io.odradek.broker.metadata.MetadataView;
 import io.odradek.broker.net.LatencyHistogram;
 import io.odradek.broker.replica.ReplicaManager;
 import io.odradek.broker.replica.ShardReplicas;
 import io.odradek.controller.image.BrokerImage;
+import io.odradek.controller.image.Demotions;
+import io.odradek.controller.image.Uuids;
 import io.odradek.log.shard.Shard;
 import io.odradek.wire.control.Demotion;
 import io.odradek.wire.control.HealthReport;
@@ -26,19 +27,11 @@ public final class HealthMonitor implements HealthExchange {
     private static final Logger LOG = LoggerFactory.getLogger(HealthMonitor.class);
     private static final long INTERVAL_NANOS = 1_000_000_000;
 
-    /**
-     * The fsync of a whole segment can take seconds on a healthy disk, so a log's fsync counts as stalled only after
-     * this time.
-     */
-    private static final long STALLED_MS = 10_000;
-
     private final Shard control;
     private final MetadataView view;
     private final ReplicaManager replicas;
-    private final TimedDisk disk;
-    private final DiskProbe diskProbe;
+    private final LogDirHealth directories;
     private final PeerProbe peerProbe;
-    private final long slowFsyncMs;
     private HealthVerdict verdict = HealthVerdict.getDefaultInstance();
     private Set<Integer> stalledLeaders = Set.of();
     private boolean gathering;
@@ -46,22 +39,13 @@ public final class HealthMonitor implements HealthExchange {
     private volatile List<Integer> unreachablePeers = List.of();
     private volatile GrayFailureStatus status = new GrayFailureStatus(Demotion.NOT_DEMOTED, 0);
 
-    /** @param slowFsyncMs {@code broker.slow.fsync.ms} */
     public HealthMonitor(
-            Shard control,
-            MetadataView view,
-            ReplicaManager replicas,
-            TimedDisk disk,
-            DiskProbe diskProbe,
-            PeerProbe peerProbe,
-            long slowFsyncMs) {
+            Shard control, MetadataView view, ReplicaManager replicas, LogDirHealth directories, PeerProbe peerProbe) {
         this.control = control;
         this.view = view;
         this.replicas = replicas;
-        this.disk = disk;
-        this.diskProbe = diskProbe;
+        this.directories = directories;
         this.peerProbe = peerProbe;
-        this.slowFsyncMs = slowFsyncMs;
     }
 
     /** Thread-safe. */
@@ -86,18 +70,19 @@ public final class HealthMonitor implements HealthExchange {
 
     /** Thread-safe. */
     public LatencyHistogram fsyncLatencies() {
-        return disk.latencies();
+        return directories.disk().latencies();
     }
 
     @Override
     public Optional<HealthReport> report() {
-        if (slowFsyncMs == 0) {
+        if (directories.slowFsyncMs() == 0) {
             return Optional.empty();
         }
         return Optional.of(HealthReport.newBuilder()
-                .setFsyncMs(fsyncMs())
-                .setSlowFsyncMs(slowFsyncMs)
-                .setDiskFull(diskProbe.isFull())
+                .setFsyncMs(directories.fsyncMs())
+                .setSlowFsyncMs(directories.slowFsyncMs())
+                .setDiskFull(directories.rejectsWrites())
+                .addAllHealthyDirectories(Uuids.toProto(directories.healthyDirectories()))
                 .addAllUnreachableBrokers(peerProbe.unreachable())
                 .putAllDemotedValue(verdict.getDemotedValueMap())
                 .build());
@@ -108,8 +93,9 @@ public final class HealthMonitor implements HealthExchange {
         if (stopped || next.equals(verdict)) {
             return;
         }
-        if (!next.getDemotedMap().equals(verdict.getDemotedMap())) {
-            replicas.setDemoted(Set.copyOf(next.getDemotedMap().keySet()));
+        if (!next.getDemotedMap().equals(verdict.getDemotedMap())
+                || !next.getHealthyDirectoriesMap().equals(verdict.getHealthyDirectoriesMap())) {
+            replicas.setDemotions(new Demotions(next));
         }
         verdict = next;
         updateStatus();
@@ -122,10 +108,7 @@ public final class HealthMonitor implements HealthExchange {
             return;
         }
         updateStatus();
-        diskProbe.probe(replicas.directories().states().stream()
-                .filter(ConfiguredLogDirs.State::online)
-                .map(ConfiguredLogDirs.State::path)
-                .toList());
+        directories.nextRound(replicas.directories().states());
         if (gathering) {
             // An event loop is blocked.
             probePeers();
@@ -153,15 +136,10 @@ public final class HealthMonitor implements HealthExchange {
                 .toList());
     }
 
-    private long fsyncMs() {
-        long oldestMs = disk.oldestInFlightMs();
-        return Math.max(diskProbe.latencyMs(), oldestMs >= STALLED_MS ? oldestMs : 0);
-    }
-
     private void updateStatus() {
         GrayFailureStatus before = status;
         var now = new GrayFailureStatus(
-                verdict.getDemotedOrDefault(replicas.brokerId(), Demotion.NOT_DEMOTED), fsyncMs());
+                verdict.getDemotedOrDefault(replicas.brokerId(), Demotion.NOT_DEMOTED), directories.fsyncMs());
         status = now;
         unreachablePeers = peerProbe.unreachable();
         if (now.isDemoted() && now.demotion() != before.demotion()) {
@@ -169,7 +147,7 @@ public final class HealthMonitor implements HealthExchange {
         } else if (before.isDemoted() && !now.isDemoted()) {
             LOG.info("This broker is no longer demoted.");
         }
-        if (now.fsyncMs() >= STALLED_MS && before.fsyncMs() < STALLED_MS) {
+        if (now.fsyncMs() >= LogDirHealth.STALLED_MS && before.fsyncMs() < LogDirHealth.STALLED_MS) {
             LOG.warn("An fsync has taken {} ms. Check the disks of log.dirs.", now.fsyncMs());
         }
     }

@@ -4,22 +4,29 @@ import io.odradek.broker.net.LatencyHistogram;
 import io.odradek.log.io.Disk;
 import io.odradek.log.io.DiskFile;
 import io.odradek.log.io.WrappedDisk;
+import io.odradek.log.partition.LogException;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Measures the fsync latency of a broker's files, including fsyncs that have not returned. Thread-safe: uses concurrent
+ * Measures the fsync latency of a broker's files, including fsyncs that have not returned, and notes which files a
+ * shortage keeps it from using. Thread-safe: uses concurrent
  * collections.
  */
 public final class TimedDisk extends WrappedDisk {
     private final LongSupplier nanoTime;
     private final LatencyHistogram latencies = new LatencyHistogram();
-    private final Queue<Long> inFlightSince = new ConcurrentLinkedQueue<>();
+    private final Queue<Fsync> inFlight = new ConcurrentLinkedQueue<>();
+    private final Set<Path> rejected = ConcurrentHashMap.newKeySet();
+
+    private record Fsync(Path file, long sinceNanos) {}
 
     /**
      * @param nanoTime must be thread-safe
@@ -33,32 +40,75 @@ public final class TimedDisk extends WrappedDisk {
         return latencies;
     }
 
-    /** The age of the oldest fsync in flight; 0 if there is none. */
-    long oldestInFlightMs() {
-        @Nullable Long since = inFlightSince.peek();
-        return since == null ? 0 : TimeUnit.NANOSECONDS.toMillis(nanoTime.getAsLong() - since);
+    /** The age of the oldest fsync in flight in a directory; 0 if there is none. */
+    long oldestInFlightMs(Path directory) {
+        for (Fsync fsync : inFlight) {
+            if (fsync.file.startsWith(directory)) {
+                return TimeUnit.NANOSECONDS.toMillis(nanoTime.getAsLong() - fsync.sinceNanos);
+            }
+        }
+        return 0;
+    }
+
+    /** The files that could not be opened or written since the last call. Other errors take their directory offline. */
+    Set<Path> takeRejected() {
+        Set<Path> taken = Set.copyOf(rejected);
+        rejected.removeAll(taken);
+        return taken;
+    }
+
+    private IOException noted(Path file, IOException e) {
+        if (LogException.isTransient(e)) {
+            rejected.add(file);
+        }
+        return e;
     }
 
     @Override
     public DiskFile open(Path path, Disk.Mode mode) throws IOException {
-        DiskFile file = super.open(path, mode);
-        return mode == Disk.Mode.READ ? file : new TimedFile(file);
+        try {
+            DiskFile file = super.open(path, mode);
+            return mode == Disk.Mode.READ ? file : new TimedFile(file, path);
+        } catch (IOException e) {
+            throw noted(path, e);
+        }
     }
 
     private final class TimedFile extends WrappedDisk.File {
-        TimedFile(DiskFile delegate) {
+        private final Path file;
+
+        TimedFile(DiskFile delegate, Path file) {
             super(delegate);
+            this.file = file;
+        }
+
+        @Override
+        public void write(ByteBuffer source, long position) throws IOException {
+            try {
+                super.write(source, position);
+            } catch (IOException e) {
+                throw noted(file, e);
+            }
+        }
+
+        @Override
+        public void write(ByteBuffer[] sources, long position) throws IOException {
+            try {
+                super.write(sources, position);
+            } catch (IOException e) {
+                throw noted(file, e);
+            }
         }
 
         @Override
         public void sync() throws IOException {
-            long since = nanoTime.getAsLong();
-            inFlightSince.add(since);
+            var fsync = new Fsync(file, nanoTime.getAsLong());
+            inFlight.add(fsync);
             try {
                 super.sync();
             } finally {
-                inFlightSince.remove(since);
-                latencies.add(nanoTime.getAsLong() - since);
+                inFlight.remove(fsync);
+                latencies.add(nanoTime.getAsLong() - fsync.sinceNanos);
             }
         }
     }

@@ -27,7 +27,7 @@ public record IntegrityMetrics(IntegrityStats stats) implements MultiCollector {
                 stats.rebuilt().sum());
         metrics.counter(
                 "odradek_quarantined_offsets",
-                "Offsets truncated and quarantined after an unclean election",
+                "Offsets truncated and quarantined after an unclean or unverified election",
                 stats.quarantinedOffsets().sum());
         return metrics.snapshots();
     }

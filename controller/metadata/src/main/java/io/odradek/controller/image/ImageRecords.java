@@ -133,6 +133,7 @@ public final class ImageRecords {
                         .setPartitionEpoch(partition.partitionEpoch())
                         .setLeaderRecoveryState(partition.recovering() ? 1 : 0)
                         .setUncleanLeaderEpoch(partition.uncleanLeaderEpoch())
+                        .setUnverifiedLeaderEpoch(partition.unverifiedLeaderEpoch())
                         .addAllDirectories(toProto(partition.directories())))
                 .build();
     }

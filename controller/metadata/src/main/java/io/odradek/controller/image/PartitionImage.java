@@ -10,6 +10,8 @@ import java.util.UUID;
  * @param eligibleLeaderReplicas out of the ISR but known to hold every committed record (KIP-966)
  * @param directories the log directory of each replica, in replica order (KIP-858); empty if none is assigned
  * @param uncleanLeaderEpoch the leader epoch of the last unclean election; 0 if there was none
+ * @param unverifiedLeaderEpoch that of the last leader that was elected after a crash without every replica's report,
+ *     and so may lack acknowledged records; 0 if there was none
  */
 public record PartitionImage(
         int partition,
@@ -24,7 +26,8 @@ public record PartitionImage(
         int partitionEpoch,
         boolean recovering,
         List<UUID> directories,
-        int uncleanLeaderEpoch) {
+        int uncleanLeaderEpoch,
+        int unverifiedLeaderEpoch) {
 
     public static final int NO_LEADER = -1;
 
@@ -34,7 +37,7 @@ public record PartitionImage(
     /** The directory id of a replica in an offline log directory whose id is unreadable. */
     public static final UUID LOST = new UUID(0, 1);
 
-    /** A partition that never had an unclean election. */
+    /** A partition that never had an unclean or unverified election. */
     public PartitionImage(
             int partition,
             List<Integer> replicas,
@@ -61,6 +64,7 @@ public record PartitionImage(
                 partitionEpoch,
                 recovering,
                 directories,
+                0,
                 0);
     }
 

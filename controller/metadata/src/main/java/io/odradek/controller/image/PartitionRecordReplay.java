@@ -31,7 +31,8 @@ final class PartitionRecordReplay {
                 record.getPartitionEpoch(),
                 record.getLeaderRecoveryState() != 0,
                 directories(record.getDirectoriesList()),
-                record.getUncleanLeaderEpoch());
+                record.getUncleanLeaderEpoch(),
+                record.getUnverifiedLeaderEpoch());
     }
 
     PartitionImage change(PartitionImage old, PartitionChangeRecord change) {
@@ -54,7 +55,8 @@ final class PartitionRecordReplay {
                 old.partitionEpoch() + 1,
                 change.hasLeaderRecoveryState() ? change.getLeaderRecoveryState() != 0 : old.recovering(),
                 change.hasDirectories() ? directories(change.getDirectories().getValuesList()) : old.directories(),
-                change.getLeaderRecoveryState() != 0 ? leaderEpoch : old.uncleanLeaderEpoch());
+                change.getLeaderRecoveryState() != 0 ? leaderEpoch : old.uncleanLeaderEpoch(),
+                change.getUnverifiedElection() ? leaderEpoch : old.unverifiedLeaderEpoch());
     }
 
     private List<Integer> or(boolean present, IntList changed, List<Integer> old) {

@@ -2,7 +2,6 @@ package io.odradek.controller.image;
 
 import io.odradek.log.partition.LogCondition;
 import java.util.Collections;
-import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 
@@ -14,6 +13,7 @@ import java.util.UUID;
  * @param missingOffsets how many offsets below the log end are in holes
  * @param epochEndOffsets where the last few leader epochs end in this log; empty if it has no record
  * @param leaderLacksCommitted following the leader would truncate committed records
+ * @param logStartOffset -1 if unknown
  */
 public record ReplicaReport(
         UUID topicId,
@@ -24,8 +24,8 @@ public record ReplicaReport(
         long committedOffset,
         long missingOffsets,
         Map<Integer, Long> epochEndOffsets,
-        boolean leaderLacksCommitted) {
-    private static final List<LogCondition> CONDITIONS = List.of(LogCondition.values());
+        boolean leaderLacksCommitted,
+        long logStartOffset) {
 
     /** The leader epoch of the last record, or -1. */
     public int lastEpoch() {
@@ -42,6 +42,16 @@ public record ReplicaReport(
                 || (lastEpoch() > other.lastEpoch() && committedOffset > other.logEndOffset);
     }
 
+    /** Whether both logs have the same records, provided that neither is damaged. */
+    public boolean isSameLog(ReplicaReport other) {
+        return logStartOffset >= 0
+                && logStartOffset == other.logStartOffset
+                && logEndOffset == other.logEndOffset
+                && epochEndOffsets.equals(other.epochEndOffsets)
+                // An emptied log has no epoch to show which records it had, and whose producers it remembers.
+                && (lastEpoch() >= 0 || logEndOffset == 0);
+    }
+
     /** Whether this log continues the remote log, so that it has every record that was uploaded, or starts after them. */
     public boolean reaches(RemoteLogHead head) {
         if (logEndOffset < head.endOffset()) {
@@ -55,17 +65,17 @@ public record ReplicaReport(
     }
 
     public static ReplicaReport fromProto(io.odradek.wire.control.ReplicaReport report) {
-        int code = report.getCondition();
         return new ReplicaReport(
                 Uuids.fromProto(report.getTopicId()),
                 report.getPartition(),
                 report.getLeaderEpoch(),
-                code >= 0 && code < CONDITIONS.size() ? CONDITIONS.get(code) : LogCondition.UNREADABLE,
+                LogCondition.ofCode(report.getCondition()),
                 report.getLogEndOffset(),
                 report.getCommittedOffset(),
                 report.getMissingOffsets(),
                 Map.copyOf(report.getEpochEndOffsetsMap()),
-                report.getLeaderLacksCommitted());
+                report.getLeaderLacksCommitted(),
+                report.hasLogStartOffset() ? report.getLogStartOffset() : -1);
     }
 
     public io.odradek.wire.control.ReplicaReport toProto() {
@@ -73,12 +83,13 @@ public record ReplicaReport(
                 .setTopicId(Uuids.toProto(topicId))
                 .setPartition(partition)
                 .setLeaderEpoch(leaderEpoch)
-                .setCondition(CONDITIONS.indexOf(condition))
+                .setCondition(condition.code())
                 .setLogEndOffset(logEndOffset)
                 .setCommittedOffset(committedOffset)
                 .setMissingOffsets(missingOffsets)
                 .putAllEpochEndOffsets(epochEndOffsets)
                 .setLeaderLacksCommitted(leaderLacksCommitted)
+                .setLogStartOffset(logStartOffset)
                 .build();
     }
 }

@@ -81,6 +81,7 @@ public final class InSyncHoldCommitted implements ClusterChecker {
                         && partition != null
                         && (partition.isr().contains(host.id())
                                 || (partition.eligibleLeaderReplicas().contains(host.id())
+                                        && !wasPurgedForSpace(image, host, copy)
                                         && (!host.hasLostFiles()
                                                 || copy.log().integrity().condition() == LogCondition.COMPLETE)))
                         && isInAssignedDirectory(host, copy, partition)
@@ -105,6 +106,13 @@ public final class InSyncHoldCommitted implements ClusterChecker {
         }
     }
 
+    /** A full disk keeps no replica of a deleted topic, and a restore may come before the broker has reported that. */
+    private static boolean wasPurgedForSpace(ClusterImage image, SimHost host, PartitionAccess copy) {
+        return host.hasLackedSpace()
+                && image.deletedTopics().byId().containsKey(copy.key().topicId())
+                && copy.log().integrity().condition() == LogCondition.INCOMPLETE;
+    }
+
     /** Whether the metadata refers to this copy, and not to one in a directory that was removed. */
     public static boolean isInAssignedDirectory(SimHost host, PartitionAccess copy, PartitionImage partition) {
         UUID assigned = partition.directory(host.id());
@@ -119,13 +127,14 @@ public final class InSyncHoldCommitted implements ClusterChecker {
         return copies.entrySet().stream()
                 .filter(copy -> copy.getKey().partition().equals(key))
                 .sorted(Comparator.comparingInt(copy -> copy.getKey().host()))
-                .map(copy -> "node %d: %s, epoch %d, watermark %d, end %d, isr %s"
+                .map(copy -> "node %d: %s, epoch %d, watermark %d, end %d, %s, isr %s"
                         .formatted(
                                 copy.getKey().host(),
                                 copy.getValue().replica().isLeader() ? "leads" : "follows",
                                 copy.getValue().replica().leaderEpoch(),
                                 copy.getValue().replica().highWatermark(),
                                 copy.getValue().log().logEndOffset(),
+                                copy.getValue().log().integrity().condition(),
                                 copy.getValue().replica().isr()))
                 .collect(Collectors.joining("; "));
     }

@@ -78,7 +78,10 @@ record BrokerStatusRules(ClusterFacts facts, SuggestedCommands commands) {
             case FULL_DISK ->
                 facts.after().directoriesOf(id).stream().anyMatch(LogDirView::isFull)
                         ? Optional.empty()
-                        : demoted(id, "a log directory was full", "It has free space now.");
+                        : demoted(
+                                id,
+                                "a log directory was full, or rejects writes",
+                                "It has free space now. Check its quota, and the limit on open files.");
             case UNREACHABLE ->
                 demoted(
                         id,

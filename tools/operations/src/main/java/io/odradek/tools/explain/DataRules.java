@@ -156,8 +156,10 @@ record DataRules(ClusterFacts facts, SuggestedCommands commands) {
     }
 
     private List<Finding> incidents(Predicate<TopicPartition> wanted) {
-        Set<BrokerStatus.Incident.Kind> losses =
-                EnumSet.of(BrokerStatus.Incident.Kind.LOST, BrokerStatus.Incident.Kind.QUARANTINED);
+        Set<BrokerStatus.Incident.Kind> losses = EnumSet.of(
+                BrokerStatus.Incident.Kind.LOST,
+                BrokerStatus.Incident.Kind.QUARANTINED,
+                BrokerStatus.Incident.Kind.POSSIBLY_LOST);
         return facts
                 .after()
                 .reports()
@@ -189,6 +191,13 @@ record DataRules(ClusterFacts facts, SuggestedCommands commands) {
     }
 
     private static Finding lost(List<BrokerStatus.Incident> same) {
+        if (same.getFirst().kind() == BrokerStatus.Incident.Kind.POSSIBLY_LOST) {
+            return Finding.warning(
+                    "records-lost",
+                    "A leader that was elected after a crash lacks records that may have been acknowledged, from "
+                            + describe(same),
+                    "Read them there with kafka-dump-log.sh before log.quarantine.retention.ms expires, and produce again those that the partition lacks.");
+        }
         return same.getFirst().kind() == BrokerStatus.Incident.Kind.QUARANTINED
                 ? Finding.warning(
                         "records-lost",

@@ -23,7 +23,9 @@ public final class IntegrityIncidents {
         /** A damaged log became the leader's. */
         LOST,
         /** Records were truncated after an unclean election. */
-        QUARANTINED
+        QUARANTINED,
+        /** Records that may have been acknowledged were truncated after an unverified election. */
+        POSSIBLY_LOST
     }
 
     /** @param atMs wall-clock time */

@@ -1,5 +1,6 @@
 package io.odradek.broker.replica.integrity;
 
+import io.odradek.broker.replica.rules.PartitionKey;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
@@ -8,7 +9,7 @@ import java.util.concurrent.atomic.LongAdder;
  * @param detected findings of missing or corrupt records
  * @param repaired corrupt ranges that were overwritten with another replica's bytes
  * @param rebuilt replicas that were quarantined, to be copied again
- * @param quarantinedOffsets offsets that were truncated after an unclean election
+ * @param quarantinedOffsets offsets that were truncated after an unclean or unverified election
  * @param damaged replicas that are corrupt now, or that refuse to follow their leader
  */
 public record IntegrityStats(
@@ -26,5 +27,20 @@ public record IntegrityStats(
                 new LongAdder(),
                 new LongAdder(),
                 new IntegrityIncidents());
+    }
+
+    /**
+     * Reports the offsets from {@code from} up to {@code to}, which were copied to {@code directory} before their
+     * truncation.
+     *
+     * @param unclean whether the election was unclean, rather than unverified
+     */
+    public void onQuarantined(boolean unclean, long atMs, PartitionKey key, long from, long to, String directory) {
+        quarantinedOffsets.add(to - from);
+        incidents.add(
+                unclean ? IntegrityIncidents.Kind.QUARANTINED : IntegrityIncidents.Kind.POSSIBLY_LOST,
+                atMs,
+                key,
+                "offsets %d to %d are in %s".formatted(from, to - 1, directory));
     }
 }

@@ -3,6 +3,7 @@ package io.odradek.broker.replica.partition;
 import io.odradek.broker.replica.rules.IsrEligibility;
 import io.odradek.controller.image.BrokerImage;
 import io.odradek.controller.image.ClusterImage;
+import io.odradek.controller.image.Demotions;
 import io.odradek.log.shard.Shard;
 import java.util.Set;
 import java.util.function.LongPredicate;
@@ -16,7 +17,7 @@ public final class ShardBrokerView implements IsrEligibility {
     private final Shard shard;
     private LongPredicate leaseCheck = _ -> true;
     private ClusterImage image = ClusterImage.EMPTY;
-    private Set<Integer> demoted = Set.of();
+    private Demotions demotions = Demotions.NONE;
     private Set<Integer> draining = Set.of();
 
     public ShardBrokerView(Shard shard) {
@@ -61,13 +62,13 @@ public final class ShardBrokerView implements IsrEligibility {
         return before.stream().anyMatch(id -> mayJoin(id, -1));
     }
 
-    public void setDemoted(Set<Integer> brokers) {
-        demoted = brokers;
+    public void setDemotions(Demotions next) {
+        demotions = next;
     }
 
     @Override
-    public boolean isDemoted(int id) {
-        return demoted.contains(id);
+    public Demotions demotions() {
+        return demotions;
     }
 
     /** Whether the broker is serving and in the given rack, so that a consumer there could fetch from it. */

@@ -1,6 +1,5 @@
 package io.odradek.broker.replica.partition;
 
-import io.odradek.broker.replica.integrity.IntegrityIncidents;
 import io.odradek.broker.replica.integrity.IntegrityStats;
 import io.odradek.broker.replica.rules.EpochEnd;
 import io.odradek.broker.replica.rules.PartitionReplica;
@@ -20,7 +19,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * A follower's defence against a leader that lacks committed records: it truncates them only after an unclean election,
- * and quarantines them first. Confined to its event loop.
+ * and quarantines them first. It also quarantines what it truncates after an unverified election, which may have been
+ * committed. Confined to its event loop.
  */
 public final class TruncationGuard {
     private static final Logger LOG = LoggerFactory.getLogger(TruncationGuard.class);
@@ -45,8 +45,12 @@ public final class TruncationGuard {
 
     TruncationDecision decide(PartitionAccess partition, EpochEnd leaderEnd, long target) {
         PartitionReplica replica = partition.replica();
-        if (!replica.predatesUncleanElection()) {
-            return replica.leaderLacksCommitted(leaderEnd) ? TruncationDecision.REFUSE : TruncationDecision.TRUNCATE;
+        boolean unclean = replica.predatesUncleanElection();
+        if (!unclean && replica.leaderLacksCommitted(leaderEnd)) {
+            return TruncationDecision.REFUSE;
+        }
+        if (!unclean && !replica.predatesUnverifiedElection()) {
+            return TruncationDecision.TRUNCATE;
         }
         // Quarantine everything that is truncated: a follower's high watermark lags behind what was acknowledged.
         long from = Math.max(target, partition.log().logStartOffset());
@@ -94,19 +98,18 @@ public final class TruncationGuard {
                 }
                 done = true;
                 if (directory != null) {
-                    stats.quarantinedOffsets().add(to - from);
-                    stats.incidents()
-                            .add(
-                                    IntegrityIncidents.Kind.QUARANTINED,
-                                    context.wallClockMs(),
-                                    partition.key(),
-                                    "offsets %d to %d are in %s".formatted(from, to - 1, directory));
+                    boolean unclean = partition.replica().predatesUncleanElection();
+                    stats.onQuarantined(
+                            unclean, context.wallClockMs(), partition.key(), from, to, directory.toString());
                     LOG.warn(
-                            "Quarantined offsets {} to {} of {} in {}: an unclean election chose a leader without them",
+                            "Quarantined offsets {} to {} of {} in {}: {}",
                             from,
                             to - 1,
                             partition.name(),
-                            directory);
+                            directory,
+                            unclean
+                                    ? "an unclean election chose a leader without them"
+                                    : "possible data loss, because a leader without them was elected while this replica was down");
                 }
             } catch (PageCacheMissException miss) {
                 context.disk().prefetch(miss, () -> next(offset));

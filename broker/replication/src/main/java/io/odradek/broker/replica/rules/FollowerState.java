@@ -148,8 +148,8 @@ final class FollowerState {
         markAt = now;
     }
 
-    boolean isLagging(long leaderEnd, ReplicationPolicy rules, long now) {
-        return durableOffset(rules.durability()) < leaderEnd && now - caughtUpAt > rules.lagMaxNanos();
+    boolean isLagging(long leaderEnd, Durability durability, long lagMaxNanos, long now) {
+        return durableOffset(durability) < leaderEnd && now - caughtUpAt > lagMaxNanos;
     }
 
     boolean joining() {

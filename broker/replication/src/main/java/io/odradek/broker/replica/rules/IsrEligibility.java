@@ -1,5 +1,7 @@
 package io.odradek.broker.replica.rules;
 
+import io.odradek.controller.image.Demotions;
+
 /** Which brokers may join an ISR, according to the latest metadata. */
 @FunctionalInterface
 public interface IsrEligibility {
@@ -18,8 +20,7 @@ public interface IsrEligibility {
         return true;
     }
 
-    /** Whether the broker has a gray failure, and so joins only an ISR that is too small without it. */
-    default boolean isDemoted(int brokerId) {
-        return false;
+    default Demotions demotions() {
+        return Demotions.NONE;
     }
 }

@@ -18,12 +18,15 @@ import org.jspecify.annotations.Nullable;
 final class LeaderReplica {
     /** A rejection means that the controller's metadata or ours is stale, so an immediate retry would fail too. */
     private static final long REJECTION_BACKOFF_NANOS = 200_000_000;
+    /** A demoted broker's faulty log directory may hold up the I/O of its healthy ones. */
+    private static final long DEMOTED_LAG_MAX_NANOS = 500_000_000;
 
     private final ReplicationPolicy rules;
     private final int leaderEpoch;
     private final long epochStart;
     private final IsrEligibility isrEligibility;
 
+    private PartitionImage partition;
     private List<FollowerState> followers = List.of();
     private int isrSize;
     private int partitionEpoch;
@@ -54,6 +57,7 @@ final class LeaderReplica {
         this.rules = rules;
         this.isrEligibility = isrEligibility;
         this.leaderEpoch = image.leaderEpoch();
+        this.partition = image;
         this.epochStart = logEnd;
         this.highWatermark = highWatermark;
         updateFollowers(image, minIsr, now);
@@ -114,6 +118,7 @@ final class LeaderReplica {
                 "the partition image must have this leader's epoch",
                 image.leaderEpoch(),
                 leaderEpoch);
+        partition = image;
         if (image.partitionEpoch() > partitionEpoch) {
             pending = null;
             updateFollowers(image, newMinIsr, now);
@@ -337,9 +342,17 @@ final class LeaderReplica {
 
     private boolean mayJoin(FollowerState followerState, long now) {
         return followerState.logEnd() != FollowerState.UNKNOWN
-                && !followerState.isLagging(logEnd, rules, now)
-                && !(hasMinIsr() && isrEligibility.isDemoted(followerState.id()))
+                && !isLagging(followerState, hasMinIsr(), now)
+                && !(hasMinIsr() && isrEligibility.demotions().ofReplica(partition, followerState.id()))
                 && isrEligibility.mayJoin(followerState.id(), followerState.brokerEpoch());
+    }
+
+    /** @param dispensable whether the ISR is large enough without this follower */
+    private boolean isLagging(FollowerState followerState, boolean dispensable, long now) {
+        long lagMaxNanos = dispensable && isrEligibility.demotions().ofBroker(followerState.id())
+                ? Math.min(DEMOTED_LAG_MAX_NANOS, rules.lagMaxNanos())
+                : rules.lagMaxNanos();
+        return followerState.isLagging(logEnd, rules.durability(), lagMaxNanos, now);
     }
 
     private boolean reaches(long offset) {
@@ -350,11 +363,13 @@ final class LeaderReplica {
         List<IsrProposal.Member> members = new ArrayList<>(followers.size() + 1);
         members.add(new IsrProposal.Member(rules.brokerId(), -1));
         boolean changes = false;
+        int remaining = isrSize;
         for (FollowerState followerState : followers) {
             boolean inNewIsr = followerState.inIsr()
-                    ? !followerState.isLagging(logEnd, rules, now)
+                    ? !isLagging(followerState, remaining > minIsr, now)
                     : mayJoin(followerState, now) && reaches(followerState.durableOffset(rules.durability()));
             changes |= inNewIsr != followerState.inIsr();
+            remaining -= followerState.inIsr() && !inNewIsr ? 1 : 0;
             if (inNewIsr) {
                 members.add(new IsrProposal.Member(followerState.id(), followerState.brokerEpoch()));
             }

@@ -26,6 +26,7 @@ public final class PartitionReplica {
     private long cleanedByAll;
     private boolean inSync;
     private int uncleanLeaderEpoch;
+    private int unverifiedLeaderEpoch;
     private int withheldEpoch = NO_EPOCH;
     private @Nullable BucketCheck bucketCheck;
     private @Nullable LeaderReplica leaderState;
@@ -92,6 +93,7 @@ public final class PartitionReplica {
         partitionEpoch = image.partitionEpoch();
         leader = leaderEpoch == withheldEpoch ? PartitionImage.NO_LEADER : image.leader();
         uncleanLeaderEpoch = uncleanLeaderEpoch(image);
+        unverifiedLeaderEpoch = image.unverifiedLeaderEpoch();
         leaderState = null;
         if (leader == rules.brokerId()) {
             leaderState = new LeaderReplica(rules, eligibility, image, minIsr, highWatermark, log, now);
@@ -417,6 +419,11 @@ public final class PartitionReplica {
     /** The same, for an image that has not been applied yet. */
     public static boolean predatesUncleanElection(PartitionImage image, ReplicaLog log) {
         return uncleanLeaderEpoch(image) > Math.max(0, log.latestEpoch());
+    }
+
+    /** Whether a leader was elected without every replica's report after this log's last record was written. */
+    public boolean predatesUnverifiedElection() {
+        return unverifiedLeaderEpoch > Math.max(0, log.latestEpoch());
     }
 
     /**

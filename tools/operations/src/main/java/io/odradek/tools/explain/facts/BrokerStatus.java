@@ -48,6 +48,7 @@ public record BrokerStatus(
             REBUILT,
             LOST,
             QUARANTINED,
+            POSSIBLY_LOST,
             UNRECOGNIZED
         }
     }

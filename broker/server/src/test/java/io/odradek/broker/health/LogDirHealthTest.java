@@ -1,0 +1,77 @@
+package io.odradek.broker.health;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.odradek.broker.config.ConfiguredLogDirs.State;
+import io.odradek.broker.support.ManualShard;
+import io.odradek.log.io.Disk;
+import io.odradek.log.io.DiskFile;
+import io.odradek.log.io.SimDisk;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.UUID;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+final class LogDirHealthTest {
+    private static final State FIRST = new State(Path.of("/a"), new UUID(1, 1), true);
+    private static final State SECOND = new State(Path.of("/b"), new UUID(1, 2), true);
+
+    private final ManualShard control = new ManualShard();
+    private final SimDisk files = new SimDisk(new SplittableRandom(1));
+    private final TimedDisk disk = new TimedDisk(files, control::nanoTime);
+    private long delayOfSecondMs;
+    private int probes;
+    private final LogDirHealth health = new LogDirHealth(
+            disk,
+            new DiskProbe(files, control, task -> control.schedule(task, probes++ % 2 * delayOfSecondMs * 1_000_000)),
+            500);
+
+    @BeforeEach
+    void createDirectories() throws IOException {
+        files.createDirectories(FIRST.path());
+        files.createDirectories(SECOND.path());
+        rounds(1);
+    }
+
+    private void rounds(int count) {
+        for (int i = 0; i < count; i++) {
+            health.nextRound(List.of(FIRST, SECOND));
+            control.advanceMs(1_000);
+        }
+    }
+
+    @Test
+    void aSlowDirectoryDoesNotCountAgainstTheOther() {
+        assertEquals(List.of(), health.healthyDirectories());
+        delayOfSecondMs = 700;
+        rounds(2);
+        assertEquals(700, health.fsyncMs());
+        assertEquals(List.of(FIRST.id()), health.healthyDirectories());
+
+        delayOfSecondMs = 0;
+        rounds(45);
+        assertEquals(List.of(FIRST.id()), health.healthyDirectories());
+    }
+
+    @Test
+    void aDirectoryOverItsQuotaRejectsWritesUntilAFileCanGrow() throws IOException {
+        files.quota(files.usedBytes());
+        try (DiskFile segment = disk.open(SECOND.path().resolve("0.log"), Disk.Mode.CREATE)) {
+            assertThrows(IOException.class, () -> segment.write(ByteBuffer.allocate(100), 0));
+        }
+        rounds(10);
+        assertTrue(health.rejectsWrites());
+        assertEquals(List.of(FIRST.id()), health.healthyDirectories());
+
+        files.quota(Long.MAX_VALUE);
+        rounds(1);
+        assertFalse(health.rejectsWrites());
+    }
+}
