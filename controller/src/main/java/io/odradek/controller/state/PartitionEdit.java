@@ -301,7 +301,7 @@ final class PartitionEdit {
         if (leader != NO_LEADER) {
             unclean = eligible.isEmpty();
             unverified = logs.isUnverified(leader);
-            return unclean ? List.of(leader) : logs.inSyncWith(leader);
+            return unclean || recovering ? List.of(leader) : logs.inSyncWith(leader);
         }
         leader = logs.bestRemainingLeader();
         if (leader == NO_LEADER && (election == Election.UNCLEAN || (uncleanAllowed && !awaitsReports(logs)))) {
