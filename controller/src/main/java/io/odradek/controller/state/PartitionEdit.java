@@ -464,7 +464,9 @@ final class PartitionEdit {
         if (unclean || recovering != old.recovering()) {
             change.setLeaderRecoveryState(recovering ? 1 : 0);
         }
-        change.setUnverifiedElection(unverified);
+        if (unverified) {
+            change.setUnverifiedElection(true);
+        }
         List<UUID> directories = directories();
         if (!directories.equals(old.directories())) {
             change.setDirectories(MetadataRecords.ids(directories));

@@ -118,24 +118,25 @@ public final class ImageRecords {
     }
 
     public static MetadataRecord partition(UUID topicId, PartitionImage partition) {
-        return MetadataRecord.newBuilder()
-                .setPartition(PartitionRecord.newBuilder()
-                        .setTopicId(toProto(topicId))
-                        .setPartition(partition.partition())
-                        .addAllReplicas(partition.replicas())
-                        .addAllIsr(partition.isr())
-                        .addAllEligibleLeaderReplicas(partition.eligibleLeaderReplicas())
-                        .addAllLastKnownElr(partition.lastKnownElr())
-                        .addAllAddingReplicas(partition.addingReplicas())
-                        .addAllRemovingReplicas(partition.removingReplicas())
-                        .setLeader(partition.leader())
-                        .setLeaderEpoch(partition.leaderEpoch())
-                        .setPartitionEpoch(partition.partitionEpoch())
-                        .setLeaderRecoveryState(partition.recovering() ? 1 : 0)
-                        .setUncleanLeaderEpoch(partition.uncleanLeaderEpoch())
-                        .setUnverifiedLeaderEpoch(partition.unverifiedLeaderEpoch())
-                        .addAllDirectories(toProto(partition.directories())))
-                .build();
+        PartitionRecord.Builder record = PartitionRecord.newBuilder()
+                .setTopicId(toProto(topicId))
+                .setPartition(partition.partition())
+                .addAllReplicas(partition.replicas())
+                .addAllIsr(partition.isr())
+                .addAllEligibleLeaderReplicas(partition.eligibleLeaderReplicas())
+                .addAllLastKnownElr(partition.lastKnownElr())
+                .addAllAddingReplicas(partition.addingReplicas())
+                .addAllRemovingReplicas(partition.removingReplicas())
+                .setLeader(partition.leader())
+                .setLeaderEpoch(partition.leaderEpoch())
+                .setPartitionEpoch(partition.partitionEpoch())
+                .setLeaderRecoveryState(partition.recovering() ? 1 : 0)
+                .setUncleanLeaderEpoch(partition.uncleanLeaderEpoch())
+                .addAllDirectories(toProto(partition.directories()));
+        if (partition.unverifiedLeaderEpoch() > 0) {
+            record.setUnverifiedLeaderEpoch(partition.unverifiedLeaderEpoch());
+        }
+        return MetadataRecord.newBuilder().setPartition(record).build();
     }
 
     public static MetadataRecord config(ConfigResource resource, String key, String value) {
