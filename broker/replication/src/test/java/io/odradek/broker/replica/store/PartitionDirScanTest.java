@@ -128,11 +128,12 @@ final class PartitionDirScanTest {
                 return super.list(path);
             }
         };
+        List<Path> entries = disk.list(directory);
         new FormatMigration(disk, directory).finish();
         var upToDate = new FormatMigration(disk, directory);
         operations.set(0);
         var tasks = new AtomicInteger();
-        PartitionDirScan scan = PartitionDirScan.of(disk, directory, new NioDisk().list(directory), upToDate, task -> {
+        PartitionDirScan scan = PartitionDirScan.of(disk, directory, entries, upToDate, task -> {
             tasks.incrementAndGet();
             Thread.ofPlatform().start(task);
         });
