@@ -83,6 +83,9 @@ final class CleaningCrashTest {
                     try {
                         log.open(seed % 3 != 0);
                     } catch (SimulatedCrash again) {
+                        assertTrue(disk.isDown());
+                    }
+                    if (disk.isDown()) { // A crash in the last operation may come too late to interrupt it.
                         disk.crash();
                     }
                     disk.crashAtOperation(-1);
