@@ -10,7 +10,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Chooses the leader of a partition with an empty ISR from its replicas' reports (KIP-966's recovery by longest log).
@@ -37,6 +39,47 @@ record LogComparison(
     /** How long it waits for a running broker that is still opening its logs, if an eligible replica could lead. */
     static final long RECOVERY_WAIT_MS = 60_000;
 
+    /**
+     * What is known about the replicas apart from their reports.
+     *
+     * @param active the replicas that could lead now, in their order of preference
+     * @param sendsReports false for a broker of a release without reports
+     */
+    record Brokers(List<Integer> active, List<Integer> adding, IntPredicate sendsReports, IntPredicate isOpeningLogs) {
+        int first(IntPredicate among) {
+            return active.stream().filter(among::test).findFirst().orElse(NO_LEADER);
+        }
+    }
+
+    /**
+     * @param isr any of them may lead; empty if none can be elected
+     * @param clean whether they have every record that a candidate had
+     * @param unverified a replica that has not reported may have acknowledged records that they lack
+     */
+    record Outcome(List<Integer> isr, boolean clean, boolean unverified) {}
+
+    /**
+     * The election.
+     *
+     * @param alone whether the leader must start as the only member of the ISR
+     */
+    Outcome elect(Brokers brokers, boolean uncleanAllowed, boolean alone, @Nullable RemoteLogHead head) {
+        int leader = brokers.first(id -> candidates.contains(id) && !brokers.sendsReports.test(id));
+        if (leader != NO_LEADER) {
+            return new Outcome(List.of(leader), true, false);
+        }
+        leader = cleanLeader();
+        if (leader != NO_LEADER) {
+            boolean unverified = report(leader).condition() != LogCondition.COMPLETE && !allReported();
+            return new Outcome(alone ? List.of(leader) : inSyncWith(leader), true, unverified);
+        }
+        leader = bestRemainingLeader();
+        if (leader == NO_LEADER && uncleanAllowed && !awaitsReports(brokers)) {
+            leader = uncleanLeader(brokers, head);
+        }
+        return new Outcome(leader == NO_LEADER ? List.of() : List.of(leader), false, false);
+    }
+
     /** A replica that has every committed record, as far as the reports can show; or {@code NO_LEADER}. */
     int cleanLeader() {
         int complete = best(id -> candidates.contains(id) && report(id).condition() == LogCondition.COMPLETE);
@@ -60,14 +103,10 @@ record LogComparison(
                 .toList();
     }
 
-    /** Whether a replica that has not reported may have acknowledged records that {@code leader} lacks. */
-    boolean isUnverified(int leader) {
-        return report(leader).condition() != LogCondition.COMPLETE && !allReported();
-    }
-
-    /** Whether {@link #cleanLeader} may find a leader once the wait is over. */
-    boolean isWaiting() {
-        return !waited && !allReported() && best(this::mayBeIntact) != NO_LEADER;
+    private boolean awaitsReports(Brokers brokers) {
+        return !waited
+                && ((!allReported() && best(this::mayBeIntact) != NO_LEADER)
+                        || brokers.first(id -> brokers.sendsReports.test(id) && !reports.containsKey(id)) != NO_LEADER);
     }
 
     /**
@@ -98,15 +137,21 @@ record LogComparison(
                 : NO_LEADER;
     }
 
-    /** For an unclean election: the longest log that can be read; or {@code NO_LEADER}. */
-    int longestReadable() {
-        return best(id -> report(id).condition() != LogCondition.UNREADABLE);
-    }
-
-    /** Like {@link #longestReadable}, among the logs that continue the remote log; any other would have to be emptied. */
-    int longestReaching(RemoteLogHead head) {
-        return best(id ->
-                report(id).condition() != LogCondition.UNREADABLE && report(id).reaches(head));
+    /** A replica whose log may not be open yet counts as down: it could not serve, and may turn out to be damaged. */
+    private int uncleanLeader(Brokers brokers, @Nullable RemoteLogHead head) {
+        IntPredicate opened = id -> reports.containsKey(id) || !brokers.isOpeningLogs.test(id);
+        IntPredicate readable = id -> report(id).condition() != LogCondition.UNREADABLE;
+        return IntStream.of(
+                        brokers.first(opened.and(id -> candidates.contains(id) && !reports.containsKey(id))),
+                        // A log that does not continue the remote log would have to be emptied.
+                        best(readable.and(id -> head != null && report(id).reaches(head))),
+                        best(readable),
+                        // A replica that is still being added has the least data.
+                        brokers.first(opened.and(id -> !brokers.adding.contains(id))),
+                        brokers.first(opened))
+                .filter(id -> id != NO_LEADER)
+                .findFirst()
+                .orElse(NO_LEADER);
     }
 
     private boolean allReported() {

@@ -5,7 +5,6 @@ import static io.odradek.controller.image.Uuids.toProto;
 
 import io.odradek.controller.image.BrokerImage;
 import io.odradek.controller.image.PartitionImage;
-import io.odradek.controller.image.RemoteLogHead;
 import io.odradek.controller.image.ReplicaReport;
 import io.odradek.controller.record.MetadataRecords;
 import io.odradek.wire.control.metadata.MetadataRecord;
@@ -290,25 +289,19 @@ final class PartitionEdit {
     private List<Integer> electWithoutIsr() {
         List<Integer> eligible = eligible(List.of());
         List<Integer> candidates = eligible.isEmpty() ? lastKnown(NO_LEADER) : eligible;
-        LogComparison logs = compareLogs(candidates, !eligible.isEmpty());
-        int leader =
-                firstActive(candidates.stream().filter(id -> !sendsReports(id)).toList());
-        if (leader != NO_LEADER) {
-            unclean = eligible.isEmpty();
-            return List.of(leader);
-        }
-        leader = logs.cleanLeader();
-        if (leader != NO_LEADER) {
-            unclean = eligible.isEmpty();
-            unverified = logs.isUnverified(leader);
-            return unclean || recovering ? List.of(leader) : logs.inSyncWith(leader);
-        }
-        leader = logs.bestRemainingLeader();
-        if (leader == NO_LEADER && (election == Election.UNCLEAN || (uncleanAllowed && !awaitsReports(logs)))) {
-            leader = uncleanLeader(logs);
-        }
-        unclean = leader != NO_LEADER;
-        return unclean ? List.of(leader) : List.of();
+        var brokers = new LogComparison.Brokers(
+                replicas.stream().filter(this::active).toList(), adding, this::sendsReports, this::isOpeningLogs);
+        LogComparison.Outcome outcome = compareLogs(candidates, !eligible.isEmpty())
+                .elect(
+                        brokers,
+                        uncleanAllowed || election == Election.UNCLEAN,
+                        eligible.isEmpty() || recovering,
+                        context.image().tiering().head(topicId, old.partition()));
+        List<Integer> elected =
+                election == Election.UNCLEAN && brokers.active().isEmpty() ? electEmptyReplica() : outcome.isr();
+        unclean = !elected.isEmpty() && (eligible.isEmpty() || !outcome.clean());
+        unverified = outcome.unverified();
+        return elected;
     }
 
     private LogComparison compareLogs(List<Integer> candidates, boolean anyEligible) {
@@ -371,52 +364,16 @@ final class PartitionEdit {
         return context.sessions().reported().sendsReports(brokerId);
     }
 
-    private boolean awaitsReports(LogComparison logs) {
-        return logs.isWaiting()
-                || (!logs.waited()
-                        && replicas.stream()
-                                .anyMatch(id -> active(id)
-                                        && sendsReports(id)
-                                        && !logs.reports().containsKey(id)));
-    }
-
-    /** A replica whose log may not be open yet counts as down: it could not serve, and may turn out to be damaged. */
-    private int uncleanLeader(LogComparison logs) {
-        List<Integer> opened = replicas.stream()
-                .filter(id -> logs.reports().containsKey(id) || !isOpeningLogs(id))
-                .toList();
-        int best = firstActive(logs.candidates().stream()
-                .filter(id -> opened.contains(id) && !logs.reports().containsKey(id))
-                .toList());
-        @Nullable RemoteLogHead head = context.image().tiering().head(topicId, old.partition());
-        if (best == NO_LEADER && head != null) {
-            best = logs.longestReaching(head);
-        }
-        if (best == NO_LEADER) {
-            best = logs.longestReadable();
-        }
-        if (best != NO_LEADER) {
-            return best;
-        }
-        // A replica that is still being added has the least data.
-        int leader =
-                firstActive(opened.stream().filter(id -> !adding.contains(id)).toList());
-        if (leader == NO_LEADER) {
-            leader = firstActive(opened);
-        }
-        return election == Election.UNCLEAN && firstActive(replicas) == NO_LEADER ? electEmptyReplica() : leader;
-    }
-
     /** No replica's directory is available: elects a running broker with a new, empty replica. */
-    private int electEmptyReplica() {
+    private List<Integer> electEmptyReplica() {
         for (int replica : replicas) {
             UUID directory = emptyDirectory.apply(replica);
             if (activeReplicas.isActive(replica, directory)) {
                 assign(replica, directory);
-                return replica;
+                return List.of(replica);
             }
         }
-        return NO_LEADER;
+        return List.of();
     }
 
     private List<Integer> lastKnown(int leader) {

@@ -8,6 +8,7 @@ import io.odradek.raft.sim.Weights;
 import io.odradek.sim.node.SimEnvironment;
 import io.odradek.sim.node.SimHost;
 import io.odradek.sim.tier.StoreFaults;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -22,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class FaultInjector {
     private static final long MS = 1_000_000;
-    private static final List<Errno> SHORTAGES = List.of(Errno.EMFILE, Errno.ENOSPC, Errno.EDQUOT);
+    private static final List<Errno> PASSING_ERRORS = List.of(Errno.EMFILE, Errno.ENOSPC, Errno.EDQUOT, Errno.EACCES);
     private static final int FREE_BYTES_MAX = 100_000;
 
     private final SimEnvironment world;
@@ -32,6 +33,7 @@ final class FaultInjector {
     private final SplittableRandom faultRandom;
     private final Set<Integer> skipped;
     private SplittableRandom random;
+    private final List<SimHost> denied = new ArrayList<>();
     private int faultCount;
     private final Map<String, Integer> injected = new TreeMap<>();
     private boolean stopped;
@@ -129,6 +131,7 @@ final class FaultInjector {
             host.disk().capacity(Long.MAX_VALUE);
             host.ioNanosMax(host.plannedIoNanosMax());
         }
+        List.copyOf(denied).forEach(this::restorePermission);
         hosts.stream().filter(host -> !host.isUp()).forEach(SimHost::start);
         restartCrashedHosts();
         if (diskFaults != null) {
@@ -206,20 +209,31 @@ final class FaultInjector {
             case 12, 13 -> moveDisk(kind == 13);
             case 14 -> count(Objects.requireNonNull(faultyDisk).inject(random));
             case 15 -> count(Objects.requireNonNull(storeFaults).inject(victim.id(), random));
-            case 16 -> causeShortage(victim);
+            case 16 -> causePassingError(victim);
             default -> {}
         }
         restartLater();
     }
 
-    private void causeShortage(SimHost victim) {
-        Errno error = SHORTAGES.get(random.nextInt(SHORTAGES.size()));
-        count("passing shortage");
-        if (error != Errno.EMFILE) {
+    private void causePassingError(SimHost victim) {
+        Errno error = PASSING_ERRORS.get(random.nextInt(PASSING_ERRORS.size()));
+        count(error == Errno.EACCES ? "missing permission" : "passing shortage");
+        if (error == Errno.EACCES) {
+            denied.add(victim);
+            scheduler().after(random.nextLong(5000) * MS, () -> restorePermission(victim));
+        } else if (error != Errno.EMFILE) {
             victim.lackedSpace();
         }
         world.note("the broker of %d meets %s".formatted(victim.id(), error));
         victim.brokerDisk().fail(error, random.nextInt(50), random.nextBoolean() ? 1 : random.nextInt(100));
+    }
+
+    /** A log that could not be opened for a missing permission stays offline until a restart. */
+    private void restorePermission(SimHost host) {
+        if (denied.remove(host)) {
+            host.kill();
+            host.start();
+        }
     }
 
     private long upcomingOperation(SimHost victim) {

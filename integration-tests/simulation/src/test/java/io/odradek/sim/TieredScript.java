@@ -124,8 +124,7 @@ final class TieredScript {
                         .map(config -> new CreatableTopicConfig(config.getKey(), config.getValue()))
                         .toList());
         var request = new CreateTopicsRequest(List.of(topic.build()), TIMEOUT_MS, false);
-        var response = call(anyBroker(), request, 7, CreateTopicsResponse.class);
-        assertEquals(0, response.topics().getFirst().errorCode(), response.toString());
+        create(request);
         run(100);
         return IntStream.range(0, assignment.size())
                 .mapToObj(index -> partition(name, index))
@@ -153,9 +152,17 @@ final class TieredScript {
                 .replicationFactor((short) -1)
                 .configs(List.of(new CreatableTopicConfig(UndeleteProtocol.RESTORE_FROM, address.toString())));
         var request = new CreateTopicsRequest(List.of(topic.build()), TIMEOUT_MS, false);
-        var response = call(anyBroker(), request, 7, CreateTopicsResponse.class);
-        assertEquals(0, response.topics().getFirst().errorCode(), response::toString);
+        create(request);
         return partition(name, 0);
+    }
+
+    private void create(CreateTopicsRequest request) {
+        retry(
+                this::anyBroker,
+                request,
+                7,
+                CreateTopicsResponse.class,
+                response -> response.topics().getFirst().errorCode());
     }
 
     /** Sets dynamic configs for all brokers. */

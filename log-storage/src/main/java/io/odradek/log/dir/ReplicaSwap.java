@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
  * {@code topic-partition.ID-future}. Once it durably holds the whole log, three renames follow, each fsynced before the
  * next: the copy becomes {@code topic-partition.ID-moved}, which is the commit point; the old log becomes
  * {@code topic-partition.ID-delete}; and the copy takes the original name. After a crash in between, {@link #recover}
- * completes the move at the next startup. Stateless; every method blocks.
+ * completes the move at the next startup. A step that fails can be repeated. Stateless; every method blocks.
  */
 public final class ReplicaSwap {
     /** The suffix of a copy that is being built. */
@@ -44,26 +44,29 @@ public final class ReplicaSwap {
     /** Step 1: makes the complete, durable copy the authoritative log. */
     public static void promote(Disk disk, Path to, String replica, UUID id) throws IOException {
         Path copy = future(to, replica, id);
-        if (!named(replica, id, MOVED).startsWith(replica)) {
+        if (!named(replica, id, MOVED).startsWith(replica) && disk.exists(copy)) {
             SmallFile.replace(disk, copy.resolve(FULL_NAME_FILE), replica);
         }
-        disk.rename(copy, to.resolve(named(replica, id, MOVED)));
-        disk.syncDirectory(to);
+        rename(disk, to, named(replica, id, FUTURE), named(replica, id, MOVED));
     }
 
     /** Step 2: marks the old log for deletion, and returns its new path. */
     public static Path retire(Disk disk, Path from, String replica, UUID id) throws IOException {
-        Path deletedPath = from.resolve(named(replica, id, DELETED));
-        disk.rename(from.resolve(replica), deletedPath);
-        disk.syncDirectory(from);
-        return deletedPath;
+        return rename(disk, from, replica, named(replica, id, DELETED));
+    }
+
+    private static Path rename(Disk disk, Path directory, String from, String to) throws IOException {
+        Path target = directory.resolve(to);
+        if (disk.exists(directory.resolve(from)) || !disk.exists(target)) {
+            disk.rename(directory.resolve(from), target);
+        }
+        disk.syncDirectory(directory);
+        return target;
     }
 
     /** Step 3: gives the copy the log's name. */
     public static void settle(Disk disk, Path to, String replica, UUID id) throws IOException {
-        disk.rename(to.resolve(named(replica, id, MOVED)), to.resolve(replica));
-        disk.syncDirectory(to);
-        disk.delete(to.resolve(replica).resolve(FULL_NAME_FILE));
+        disk.delete(rename(disk, to, named(replica, id, MOVED), replica).resolve(FULL_NAME_FILE));
     }
 
     /**

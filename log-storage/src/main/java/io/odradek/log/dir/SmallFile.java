@@ -2,6 +2,7 @@ package io.odradek.log.dir;
 
 import io.odradek.log.io.Disk;
 import io.odradek.log.io.DiskFile;
+import io.odradek.log.io.WholeFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
@@ -35,24 +36,8 @@ final class SmallFile {
         }
     }
 
-    /**
-     * Atomically replaces {@code path} with a file that contains {@code text}. A crash leaves either the old or the new
-     * file; on return the new one is durable.
-     */
+    /** See {@link WholeFile#replace}. */
     static void replace(Disk disk, Path path, String text) throws IOException {
-        Path directory = parent(path);
-        Path next = path.resolveSibling(path.getFileName() + ".tmp");
-        disk.delete(next);
-        try (DiskFile file = disk.open(next, Disk.Mode.CREATE)) {
-            file.write(ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8)), 0);
-            file.sync();
-        }
-        disk.rename(next, path);
-        disk.syncDirectory(directory);
-    }
-
-    private static Path parent(Path path) {
-        Path parent = path.getParent();
-        return parent == null ? Path.of("") : parent;
+        WholeFile.replace(disk, path, StandardCharsets.UTF_8.encode(text));
     }
 }

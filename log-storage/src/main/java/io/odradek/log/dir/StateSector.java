@@ -2,11 +2,11 @@ package io.odradek.log.dir;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import io.odradek.log.io.BlockedPathException;
 import io.odradek.log.io.Disk;
-import io.odradek.log.io.DiskFile;
+import io.odradek.log.io.WholeFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -36,17 +36,14 @@ public final class StateSector {
 
     /** Empty if the file is missing or corrupt. */
     public static Optional<Map<String, Long>> read(Disk disk, Path path) throws IOException {
-        ByteBuffer bytes = ByteBuffer.allocate(BYTES);
-        try (DiskFile file = disk.open(path, Disk.Mode.READ)) {
-            while (bytes.hasRemaining() && file.read(bytes, bytes.position()) >= 0) {
-                // Reads until the buffer is full or the file ends.
-            }
+        try {
+            ByteBuffer bytes = WholeFile.read(disk, path, BYTES).orElse(ByteBuffer.allocate(0));
             Map<String, Long> entries = new LinkedHashMap<>();
-            LINE.matcher(US_ASCII.decode(bytes.flip().duplicate()))
+            LINE.matcher(US_ASCII.decode(bytes.duplicate()))
                     .results()
                     .forEach(line -> entries.put(line.group(1), Long.parseLong(line.group(2))));
             return encode(entries).equals(bytes) ? Optional.of(entries) : Optional.empty();
-        } catch (NoSuchFileException | NumberFormatException _) {
+        } catch (BlockedPathException | NumberFormatException _) {
             return Optional.empty();
         }
     }

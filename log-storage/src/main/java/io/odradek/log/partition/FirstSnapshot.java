@@ -29,7 +29,7 @@ record FirstSnapshot(Disk disk, Path directory, StoredLogStart start, int genera
      */
     void secure(List<Long> deleted, long base) throws IOException {
         try {
-            var _ = OptionalWrites.tryWrite(() -> {
+            OptionalWrites.unlessFull(() -> {
                 if (ProducerSnapshotFiles.load(disk, directory, base, new ProducerStateTable())) {
                     try (DiskFile file = disk.open(ProducerSnapshotFiles.path(directory, base), Disk.Mode.READ)) {
                         file.sync();

@@ -30,7 +30,7 @@ import java.util.regex.Pattern;
 /**
  * Converts log directories between data format 4, where each log has a {@link ReplicaState}, and the formats of releases
  * 1 to 3, which keep its facts in the names of empty marker files. Every step can be repeated after a crash. All methods
- * block; an instance is immutable.
+ * block and are thread-safe.
  */
 public final class FormatMigration {
     /** Exists in a log directory once all its logs have a state file. */
@@ -57,6 +57,9 @@ public final class FormatMigration {
     private final boolean usedByRelease3;
     private final boolean usedByRelease1Or2;
 
+    /** Some log has no state file yet, and gets it when it is opened. */
+    private volatile boolean incomplete;
+
     /** Starts the upgrade of a log directory: {@link #convert} each log, then {@link #finish}, and only then open any. */
     public FormatMigration(Disk disk, Path directory) throws IOException {
         this.disk = disk;
@@ -79,6 +82,11 @@ public final class FormatMigration {
         return disk.exists(file);
     }
 
+    /** Whether a missing state file was lost, rather than never written. */
+    static boolean mustHaveState(Disk disk, Path log) throws IOException {
+        return disk.exists(log.resolveSibling(FORMAT_FILE));
+    }
+
     private boolean lacksChecksum(String checkpoint) throws IOException {
         try {
             return new CheckpointFile(disk, directory, checkpoint).lacksChecksum();
@@ -96,9 +104,22 @@ public final class FormatMigration {
 
     /** Gives a log its state file. Its markers stay until it is opened, so that this can be repeated. */
     public void convert(Path log) throws IOException {
-        if (!isNeeded()) {
-            return;
+        try {
+            if (isNeeded()) {
+                convertNow(log);
+            }
+        } catch (IOException e) {
+            // One unusable log must not take the directory offline.
+            if (LogException.categoryOf(e) != LogException.Category.BLOCKED) {
+                throw e;
+            }
+            if (disk.isDirectory(log)) {
+                incomplete = true;
+            }
         }
+    }
+
+    private void convertNow(Path log) throws IOException {
         if (usedByRelease1Or2) {
             // They compact, truncate and delete segments without updating these, which would report intact logs as
             // corrupt.
@@ -116,7 +137,9 @@ public final class FormatMigration {
             ReplicaState kept = stored.get().with(LOG_START, LOG_START.initial);
             withMarkers(usedByRelease3 ? kept.with(TIERED, 0) : kept, files).replace(disk, log);
         } else if (!files.contains(log.resolve(ReplicaState.FILE)) && PartitionMetadata.hasLog(disk, log)) {
-            createState(disk, log, files);
+            if (!OptionalWrites.tryWrite(() -> createState(disk, log, files))) {
+                incomplete = true;
+            }
         }
     }
 
@@ -126,16 +149,12 @@ public final class FormatMigration {
             return;
         }
         for (RetainedReplicaFiles.Found retained : RetainedReplicaFiles.list(disk, directory)) {
-            try {
-                convert(retained.path());
-            } catch (IOException e) {
-                // It then counts as damaged, which must not take the directory offline.
-                if (LogException.categoryOf(e) != LogException.Category.BLOCKED) {
-                    throw e;
-                }
-            }
+            convert(retained.path());
         }
-        WholeFile.replace(disk, directory.resolve(FORMAT_FILE), StateSector.encode(Map.of(FORMAT_KEY, FORMAT)));
+        if (!incomplete) {
+            OptionalWrites.unlessFull(() -> WholeFile.replace(
+                    disk, directory.resolve(FORMAT_FILE), StateSector.encode(Map.of(FORMAT_KEY, FORMAT))));
+        }
         if (usedByRelease3) {
             disk.rename(directory.resolve(HIDDEN_COPY), directory.resolve(ServedOffset.COPY));
             disk.syncDirectory(directory);
@@ -151,8 +170,10 @@ public final class FormatMigration {
 
     /** Returns {@code state} with the facts of the markers among {@code files}, which are durably replaced by it. */
     static ReplicaState absorbMarkers(Disk disk, Path log, List<Path> files, ReplicaState state) throws IOException {
-        List<Path> markers =
-                files.stream().filter(file -> !factsIn(file).isEmpty()).toList();
+        List<Path> markers = files.stream()
+                .filter(file ->
+                        !isSegmentFile(file.toString()) && !factsIn(file).isEmpty())
+                .toList();
         if (markers.isEmpty()) {
             return state;
         }
@@ -163,6 +184,11 @@ public final class FormatMigration {
         }
         disk.syncDirectory(log);
         return merged;
+    }
+
+    /** A quick test for most files of a long log. */
+    private static boolean isSegmentFile(String name) {
+        return name.endsWith(SegmentFiles.LOG) || name.endsWith("index") || name.endsWith(SegmentFiles.CHECKSUMS);
     }
 
     private static ReplicaState withMarkers(ReplicaState state, List<Path> files) {

@@ -66,26 +66,21 @@ final class JournalReplay {
         return written[0];
     }
 
-    /** Whether the journal has later bytes of the segment, but not those that would connect them. */
-    boolean hasGap(Segment segment) throws IOException {
+    /** Notes later bytes of the log's last segment that the journal has, but cannot restore. */
+    void checkEnd(Segment last) throws IOException {
         Journal journal = parts.ticket.journal();
         for (long ticket : tickets) {
-            if (journal != null && journal.backlogEnd(ticket, segment.baseOffset()) > segment.sizeInBytes()) {
-                return true;
+            if (journal != null && journal.backlogEnd(ticket, last.baseOffset()) > last.sizeInBytes()) {
+                parts.integrity.note(
+                        LogCondition.SUSPECT,
+                        "the journal shows records after offset %d that it cannot restore"
+                                .formatted(last.nextOffset()));
+            } else if (journal != null && journal.damagedEnd(ticket, last.baseOffset()) > last.sizeInBytes()) {
+                parts.integrity.note(
+                        LogCondition.TORN,
+                        "the journal entry after offset %d is torn or corrupt".formatted(last.nextOffset()));
             }
         }
-        return false;
-    }
-
-    /** Whether the journal has later bytes of the segment in an entry that is torn or corrupt. */
-    boolean hasDamagedEntry(Segment segment) throws IOException {
-        Journal journal = parts.ticket.journal();
-        for (long ticket : tickets) {
-            if (journal != null && journal.damagedEnd(ticket, segment.baseOffset()) > segment.sizeInBytes()) {
-                return true;
-            }
-        }
-        return false;
     }
 
     /** False if a release without journal tickets has since truncated the log and written to it. */

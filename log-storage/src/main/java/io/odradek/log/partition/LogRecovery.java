@@ -339,16 +339,7 @@ final class LogRecovery {
             }
             bytes += segment.sizeInBytes() - from;
             if (next == null) {
-                if (replay.hasGap(segment)) {
-                    parts.integrity.note(
-                            LogCondition.SUSPECT,
-                            "the journal shows records after offset %d that it cannot restore"
-                                    .formatted(segment.nextOffset()));
-                } else if (replay.hasDamagedEntry(segment)) {
-                    parts.integrity.note(
-                            LogCondition.TORN,
-                            "the journal entry after offset %d is torn or corrupt".formatted(segment.nextOffset()));
-                }
+                replay.checkEnd(segment);
                 break;
             }
             boolean joins =

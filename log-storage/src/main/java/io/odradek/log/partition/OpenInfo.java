@@ -14,8 +14,6 @@ package io.odradek.log.partition;
  * @param expected whether the log should exist already, so that creating it means that it was lost
  * @param deferFsync whether records that a killed process left in the page cache may stay there until the next flush,
  *     because the caller does not need them to be durable; {@link PartitionLog#flushedOffset} is then below them
- * @param hasStateFile whether the log is known to be in the current data format, so that a missing {@link
- *     ReplicaState} was lost
  */
 public record OpenInfo(
         boolean cleanShutdown,
@@ -24,8 +22,7 @@ public record OpenInfo(
         long cleanedTo,
         long durableOffset,
         boolean expected,
-        boolean deferFsync,
-        boolean hasStateFile) {
+        boolean deferFsync) {
 
     /** For a log that does not exist yet, or of which nothing is known. */
     public static final OpenInfo UNKNOWN = new OpenInfo(false, 0, 0, 0);
@@ -48,25 +45,8 @@ public record OpenInfo(
         this(cleanShutdown, recoveryPoint, logStartOffset, cleanedTo, durableOffset, expected, false);
     }
 
-    public OpenInfo(
-            boolean cleanShutdown,
-            long recoveryPoint,
-            long logStartOffset,
-            long cleanedTo,
-            long durableOffset,
-            boolean expected,
-            boolean deferFsync) {
-        this(cleanShutdown, recoveryPoint, logStartOffset, cleanedTo, durableOffset, expected, deferFsync, false);
-    }
-
     public OpenInfo withDeferredFsync() {
-        return new OpenInfo(
-                cleanShutdown, recoveryPoint, logStartOffset, cleanedTo, durableOffset, expected, true, hasStateFile);
-    }
-
-    public OpenInfo withStateFile() {
-        return new OpenInfo(
-                cleanShutdown, recoveryPoint, logStartOffset, cleanedTo, durableOffset, expected, deferFsync, true);
+        return new OpenInfo(cleanShutdown, recoveryPoint, logStartOffset, cleanedTo, durableOffset, expected, true);
     }
 
     /** For a log that should exist and does not. */

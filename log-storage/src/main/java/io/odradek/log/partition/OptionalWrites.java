@@ -1,5 +1,6 @@
 package io.odradek.log.partition;
 
+import io.odradek.log.io.DiskFullException;
 import java.io.IOException;
 
 /** Runs writes that may be skipped while the disk is full. */
@@ -8,6 +9,15 @@ final class OptionalWrites {
 
     interface Write {
         void run() throws IOException;
+    }
+
+    /** For a write that only a lack of space excuses. */
+    static void unlessFull(Write write) throws IOException {
+        try {
+            write.run();
+        } catch (DiskFullException _) {
+            // Freeing space must not need space.
+        }
     }
 
     /** Runs the write. Returns false if the disk is full or too many files are open. */

@@ -5,6 +5,7 @@ import io.odradek.log.io.DiskFile;
 import io.odradek.log.segment.SegmentFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -22,13 +23,12 @@ public final class Quarantine {
 
     private Quarantine() {}
 
-    /** Moves a closed log into quarantine, and returns its new path. */
-    public static Path moveLog(Disk disk, Path log, long nowMs) throws IOException {
-        Path target = unusedPath(disk, log, nowMs);
-        disk.rename(log, target);
-        disk.syncDirectory(parent(target));
-        disk.syncDirectory(parent(log));
-        return target;
+    /**
+     * Whether a truncation must wait for a copy that has failed. The election has already given the records up, so a full
+     * disk must not keep the replica out of the ISR.
+     */
+    public static boolean isWorthRetrying(IOException e) {
+        return e instanceof AccessDeniedException || LogException.categoryOf(e) == LogException.Category.RETRIABLE;
     }
 
     /** A new, empty directory for records of {@code log}. */
@@ -51,7 +51,7 @@ public final class Quarantine {
 
     /** Copies the end of a segment that is about to be truncated, if the disk has space. */
     static void saveTail(Disk disk, Path segment, DiskFile file, long position, long nowMs) throws IOException {
-        var _ = OptionalWrites.tryWrite(() -> {
+        OptionalWrites.unlessFull(() -> {
             Path copy = createFor(disk, parent(segment), nowMs).resolve(segment.getFileName());
             copy(disk, file, position, file.size(), copy);
             LOG.warn("Quarantined {} from position {} on as {}", segment, position, copy);
@@ -63,7 +63,7 @@ public final class Quarantine {
      * directory.
      */
     static void moveSegment(Disk disk, Path segment, long nowMs) throws IOException {
-        var _ = OptionalWrites.tryWrite(() -> {
+        OptionalWrites.unlessFull(() -> {
             Path target = createFor(disk, parent(segment), nowMs);
             disk.rename(segment, target.resolve(segment.getFileName()));
             disk.syncDirectory(target);
@@ -102,7 +102,8 @@ public final class Quarantine {
         disk.delete(path);
     }
 
-    private static Path unusedPath(Disk disk, Path log, long nowMs) throws IOException {
+    /** Where {@code log}, or records of it, can go. Creates the parent directory. */
+    public static Path unusedPath(Disk disk, Path log, long nowMs) throws IOException {
         Path root = log.resolveSibling(NAME);
         for (long time = nowMs; ; time++) {
             Path target = root.resolve(Long.toString(time)).resolve(log.getFileName());

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 public final class SegmentDeletion {
 
     private final LogDisk disk;
+    private final LogHealth health;
     private final Path directory;
     private final List<Long> baseOffsets;
     private final List<Segment> open;
@@ -28,6 +29,7 @@ public final class SegmentDeletion {
      */
     SegmentDeletion(LogState log, List<Long> baseOffsets, List<Segment> open, long nowMs) {
         this.disk = log.disk;
+        this.health = log.health;
         this.directory = log.directory;
         this.storedStart = log.storedStart;
         this.generation = storedStart.generation();
@@ -47,6 +49,11 @@ public final class SegmentDeletion {
 
     public boolean isEmpty() {
         return baseOffsets.isEmpty();
+    }
+
+    /** Closes the log after {@link #run} has failed, so that its recovery finishes the deletion. Confined to the log. */
+    public void interrupted(IOException cause) {
+        var _ = health.failedMidway(cause, "delete segments of");
     }
 
     /** Also persists the new log start, even if it {@link #isEmpty}. Call it once, on any one thread. */

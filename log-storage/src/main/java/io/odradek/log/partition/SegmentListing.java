@@ -97,11 +97,13 @@ final class SegmentListing {
     }
 
     private ReplicaState inPlaceOfMissingState(List<Path> files, OpenInfo info) throws IOException {
-        if (!isUsed(files, info)) {
-            // The log is new, or a crash has interrupted its creation.
+        if (files.isEmpty()) {
             return ReplicaState.INITIAL.with(ReplicaFact.UNSYNCED, 1);
         }
-        if (!info.hasStateFile() && !files.contains(directory.resolve(ReplicaState.FILE))) {
+        // Its creation was interrupted, or an earlier release wrote it.
+        if (!isUsed(files, info)
+                || (!FormatMigration.mustHaveState(disk, directory)
+                        && !files.contains(directory.resolve(ReplicaState.FILE)))) {
             return FormatMigration.createState(disk, directory, files);
         }
         parts.integrity.corrupt(ReplicaState.FILE + " is missing or corrupt");

@@ -46,8 +46,19 @@ public final class SimDisk implements Disk {
         SYNC_DIRECTORY
     }
 
-    /** A directory change: names that now point to a node, or (absent) to nothing. */
-    private record NameChange(Path directory, Map<Path, @Nullable Object> names) {}
+    /**
+     * A directory change: names that now point to a node, or (absent) to nothing.
+     *
+     * @param reused a name that it has freed, and that is in use again
+     */
+    private record NameChange(
+            Path directory,
+            Map<Path, @Nullable Object> names,
+            @Nullable Path reused) {
+        NameChange(Path directory, Map<Path, @Nullable Object> names) {
+            this(directory, names, null);
+        }
+    }
 
     private static final int NAME_MAX = 255;
     private static final Path ROOT = Path.of("/");
@@ -212,7 +223,7 @@ public final class SimDisk implements Disk {
         copy.names = copied(names, copies);
         copy.durableNames = copied(durableNames, copies);
         for (NameChange change : unsynced) {
-            copy.unsynced.add(new NameChange(change.directory, copied(change.names, copies)));
+            copy.unsynced.add(new NameChange(change.directory, copied(change.names, copies), change.reused));
         }
         return copy;
     }
@@ -349,6 +360,7 @@ public final class SimDisk implements Disk {
         }
         for (Path p : missing) {
             requireShort(p);
+            reuse(p);
             change(parent(p), p, DIRECTORY);
         }
         crashIfDown(directory);
@@ -380,6 +392,7 @@ public final class SimDisk implements Disk {
                 }
             }
         }
+        reuse(target);
         change(new NameChange(parent(target), moved));
         crashIfDown(from);
     }
@@ -423,7 +436,9 @@ public final class SimDisk implements Disk {
         // A path caches its hash, and most unsynced changes belong to other directories.
         int hash = key.hashCode();
         unsynced.removeIf(change -> {
-            boolean synced = change.directory.hashCode() == hash && change.directory.equals(key);
+            boolean synced = (change.directory.hashCode() == hash && change.directory.equals(key))
+                    || (change.reused != null
+                            && (key.startsWith(change.reused) || key.equals(change.reused.getParent())));
             if (synced) {
                 apply(durableNames, change);
             }
@@ -499,6 +514,13 @@ public final class SimDisk implements Disk {
         Map<Path, @Nullable Object> one = new HashMap<>();
         one.put(path, node);
         change(new NameChange(directory, one));
+    }
+
+    /** A name cannot be durable before the rename into another directory that has freed it. */
+    private void reuse(Path name) {
+        unsynced.replaceAll(change -> change.names.containsKey(name) && change.names.get(name) == null
+                ? new NameChange(change.directory, change.names, name)
+                : change);
     }
 
     private void change(NameChange change) {

@@ -8,6 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.odradek.log.dir.RetainedReplicaFiles;
 import io.odradek.log.dir.StateSector;
 import io.odradek.log.io.Disk;
+import io.odradek.log.io.FlakyDisk;
+import io.odradek.log.io.FlakyDisk.Errno;
 import io.odradek.log.io.SimDisk;
 import io.odradek.log.io.SimulatedCrash;
 import io.odradek.log.io.WholeFile;
@@ -21,6 +23,8 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests a log's state file: what its loss means, and its conversion from and to the marker files of release 3. */
 final class ReplicaStateTest {
@@ -29,7 +33,7 @@ final class ReplicaStateTest {
     private static final Path RETAINED = RetainedReplicaFiles.logPath(ROOT, new UUID(1, 3), "u", 0);
     private static final Path STATE = LOG.resolve(ReplicaState.FILE);
     private static final int END = 20;
-    private static final OpenInfo CLEAN = new OpenInfo(true, END, 0).withStateFile();
+    private static final OpenInfo CLEAN = new OpenInfo(true, END, 0);
     private static final Set<String> MARKERS = Set.of(
             "00000000000000000004.log-start",
             "00000000000000000002.imported",
@@ -58,6 +62,7 @@ final class ReplicaStateTest {
 
     @Test
     void aLogWithoutItsStateIsCorruptUntilItIsConfirmed() throws IOException {
+        upgrade();
         disk.delete(STATE);
         assertEquals(
                 List.of("replica.state is missing or corrupt"),
@@ -175,6 +180,19 @@ final class ReplicaStateTest {
             assertEquals(2, FormatMigration.downgrade(disk, ROOT));
             assertEquals(List.of(MARKERS, MARKERS), List.of(sideFiles(LOG), sideFiles(RETAINED)));
         }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"EACCES", "ENOSPC"})
+    void aLogThatTheUpgradeCouldNotConvertIsConvertedWhenItOpens(Errno error) throws IOException {
+        asRelease3LeftIt();
+        var flaky = new FlakyDisk(disk);
+        flaky.fail(error, 0, Long.MAX_VALUE, path -> path.startsWith(LOG));
+        var migration = new FormatMigration(flaky, ROOT);
+        migration.convert(LOG);
+        migration.finish();
+
+        assertFactsOfTheMarkers(CLEAN);
     }
 
     @Test

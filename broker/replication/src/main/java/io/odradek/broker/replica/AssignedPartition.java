@@ -91,6 +91,9 @@ final class AssignedPartition {
         /** The last leader epoch in which this log led or fetched. Until it ends, the leader may add it to the ISR. */
         int activeEpoch = -1;
 
+        /** The same, but -1 if the log has been reopened, or the partition has had no leader, since. */
+        int followedEpoch = -1;
+
         /** Corruption was found after the controller last chose this log; being in the ISR then proves nothing. */
         boolean corruptedInUse;
 

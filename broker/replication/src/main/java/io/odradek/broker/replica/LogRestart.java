@@ -111,12 +111,11 @@ final class LogRestart {
         }
     }
 
-    /** The election has already given these records up, so a full disk must not keep the replica offline. */
-    private void quarantine(Disk disk, long from, long to) {
+    private void quarantine(Disk disk, long from, long to) throws IOException {
         if (from >= to) {
             return;
         }
-        String name = hosted.access().name();
+        String outcome;
         try {
             Path directory = Quarantine.createFor(disk, log.directory(), context.wallClockMs());
             long next = from;
@@ -126,18 +125,17 @@ final class LogRestart {
                     next = Math.max(next + 1, slice.nextOffset());
                 }
             }
-            boolean unclean = hosted.replica().predatesUncleanElection();
-            stats.onQuarantined(unclean, context.wallClockMs(), hosted.key(), from, to, String.valueOf(directory));
-            LOG.warn(
-                    "Quarantined offsets {} to {} of {} in {}: they diverge from the remote log after an unclean or unverified election",
-                    from,
-                    to - 1,
-                    name,
-                    directory);
+            outcome = "are in " + directory;
         } catch (IOException e) {
+            if (Quarantine.isWorthRetrying(e)) {
+                throw e;
+            }
             context.disk().failed(hosted.access(), e);
-            LOG.error("Failed to quarantine offsets {} to {} of {}: {}", from, to - 1, name, LogException.reason(e));
+            outcome = "could not be quarantined: " + LogException.reason(e);
         }
+        boolean unclean = hosted.replica().predatesUncleanElection();
+        stats.onGivenUp(
+                unclean, context.wallClockMs(), hosted.key(), hosted.access().name(), from, to, outcome);
     }
 
     private void report(long endBefore) {

@@ -65,6 +65,7 @@ final class ReplicaIntegrityMonitor implements CorruptionListener {
         LogIntegrity integrity = log.integrity();
         boolean stayedInIsr = assigned.integrityState.interruptedAt.isPresent() && isInIsr(assigned);
         assigned.integrityState.interruptedAt = OptionalLong.empty();
+        assigned.integrityState.followedEpoch = -1;
         assigned.integrityState.unreadable = false;
         assigned.integrityState.corruptedInUse = false;
         assigned.integrityState.checkpointedWatermark = watermark;
@@ -134,13 +135,18 @@ final class ReplicaIntegrityMonitor implements CorruptionListener {
         boolean active = isInIsr(assigned) || !condition(assigned).isAtLeast(LogCondition.CORRUPT);
         if (active) {
             state.activeEpoch = assigned.image.leaderEpoch();
+            state.followedEpoch = assigned.image.leader() == NO_LEADER ? -1 : state.activeEpoch;
         }
         return active;
     }
 
     private void confirm(AssignedPartition assigned, HostedPartition hosted) {
         LogIntegrity integrity = hosted.log().integrity();
+        // A follower can join the ISR and become the leader in one step, as at the end of a reassignment.
+        boolean caughtUp = integrity.condition() == LogCondition.INCOMPLETE
+                && assigned.integrityState.followedEpoch >= assigned.image.uncleanLeaderEpoch();
         if (integrity.condition().isAtLeast(LogCondition.SUSPECT)
+                && !caughtUp
                 && assigned.image.leader() == context.rules().brokerId()) {
             reportDamagedLeader(assigned, hosted);
         }

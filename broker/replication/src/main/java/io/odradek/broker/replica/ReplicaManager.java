@@ -538,6 +538,7 @@ public final class ReplicaManager implements MetadataListener {
             isr.close();
             reports.close();
             purger.close();
+            store.stopOpening();
             if (clean) {
                 store.retained().whenIdle(() -> store.startup().stop(() -> closeShards(true, done)));
             } else {
@@ -548,7 +549,6 @@ public final class ReplicaManager implements MetadataListener {
     }
 
     private void closeShards(boolean clean, CompletableFuture<Void> done) {
-        store.stopOpening();
         List<CompletableFuture<List<HostedPartition>>> parts = new ArrayList<>();
         for (int i = 0; i < shards.count(); i++) {
             ShardReplicas shardReplicas = replicas.get(i);

@@ -527,7 +527,7 @@ public final class SimHost {
             for (Throwable cause = problem; cause != null; cause = cause.getCause()) {
                 String message = String.valueOf(cause.getMessage());
                 boolean damaged = bitFlip != null && cause instanceof CorruptStoreException;
-                if (damaged || message.contains("simulated")) {
+                if (damaged || message.contains("simulated") || message.contains("has no permission")) {
                     exit("exits: " + problem.getMessage());
                     return;
                 }

@@ -100,9 +100,17 @@ final class BrokerStatusRulesTest {
         assertEquals("", alarms(HEALTHY, lost(4_000_000)));
     }
 
+    @Test
+    void aPossibleLossIsReportedToo() {
+        assertEquals("records-lost", alarms(HEALTHY, incident(BrokerStatus.Incident.Kind.POSSIBLY_LOST, 0)));
+    }
+
     private BrokerStatus lost(long ageMs) {
-        var incident = new BrokerStatus.Incident(
-                2, partition, BrokerStatus.Incident.Kind.LOST, ageMs, "offsets 5 to 9 are missing");
+        return incident(BrokerStatus.Incident.Kind.LOST, ageMs);
+    }
+
+    private BrokerStatus incident(BrokerStatus.Incident.Kind kind, long ageMs) {
+        var incident = new BrokerStatus.Incident(2, partition, kind, ageMs, "offsets 5 to 9 are missing");
         return new BrokerStatus(
                 true, Demotion.NOT_DEMOTED, 1, Set.of(), List.of(), List.of(incident), List.of(), List.of(), null);
     }

@@ -2,6 +2,8 @@ package io.odradek.broker.replica.integrity;
 
 import io.odradek.broker.replica.rules.PartitionKey;
 import java.util.concurrent.atomic.LongAdder;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Counters of corruption in this broker's replicas, and of the repairs. Thread-safe.
@@ -19,6 +21,8 @@ public record IntegrityStats(
         LongAdder quarantinedOffsets,
         LongAdder damaged,
         IntegrityIncidents incidents) {
+    private static final Logger LOG = LoggerFactory.getLogger(IntegrityStats.class);
+
     public IntegrityStats() {
         this(
                 new LongAdder(),
@@ -30,17 +34,26 @@ public record IntegrityStats(
     }
 
     /**
-     * Reports the offsets from {@code from} up to {@code to}, which were copied to {@code directory} before their
-     * truncation.
+     * Reports the offsets from {@code from} up to {@code to} before their truncation.
      *
      * @param unclean whether the election was unclean, rather than unverified
+     * @param outcome where they are, or why they could not be quarantined
      */
-    public void onQuarantined(boolean unclean, long atMs, PartitionKey key, long from, long to, String directory) {
+    public void onGivenUp(
+            boolean unclean, long atMs, PartitionKey key, String name, long from, long to, String outcome) {
+        String detail = "offsets %d to %d %s".formatted(from, to - 1, outcome);
         quarantinedOffsets.add(to - from);
         incidents.add(
                 unclean ? IntegrityIncidents.Kind.QUARANTINED : IntegrityIncidents.Kind.POSSIBLY_LOST,
                 atMs,
                 key,
-                "offsets %d to %d are in %s".formatted(from, to - 1, directory));
+                detail);
+        LOG.warn(
+                "Truncating {}: {}; {}",
+                name,
+                unclean
+                        ? "an unclean election chose a leader without its last records"
+                        : "possible data loss, because a leader without its last records was elected while this replica was down",
+                detail);
     }
 }

@@ -224,7 +224,7 @@ public final class RecordDeleter {
     /** Returns the number of deleted segments. */
     private int deleteBefore(long start) throws LogException {
         SegmentDeletion deletion = log.advanceLogStart(start, context.wallClockMs());
-        context.disk().delete(access, deletion);
+        context.disk().delete(host, access, deletion);
         maintenance.checkpoints().queue(host);
         if (log.needsFlush() && log.recoveryPoint() >= log.logEndOffset()) {
             // No checkpoint will flush this idle log, and until it is flushed it cannot close its files.

@@ -188,13 +188,18 @@ public final class ShardIoScheduler {
         Shard.Timer _ = shard.schedule(work, RETRY_NANOS);
     }
 
-    void delete(PartitionAccess partition, SegmentDeletion deletion) {
+    void delete(ManagedReplica replica, PartitionAccess partition, SegmentDeletion deletion) {
         deletions.execute(() -> {
             try {
                 deletion.run();
             } catch (IOException e) {
-                LOG.warn("Failed to delete old segments; they will be deleted at the next start.", e);
+                LOG.warn("Failed to delete old segments; they will be deleted when the log is next opened.", e);
                 failed(partition, e);
+                shard.execute(() -> {
+                    if (LogException.isTransient(e) && !replica.isClosed()) {
+                        deletion.interrupted(e);
+                    }
+                });
             }
         });
     }

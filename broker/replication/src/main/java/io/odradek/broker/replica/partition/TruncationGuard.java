@@ -75,6 +75,7 @@ public final class TruncationGuard {
         final long from;
         final long to;
         boolean done;
+        private boolean warned;
         private final PartitionAccess partition;
         private final NonBlockingReader reader = new NonBlockingReader();
         private volatile @Nullable Path directory;
@@ -93,32 +94,21 @@ public final class TruncationGuard {
                 if (reader.tryRead(() -> partition.log().read(offset, Integer.MAX_VALUE, to, true))
                         instanceof LogSlice slice) {
                     long nowMs = context.wallClockMs();
-                    context.disk().run(() -> save(slice, nowMs));
+                    context.disk().run(() -> save(offset, slice, nowMs));
                     return;
                 }
                 done = true;
                 if (directory != null) {
-                    boolean unclean = partition.replica().predatesUncleanElection();
-                    stats.onQuarantined(
-                            unclean, context.wallClockMs(), partition.key(), from, to, directory.toString());
-                    LOG.warn(
-                            "Quarantined offsets {} to {} of {} in {}: {}",
-                            from,
-                            to - 1,
-                            partition.name(),
-                            directory,
-                            unclean
-                                    ? "an unclean election chose a leader without them"
-                                    : "possible data loss, because a leader without them was elected while this replica was down");
+                    report("are in " + directory);
                 }
             } catch (PageCacheMissException miss) {
                 context.disk().prefetch(miss, () -> next(offset));
             } catch (LogException e) {
-                failed(e);
+                failed(offset, e);
             }
         }
 
-        private void save(LogSlice slice, long nowMs) {
+        private void save(long offset, LogSlice slice, long nowMs) {
             try (slice) {
                 Path target = directory;
                 if (target == null) {
@@ -129,19 +119,29 @@ public final class TruncationGuard {
                 context.loop().execute(() -> next(slice.nextOffset()));
             } catch (IOException e) {
                 context.disk().failed(partition, e);
-                context.loop().execute(() -> failed(e));
+                context.loop().execute(() -> failed(offset, e));
             }
         }
 
-        /** The election has already given these records up, so a full disk must not keep the replica out of the ISR. */
-        private void failed(IOException e) {
-            done = true;
-            LOG.error(
-                    "Failed to quarantine offsets {} to {} of {}; truncating them: {}",
-                    from,
-                    to - 1,
-                    partition.name(),
-                    LogException.reason(e));
+        private void failed(long offset, IOException e) {
+            if (Quarantine.isWorthRetrying(e)) {
+                if (!warned) {
+                    warned = true;
+                    LOG.warn(
+                            "Failed to quarantine records of {}; retrying: {}",
+                            partition.name(),
+                            LogException.reason(e));
+                }
+                context.disk().retryLater(() -> next(offset));
+            } else {
+                done = true;
+                report("could not be quarantined: " + LogException.reason(e));
+            }
+        }
+
+        private void report(String outcome) {
+            boolean unclean = partition.replica().predatesUncleanElection();
+            stats.onGivenUp(unclean, context.wallClockMs(), partition.key(), partition.name(), from, to, outcome);
         }
     }
 }

@@ -212,6 +212,7 @@ public final class CheckpointWriter {
             }
         }
         write();
+        dirty |= !failures.isEmpty();
     }
 
     /**

@@ -1,6 +1,7 @@
 package io.odradek.broker.replica.store;
 
 import io.odradek.broker.replica.rules.PartitionKey;
+import io.odradek.broker.replica.store.SuspendedLogWorker.Work;
 import io.odradek.log.dir.ReplicaSwap;
 import io.odradek.log.io.Disk;
 import io.odradek.log.partition.AppendOutcome;
@@ -17,7 +18,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.UUID;
 import java.util.concurrent.Executor;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -74,9 +75,7 @@ public final class FutureLogManager {
             return new FutureLog(to, id, future);
         } catch (IOException e) {
             directories.check(to, e);
-            if (disk.exists(path)) {
-                partitions.remove(to, path);
-            }
+            partitions.remove(to, path);
             throw e;
         }
     }
@@ -139,10 +138,6 @@ public final class FutureLogManager {
         remove(copy, name);
     }
 
-    void deleteLater(LogDirectory directory, Path retired) {
-        deletions.execute(() -> partitions.remove(directory, retired));
-    }
-
     private void remove(FutureLog copy, String name) {
         LogDirectory directory = copy.directory();
         partitions.remove(directory, ReplicaSwap.future(directory.path(), name, copy.id()));
@@ -166,44 +161,76 @@ public final class FutureLogManager {
             copyRest(copy, source, copied, source.logStartOffset());
             copy.log().close(true);
         } catch (IOException e) {
-            LOG.warn("Failed to move {} to {}: {}", name, copy.directory(), e.getMessage());
             closeQuietly(source);
-            closeQuietly(copy.log());
-            remove(copy, name);
+            abandon(copy, name, e);
             control.execute(callback);
             return;
         }
         closeQuietly(source);
-        swap(copy, directories.of(source), name, state, callback);
+        LogDirectory from = directories.of(source);
+        swap(
+                copy,
+                from,
+                name,
+                swapped -> control.execute(() -> {
+                    if (swapped) {
+                        LOG.info("Moved {} from {} to {}.", name, from, copy.directory());
+                        assignments.put(new Partition(state.topic(), state.partition()), copy.directory());
+                        checkpoints.moved(from, copy.directory(), state);
+                    }
+                    callback.run();
+                }));
     }
 
-    private void swap(FutureLog copy, LogDirectory from, String name, LogCheckpoint state, Runnable callback) {
-        LogDirectory to = copy.directory();
-        @Nullable Path toDelete = null;
-        boolean promoted = false;
+    /**
+     * Replaces the closed log in {@code from} by its complete copy.
+     *
+     * @param done receives false if the copy was abandoned instead
+     */
+    void swap(FutureLog copy, LogDirectory from, String name, Consumer<Boolean> done) {
+        Path to = copy.directory().path();
+        Work promote = _ -> ReplicaSwap.promote(disk, to, name, copy.id());
         try {
-            ReplicaSwap.promote(disk, to.path(), name, copy.id());
-            promoted = true;
-            try {
-                toDelete = ReplicaSwap.retire(disk, from.path(), name, copy.id());
-            } catch (IOException e) {
-                directories.check(from, e);
-            }
-            ReplicaSwap.settle(disk, to.path(), name, copy.id());
-            LOG.info("Moved {} from {} to {}.", name, from, to);
+            promote.run(disk);
         } catch (IOException e) {
-            directories.check(to, e);
-        }
-        boolean moved = promoted;
-        control.execute(() -> {
-            if (moved) {
-                assignments.put(new Partition(state.topic(), state.partition()), to);
-                checkpoints.moved(from, to, state);
+            directories.check(copy.directory(), e);
+            if (isUnpromoted(copy, name)) {
+                abandon(copy, name, e);
+                done.accept(false);
+                return;
             }
-            callback.run();
-        });
-        if (toDelete != null) {
-            partitions.remove(from, toDelete);
+        }
+        Work retire = _ -> {
+            // Unless the promotion is durable, the old log may be the only one.
+            if (copy.directory().isOnline()) {
+                Path old = ReplicaSwap.retire(disk, from.path(), name, copy.id());
+                deletions.execute(() -> partitions.remove(from, old));
+            }
+        };
+        Runnable settle = () -> finishStep(
+                copy.directory(), name, _ -> ReplicaSwap.settle(disk, to, name, copy.id()), () -> done.accept(true));
+        finishStep(copy.directory(), name, promote, () -> finishStep(from, name, retire, settle));
+    }
+
+    /** If the step fails, the next start completes the swap, and would drop whatever the old log received until then. */
+    private void finishStep(LogDirectory directory, String name, Work step, Runnable next) {
+        partitions.change(
+                directory,
+                "replace " + name + " by its copy",
+                failure -> {
+                    if (failure != null) {
+                        directories.fail(directory, failure);
+                    }
+                    next.run();
+                },
+                step);
+    }
+
+    private boolean isUnpromoted(FutureLog copy, String name) {
+        try {
+            return disk.exists(ReplicaSwap.future(copy.directory().path(), name, copy.id()));
+        } catch (IOException _) {
+            return false;
         }
     }
 

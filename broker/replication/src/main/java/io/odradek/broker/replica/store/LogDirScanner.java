@@ -3,15 +3,15 @@ package io.odradek.broker.replica.store;
 import io.odradek.broker.config.ConfiguredLogDirs;
 import io.odradek.log.dir.ReplicaSwap;
 import io.odradek.log.io.Disk;
+import io.odradek.log.partition.LogException;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
+import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.Executor;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,58 +27,49 @@ public final class LogDirScanner {
      * @param dirs an unreadable directory is skipped, provided that another is usable
      */
     public static List<LogDirectory> scan(Disk disk, ConfiguredLogDirs dirs, Executor io) throws IOException {
-        Map<Path, List<Path>> listings = list(disk, dirs);
-        if (listings.values().stream().flatMap(List::stream).anyMatch(LogDirScanner::mayBeMoving)) {
-            recoverSwaps(disk, List.copyOf(listings.keySet()));
-            listings.clear();
+        Map<Path, List<Path>> found = readEach(dirs, dirs.usable().keySet(), disk::list);
+        boolean moving = found.values().stream().flatMap(List::stream).anyMatch(LogDirScanner::mayBeMoving);
+        if (moving) {
+            ReplicaSwap.recover(disk, List.copyOf(found.keySet()));
         }
-        List<LogDirectory> directories = new ArrayList<>();
-        @Nullable IOException failure = null;
-        for (Map.Entry<Path, UUID> dir : dirs.usable().entrySet()) {
+        Reader<LogDirectory> scan = path -> LogDirectory.scan(
+                disk,
+                path,
+                Objects.requireNonNull(dirs.usable().get(path)),
+                moving ? disk.list(path) : Objects.requireNonNull(found.get(path)),
+                io);
+        return List.copyOf(readEach(dirs, found.keySet(), scan).values());
+    }
+
+    private interface Reader<T> {
+        T read(Path directory) throws IOException;
+    }
+
+    /** Omits the directories that cannot be read. A shortage fails the start instead, because it says nothing about them. */
+    private static <T> Map<Path, T> readEach(ConfiguredLogDirs dirs, Set<Path> paths, Reader<T> reader)
+            throws IOException {
+        Map<Path, T> results = new LinkedHashMap<>();
+        int left = paths.size();
+        for (Path path : paths) {
             try {
-                @Nullable List<Path> listed = listings.remove(dir.getKey());
-                List<Path> entries = listed == null ? disk.list(dir.getKey()) : listed;
-                directories.add(LogDirectory.scan(disk, dir.getKey(), dir.getValue(), entries, io));
+                results.put(path, reader.read(path));
             } catch (IOException e) {
-                if (dirs.metadataDir().filter(dir.getKey()::equals).isPresent()) {
+                if (--left == 0
+                        || LogException.isTransient(e)
+                        || dirs.metadataDir().filter(path::equals).isPresent()) {
                     throw e;
                 }
-                failure = e;
                 LOG.error(
                         "The log directory {} cannot be read and is offline, and so are its replicas: {}."
                                 + " Check the disk and restart the broker.",
-                        dir.getKey(),
+                        path,
                         e.getMessage());
             }
         }
-        if (directories.isEmpty() && failure != null) {
-            throw failure;
-        }
-        return directories;
-    }
-
-    /** Omits an unreadable directory, so that it does not prevent the recovery of the others. */
-    private static Map<Path, List<Path>> list(Disk disk, ConfiguredLogDirs dirs) {
-        Map<Path, List<Path>> listings = new LinkedHashMap<>();
-        for (Path path : dirs.usable().keySet()) {
-            try {
-                listings.put(path, disk.list(path));
-            } catch (IOException e) {
-                LOG.warn("Failed to list {}: {}", path, e.getMessage());
-            }
-        }
-        return listings;
+        return results;
     }
 
     private static boolean mayBeMoving(Path entry) {
         return entry.toString().endsWith(ReplicaSwap.MOVED);
-    }
-
-    private static void recoverSwaps(Disk disk, List<Path> readable) {
-        try {
-            ReplicaSwap.recover(disk, readable);
-        } catch (IOException e) {
-            LOG.error("Failed to complete an interrupted move between log directories; retrying at the next start.", e);
-        }
     }
 }

@@ -47,6 +47,7 @@ public final class LogDirectory {
     private final boolean blank;
     private final Map<Partition, PartitionDirScan.PartitionDir> partitionDir;
     private final List<Path> leftovers;
+    private List<RetainedReplicaFiles.Found> retained;
     private final Map<Partition, Long> watermarks;
     private final Map<Partition, Long> recoveryPoints;
     private final Map<Partition, Long> logStarts;
@@ -79,6 +80,7 @@ public final class LogDirectory {
         this.id = id;
         this.partitionDir = partitionDir;
         this.leftovers = leftovers;
+        this.retained = RetainedReplicaFiles.list(disk, path);
         this.journal = new Journal(disk, path);
         this.watermarkFile = new CheckpointFile(disk, path, CheckpointFile.HIGH_WATERMARKS);
         this.recoveryFile = new CheckpointFile(disk, path, CheckpointFile.RECOVERY_POINTS);
@@ -217,6 +219,13 @@ public final class LogDirectory {
         return leftovers;
     }
 
+    /** The logs of deleted topics that were found at startup. Only the first call returns them. */
+    List<RetainedReplicaFiles.Found> takeRetained() {
+        List<RetainedReplicaFiles.Found> found = retained;
+        retained = List.of();
+        return found;
+    }
+
     long watermark(Partition topicPartition) {
         return watermarks.getOrDefault(topicPartition, 0L);
     }
@@ -228,14 +237,12 @@ public final class LogDirectory {
     /** The checkpointed state that is needed to open a partition's log. */
     OpenInfo openInfo(Partition topicPartition) {
         return new OpenInfo(
-                        restoredClean.getOrDefault(topicPartition, clean)
-                                && !interrupted.contains(pathOf(topicPartition)),
-                        recoveryPoint(topicPartition),
-                        logStart(topicPartition),
-                        cleaned.getOrDefault(topicPartition, 0L),
-                        durableOffset(topicPartition),
-                        watermarks.containsKey(topicPartition) || recoveryPoints.containsKey(topicPartition))
-                .withStateFile();
+                restoredClean.getOrDefault(topicPartition, clean) && !interrupted.contains(pathOf(topicPartition)),
+                recoveryPoint(topicPartition),
+                logStart(topicPartition),
+                cleaned.getOrDefault(topicPartition, 0L),
+                durableOffset(topicPartition),
+                watermarks.containsKey(topicPartition) || recoveryPoints.containsKey(topicPartition));
     }
 
     /** The high watermark, where the flush policy guarantees that the records below it were fsynced. */

@@ -9,7 +9,7 @@ import io.odradek.log.partition.LogException;
 import io.odradek.log.partition.OpenInfo;
 import io.odradek.log.partition.PartitionLog;
 import io.odradek.log.shard.Shard;
-import java.nio.file.Path;
+import java.io.IOException;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.Executor;
@@ -105,7 +105,7 @@ public final class LogStore {
         this.io = io;
         this.deletions = new BoundedExecutor(control, io, 1);
         this.openings = new BoundedExecutor(control, io, MAX_CONCURRENT_OPENS);
-        this.partitions = new PartitionDirOperations(disk, directories, control);
+        this.partitions = new PartitionDirOperations(disk, directories, control, deletions);
         this.checkpoints = new CheckpointWriter(disk, directories, assignments, control, io);
         this.futures =
                 new FutureLogManager(disk, directories, partitions, assignments, checkpoints, control, deletions);
@@ -197,10 +197,11 @@ public final class LogStore {
 
     /**
      * Drops the open requests that have not started. The shutdown closes the unclaimed logs: none of them may be opened
-     * a second time, or go to an event loop that has closed and would not fsync it.
+     * a second time, or go to an event loop that has closed and would not fsync it. Changes that fail are no longer repeated.
      */
     public void stopOpening() {
         opensStopped = true;
+        partitions.stopRepeating();
     }
 
     /** A method that opens a log. */
@@ -318,11 +319,9 @@ public final class LogStore {
             done.accept(result);
             control.execute(() -> openDone(topicPartition));
         };
-        openings.execute(() -> {
-            @Nullable
-            LogException quarantineFailure = replace ? partitions.quarantine(directory, topicPartition) : null;
-            if (quarantineFailure != null) {
-                finish.accept(new LogOpenResult.Failed(quarantineFailure));
+        Consumer<@Nullable IOException> openOrCreate = failure -> {
+            if (failure != null) {
+                finish.accept(new LogOpenResult.Failed(PartitionDirOperations.cannotOpen(directory.path(), failure)));
             } else if (partitions.holds(directory, topicPartition, topicId)) {
                 finish.accept(partitions.open(directory, topicPartition, topicId, config, info, watermark));
             } else {
@@ -336,7 +335,11 @@ public final class LogStore {
                         empty,
                         afterCreation(directory, topicPartition, isNew).andThen(finish)));
             }
-        });
+        };
+        openings.execute(
+                replace
+                        ? () -> partitions.quarantine(directory, topicPartition, openOrCreate)
+                        : () -> openOrCreate.accept(null));
     }
 
     /** @param isNew no earlier process can have had the log, so it is complete although it is empty */
@@ -459,17 +462,11 @@ public final class LogStore {
             checkpoints.beforeRemoval(
                     directory,
                     topicPartition,
-                    () -> io.execute(() -> remove(directory, topicPartition, key.topicId())));
+                    () -> io.execute(() -> partitions.delete(
+                            directory,
+                            directory.pathOf(topicPartition),
+                            key.topicId(),
+                            () -> control.execute(() -> serializer.finished(topicPartition)))));
         });
-    }
-
-    private void remove(LogDirectory directory, Partition topicPartition, UUID topicId) {
-        // The checkpoint may have failed with the disk; the next start then finds a stray log.
-        @Nullable
-        Path toDelete = directory.isOnline() ? partitions.renameForDeletion(directory, topicPartition, topicId) : null;
-        control.execute(() -> serializer.finished(topicPartition));
-        if (toDelete != null) {
-            deletions.execute(() -> partitions.remove(directory, toDelete));
-        }
     }
 }

@@ -1,5 +1,6 @@
 package io.odradek.broker.replica.store;
 
+import io.odradek.broker.replica.store.SuspendedLogWorker.Work;
 import io.odradek.common.id.KafkaUuid;
 import io.odradek.controller.image.Uuids;
 import io.odradek.log.dir.ReplicaFolder;
@@ -14,30 +15,90 @@ import io.odradek.log.partition.PartitionMetadata;
 import io.odradek.log.partition.Quarantine;
 import io.odradek.log.shard.Shard;
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Opens, renames and deletes partition directories. All methods block and run on I/O threads; the caller must hold the
- * partition's name ({@link PartitionTaskSerializer}). A disk failure takes the log directory offline.
+ * partition's name ({@link PartitionTaskSerializer}) until their callback, if any. A disk failure takes the log directory
+ * offline.
  */
 final class PartitionDirOperations {
     private static final Logger LOG = LoggerFactory.getLogger(PartitionDirOperations.class);
+    private static final long RETRY_NANOS = 500_000_000;
     private static final long QUARANTINE_FREE_BYTES_MIN = 1L << 30;
 
     private final Disk disk;
     private final LogDirectories directories;
-    private final Shard clock;
+    private final Shard control;
+    private final Executor deletions;
+    private volatile boolean stopped;
 
-    PartitionDirOperations(Disk disk, LogDirectories directories, Shard clock) {
+    /** @param deletions runs deletions, and the changes that are repeated */
+    PartitionDirOperations(Disk disk, LogDirectories directories, Shard control, Executor deletions) {
         this.disk = disk;
         this.directories = directories;
-        this.clock = clock;
+        this.control = control;
+        this.deletions = deletions;
+    }
+
+    /**
+     * Makes a change that must not be left half done. A step that meets a shortage or lacks a permission is repeated
+     * until it succeeds or the broker stops, so it must be safe to repeat.
+     *
+     * @param done receives the failure, or null, on an I/O thread
+     */
+    void change(LogDirectory directory, String action, Consumer<@Nullable IOException> done, Work... steps) {
+        resume(directory, action, done, List.of(steps), false);
+    }
+
+    private void resume(
+            LogDirectory directory,
+            String action,
+            Consumer<@Nullable IOException> done,
+            List<Work> steps,
+            boolean warned) {
+        int next = 0;
+        try {
+            for (; next < steps.size(); next++) {
+                if (!directory.isOnline()) {
+                    throw new IOException(directory + " is offline");
+                }
+                steps.get(next).run(disk);
+            }
+        } catch (IOException e) {
+            boolean repeats = !stopped && (LogException.isTransient(e) || e instanceof AccessDeniedException);
+            if (!warned || !repeats) {
+                LOG.warn("Failed to {}{}: {}", action, repeats ? "; retrying" : "", LogException.reason(e));
+            }
+            directories.check(directory, e);
+            if (repeats) {
+                List<Work> rest = steps.subList(next, steps.size());
+                Runnable again = () -> deletions.execute(() -> resume(directory, action, done, rest, true));
+                control.execute(() -> {
+                    Shard.Timer _ = control.schedule(again, RETRY_NANOS);
+                });
+            } else {
+                done.accept(e);
+            }
+            return;
+        }
+        done.accept(null);
+    }
+
+    /** The broker is stopping. Its next start completes what is half done. Thread-safe. */
+    void stopRepeating() {
+        stopped = true;
     }
 
     /**
@@ -79,9 +140,9 @@ final class PartitionDirOperations {
                 LOG.warn(
                         "{} is not a partition log, but a partition needs its name; renamed it to {}.",
                         path,
-                        renameWithSuffix(directory, path, Uuids.ZERO, ReplicaFolder.STRAY));
+                        setAside(directory, path, Uuids.ZERO, ReplicaFolder.STRAY));
             }
-            long now = clock.wallClockMs();
+            long now = control.wallClockMs();
             PartitionLog opened = owner.isEmpty()
                     ? PartitionLog.create(disk, path, topicId, config, info, directory.journal(), now)
                     : PartitionLog.open(disk, path, config, info, directory.journal(), now);
@@ -105,36 +166,45 @@ final class PartitionDirOperations {
     }
 
     /** Renames a directory that the metadata does not assign to this broker; nothing is deleted. */
-    void renameAsStray(LogDirectory directory, Path path, UUID topicId) {
-        @Nullable Path renamed = renameWithSuffix(directory, path, topicId, ReplicaFolder.STRAY);
-        if (renamed != null) {
+    void renameAsStray(LogDirectory directory, Path path, UUID topicId) throws IOException {
+        if (disk.exists(path)) {
             LOG.warn(
                     "No partition of this broker belongs to {} (its topic was deleted or moved while the"
                             + " broker or the disk was down). Renamed it to {}; delete it if the data is not"
                             + " needed.",
                     path,
-                    renamed);
+                    setAside(directory, path, topicId, ReplicaFolder.STRAY));
         }
+        disk.syncDirectory(directory.path());
     }
 
-    /** Moves a corrupt log into the quarantine. Returns the failure, or null on success. */
-    @Nullable
-    LogException quarantine(LogDirectory directory, Partition partition) {
-        Path path = directory.pathOf(partition);
-        try {
-            if (disk.exists(path)) {
-                LOG.warn("Quarantined {} as {}", path, Quarantine.moveLog(disk, path, clock.wallClockMs()));
-            }
-            return null;
-        } catch (IOException e) {
-            directories.check(directory, e);
-            return cannotOpen(path, e);
-        }
+    /** Moves a corrupt log, if it exists, into the quarantine. */
+    void quarantine(LogDirectory directory, Partition partition, Consumer<@Nullable IOException> done) {
+        Path log = directory.pathOf(partition);
+        List<Path> moved = new ArrayList<>();
+        change(
+                directory,
+                "quarantine " + log,
+                done,
+                _ -> {
+                    if (disk.exists(log)) {
+                        Path target = Quarantine.unusedPath(disk, log, control.wallClockMs());
+                        disk.rename(log, target);
+                        moved.add(target);
+                        LOG.warn("Quarantined {} as {}", log, target);
+                    }
+                },
+                _ -> {
+                    for (Path target : moved) {
+                        disk.syncDirectory(Objects.requireNonNull(target.getParent()));
+                        disk.syncDirectory(directory.path());
+                    }
+                });
     }
 
     void purgeQuarantine(LogDirectory directory, long retentionMs) {
         try {
-            Quarantine.purge(disk, directory.path(), clock.wallClockMs() - retentionMs, QUARANTINE_FREE_BYTES_MIN);
+            Quarantine.purge(disk, directory.path(), control.wallClockMs() - retentionMs, QUARANTINE_FREE_BYTES_MIN);
         } catch (IOException e) {
             LOG.warn("Failed to purge the quarantine of {}: {}", directory, LogException.reason(e));
             directories.check(directory, e);
@@ -142,53 +212,47 @@ final class PartitionDirOperations {
     }
 
     /**
-     * Renames a partition's directory for deletion, which frees its name; after a crash the next start completes the
-     * deletion.
+     * Renames a log, if it exists, which frees its name, and then deletes it in the background. After a crash the next
+     * start completes the deletion.
      *
-     * @return the directory to delete; null if there is none
+     * @param renamed runs once the name is free, or the rename has failed for good
      */
-    @Nullable
-    Path renameForDeletion(LogDirectory directory, Partition partition, UUID topicId) {
-        return renameWithSuffix(directory, directory.pathOf(partition), topicId, ReplicaSwap.DELETED);
+    void delete(LogDirectory directory, Path log, UUID topicId, Runnable renamed) {
+        List<Path> moved = new ArrayList<>();
+        change(
+                directory,
+                "delete " + log,
+                failure -> {
+                    if (failure == null) {
+                        moved.forEach(path -> deletions.execute(() -> remove(directory, path)));
+                    }
+                    renamed.run();
+                },
+                _ -> {
+                    if (disk.exists(log)) {
+                        moved.add(setAside(directory, log, topicId, ReplicaSwap.DELETED));
+                    }
+                },
+                _ -> disk.syncDirectory(directory.path()));
     }
 
-    /** Returns the new path; null if there is nothing to rename or the rename fails. */
-    private @Nullable Path renameWithSuffix(LogDirectory directory, Path from, UUID topicId, String suffix) {
-        try {
-            if (!disk.exists(from)) {
-                return null;
-            }
-            Path to = ReplicaFolder.freeAside(disk, from, KafkaUuid.print(topicId), suffix);
-            disk.rename(from, to);
-            disk.syncDirectory(parent(from));
-            return to;
-        } catch (IOException e) {
-            LOG.warn("Failed to rename {}: {}", from, LogException.reason(e), e);
-            directories.check(directory, e);
-            return null;
-        }
+    /** Returns the new path, which is at the top of the log directory. The caller fsyncs that. */
+    private Path setAside(LogDirectory directory, Path from, UUID topicId, String suffix) throws IOException {
+        Path to = ReplicaFolder.freeAside(
+                disk, directory.path().resolve(from.getFileName()), KafkaUuid.print(topicId), suffix);
+        disk.rename(from, to);
+        return to;
     }
 
-    private static Path parent(Path path) {
-        @Nullable Path parent = path.getParent();
-        if (parent == null) {
-            throw new IllegalArgumentException("The path has no parent: " + path);
-        }
-        return parent;
-    }
-
+    /** Deletes a directory that has been set aside. */
     void remove(LogDirectory directory, Path toDelete) {
-        try {
-            if (!deleteFiles(toDelete)) {
-                return;
+        change(directory, "delete " + toDelete, _ -> {}, _ -> {
+            if (deleteFiles(toDelete)) {
+                disk.delete(toDelete);
+                disk.syncDirectory(directory.path());
+                LOG.info("Deleted {}.", toDelete);
             }
-            disk.delete(toDelete);
-            disk.syncDirectory(directory.path());
-            LOG.info("Deleted {}.", toDelete);
-        } catch (IOException e) {
-            LOG.warn("Failed to delete {}; retrying at the next start: {}", toDelete, LogException.reason(e));
-            directories.check(directory, e);
-        }
+        });
     }
 
     /** Returns false if a file cannot be deleted yet: on NFS, files that another process has open remain. */

@@ -1,16 +1,12 @@
 package io.odradek.broker.replica.store;
 
 import io.odradek.log.batch.BatchCursor;
-import io.odradek.log.dir.ReplicaSwap;
-import io.odradek.log.io.Disk;
 import io.odradek.log.partition.EpochStart;
 import io.odradek.log.partition.FlushTask;
-import io.odradek.log.partition.LogException;
 import io.odradek.log.partition.LogSlice;
 import io.odradek.log.partition.PartitionLog;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -141,42 +137,11 @@ public final class RecalledLog {
             onFailure.accept(e);
             return;
         }
-        worker.run(source, state, disk -> swap(disk, name), failure -> {
-            if (failure == null) {
-                done.accept(true);
-            } else if (copy.directory().isOnline()) {
+        worker.run(source, state, _ -> futures.swap(copy, copy.directory(), name, done), failure -> {
+            if (failure != null) {
                 // This may be the control event loop.
                 worker.run(source, null, _ -> onFailure.accept(failure), _ -> {});
-            } else {
-                done.accept(false);
             }
         });
-    }
-
-    private void swap(Disk disk, String name) throws IOException {
-        LogDirectory directory = copy.directory();
-        try {
-            ReplicaSwap.promote(disk, directory.path(), name, copy.id());
-            Path old = ReplicaSwap.retire(disk, directory.path(), name, copy.id());
-            ReplicaSwap.settle(disk, directory.path(), name, copy.id());
-            futures.deleteLater(directory, old);
-        } catch (IOException e) {
-            if (!isUnpromoted(disk, name)) {
-                // The next start completes the swap, and would drop whatever the old log received until then.
-                directories.fail(
-                        directory,
-                        new IOException(
-                                "Failed to swap in the recalled log of " + name + ": " + LogException.reason(e), e));
-            }
-            throw e;
-        }
-    }
-
-    private boolean isUnpromoted(Disk disk, String name) {
-        try {
-            return disk.exists(ReplicaSwap.future(copy.directory().path(), name, copy.id()));
-        } catch (IOException _) {
-            return false;
-        }
     }
 }

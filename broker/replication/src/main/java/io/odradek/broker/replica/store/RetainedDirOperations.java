@@ -1,22 +1,20 @@
 package io.odradek.broker.replica.store;
 
-import io.odradek.common.id.KafkaUuid;
 import io.odradek.controller.image.Uuids;
-import io.odradek.log.dir.ReplicaFolder;
-import io.odradek.log.dir.ReplicaSwap;
 import io.odradek.log.dir.RetainedReplicaFiles;
 import io.odradek.log.io.Disk;
 import io.odradek.log.io.DiskFile;
+import io.odradek.log.io.DiskFullException;
 import io.odradek.log.partition.CheckpointFile.Partition;
 import io.odradek.log.partition.LogException;
 import io.odradek.log.partition.PartitionLog;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.function.LongUnaryOperator;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -38,15 +36,6 @@ final class RetainedDirOperations {
         this.partitions = partitions;
     }
 
-    List<RetainedReplicaFiles.Found> list(LogDirectory directory) {
-        try {
-            return RetainedReplicaFiles.list(disk, directory.path());
-        } catch (IOException e) {
-            failed("list the deleted topics in", directory.path(), directory, e);
-            return List.of();
-        }
-    }
-
     /**
      * Closes a log so that it needs neither the journal nor the checkpoint files, which identify logs by name.
      *
@@ -57,52 +46,51 @@ final class RetainedDirOperations {
             log.close(true);
             return true;
         } catch (IOException e) {
-            failed("flush", log.directory(), directory, e);
-            closeUnclean(log);
+            LOG.warn("Failed to flush {}: {}", log.directory(), LogException.reason(e));
+            directories.check(directory, e);
+            FutureLogManager.closeQuietly(log);
             return false;
         }
     }
 
-    static void closeUnclean(PartitionLog log) {
-        try {
-            log.close(false);
-        } catch (LogException e) {
-            LOG.warn("Failed to close {}.", log, e);
-        }
-    }
-
-    /** Moves a closed log to {@code target}, and returns whether it is there. On a full disk it is deleted instead. */
-    boolean moveIn(RetainedLog target, Partition name, RetainedReplicaFiles.State state) {
+    /**
+     * Moves a closed log to {@code target}. On a full disk it is deleted instead.
+     *
+     * @param done receives whether it is there
+     */
+    void moveIn(RetainedLog target, Partition name, RetainedReplicaFiles.State state, Consumer<Boolean> done) {
         LogDirectory directory = target.directory;
         Path source = directory.pathOf(name);
         Path topic = parent(target.path);
-        try {
-            createStateFile(target);
-            RetainedReplicaFiles.write(disk, statePath(target), state);
-            disk.syncDirectory(directory.path());
-            disk.syncDirectory(parent(topic));
-            disk.rename(source, target.path);
-            disk.syncDirectory(topic);
-            disk.syncDirectory(directory.path());
-            return true;
-        } catch (IOException e) {
-            failed("retain", source, directory, e);
-            if (LogException.categoryOf(e) == LogException.Category.FULL && !exists(target.path)) {
-                @Nullable Path renamed = partitions.renameForDeletion(directory, name, target.key.topicId());
-                if (renamed != null) {
-                    partitions.remove(directory, renamed);
-                }
-            }
-            return exists(target.path);
-        }
-    }
-
-    private boolean exists(Path path) {
-        try {
-            return disk.exists(path);
-        } catch (IOException e) {
-            return false;
-        }
+        var moved = new AtomicBoolean();
+        partitions.change(
+                directory,
+                "retain " + source,
+                failure -> {
+                    if (failure == null && !moved.get()) {
+                        partitions.delete(directory, source, target.key.topicId(), () -> done.accept(false));
+                    } else {
+                        done.accept(moved.get());
+                    }
+                },
+                _ -> {
+                    try {
+                        createStateFile(target);
+                        RetainedReplicaFiles.write(disk, statePath(target), state);
+                        disk.syncDirectory(directory.path());
+                        disk.syncDirectory(parent(topic));
+                        disk.rename(source, target.path);
+                        moved.set(true);
+                    } catch (DiskFullException e) {
+                        LOG.warn("Failed to retain {}; deleting it: {}", source, LogException.reason(e));
+                    }
+                },
+                _ -> {
+                    if (moved.get()) {
+                        disk.syncDirectory(topic);
+                        disk.syncDirectory(directory.path());
+                    }
+                });
     }
 
     /** Synchronized with {@link #deleteState}, which removes a topic's directory once it is empty. */
@@ -140,26 +128,13 @@ final class RetainedDirOperations {
         return state;
     }
 
-    /** Renames a retained log for deletion, which the next start completes after a crash; null if there is none. */
-    @Nullable
-    Path renameForDeletion(RetainedLog log) {
-        try {
-            @Nullable Path target = null;
-            if (disk.exists(log.path)) {
-                target = ReplicaFolder.freeAside(
-                        disk,
-                        log.directory.path().resolve(log.path.getFileName()),
-                        KafkaUuid.print(log.key.topicId()),
-                        ReplicaSwap.DELETED);
-                disk.rename(log.path, target);
-                disk.syncDirectory(log.directory.path());
-            }
-            deleteState(log);
-            return target;
-        } catch (IOException e) {
-            failed("purge", log.path, log.directory, e);
-            return null;
-        }
+    /** See {@link PartitionDirOperations#delete}. */
+    void delete(RetainedLog log, Runnable renamed) {
+        partitions.delete(
+                log.directory,
+                log.path,
+                log.key.topicId(),
+                () -> partitions.change(log.directory, "purge " + log.path, _ -> renamed.run(), _ -> deleteState(log)));
     }
 
     Optional<RetainedReplicaFiles.State> readState(RetainedLog log) {
@@ -194,11 +169,6 @@ final class RetainedDirOperations {
             directories.check(directory, e);
             return 0;
         }
-    }
-
-    private void failed(String action, Path path, LogDirectory directory, IOException cause) {
-        LOG.warn("Failed to {} {}: {}", action, path, LogException.reason(cause));
-        directories.check(directory, cause);
     }
 
     private static Path statePath(RetainedLog log) {

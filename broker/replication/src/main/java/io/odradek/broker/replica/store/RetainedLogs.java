@@ -15,7 +15,6 @@ import io.odradek.log.partition.OpenInfo;
 import io.odradek.log.partition.PartitionLog;
 import io.odradek.log.shard.Shard;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -62,10 +61,10 @@ public final class RetainedLogs {
         this.deletions = deletions;
     }
 
-    /** Lists the retained logs. Blocks; call at startup. Their sizes and states are read later. */
+    /** Indexes the retained logs that were found at startup. Their sizes and states are read later. */
     public void scan() {
         for (LogDirectory directory : directories.all()) {
-            for (RetainedReplicaFiles.Found found : files.list(directory)) {
+            for (RetainedReplicaFiles.Found found : directory.takeRetained()) {
                 PartitionKey key = new PartitionKey(found.topicId(), found.partition());
                 // A second copy, from a directory that was offline, is found again once the first is gone.
                 if (index.get(key) == null) {
@@ -225,11 +224,7 @@ public final class RetainedLogs {
         if (outdated != null) {
             index.remove(outdated);
         }
-        io.execute(() -> {
-            if (outdated != null) {
-                delete(outdated, () -> {});
-            }
-            boolean moved = target.directory.isOnline() && files.moveIn(target, name, state);
+        Runnable move = () -> files.moveIn(target, name, state, moved -> {
             long bytes = moved ? files.measure(target) : 0;
             control.execute(() -> {
                 if (moved) {
@@ -239,6 +234,7 @@ public final class RetainedLogs {
                 done.run();
             });
         });
+        io.execute(outdated == null ? move : () -> files.delete(outdated, move));
     }
 
     // ------------------------------------------------------------------ restore
@@ -309,20 +305,10 @@ public final class RetainedLogs {
     void purge(RetainedLog log, Runnable done) {
         index.remove(log);
         RetainedLogIndex.Turn turn = index.nextTurn(log.key);
-        turn.run(() -> io.execute(() -> {
-            delete(log, done);
+        turn.run(() -> io.execute(() -> files.delete(log, () -> {
             control.execute(turn::end);
-        }));
-    }
-
-    private void delete(RetainedLog log, Runnable done) {
-        @Nullable Path renamed = log.directory.isOnline() ? files.renameForDeletion(log) : null;
-        deletions.execute(() -> {
-            if (renamed != null) {
-                partitions.remove(log.directory, renamed);
-            }
-            control.execute(done);
-        });
+            deletions.execute(() -> control.execute(done));
+        })));
     }
 
     /** Reads the sizes and states of a topic's logs that {@link #scan} found. */

@@ -129,15 +129,14 @@ final class StrayPartitionHandler {
             checkpoints.beforeRemoval(
                     directory,
                     partition,
-                    () -> io.execute(() -> {
-                        if (directory.isOnline()) {
-                            partitions.renameAsStray(
+                    () -> io.execute(() -> partitions.change(
+                            directory,
+                            "rename " + directory.pathOf(partition),
+                            _ -> control.execute(() -> serializer.finished(partition)),
+                            _ -> partitions.renameAsStray(
                                     directory,
                                     directory.pathOf(partition),
-                                    partitionDir.topicId().orElse(Uuids.ZERO));
-                        }
-                        control.execute(() -> serializer.finished(partition));
-                    }));
+                                    partitionDir.topicId().orElse(Uuids.ZERO)))));
         });
     }
 }

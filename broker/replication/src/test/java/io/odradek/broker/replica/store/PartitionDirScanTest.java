@@ -2,8 +2,6 @@ package io.odradek.broker.replica.store;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertNotNull;
-import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -44,6 +42,7 @@ final class PartitionDirScanTest {
 
     private final ManualShard control = new ManualShard();
     private final List<String> failures = new ArrayList<>();
+    private final List<Runnable> deletions = new ArrayList<>();
 
     private Path createDirectory(String name, String... files) throws IOException {
         Path created = Files.createDirectories(directory.resolve(name));
@@ -72,7 +71,7 @@ final class PartitionDirScanTest {
         List<LogDirectory> all = List.of(scanned);
         LogDirFailureHandler failed =
                 new LogDirFailureHandler(all, _ -> false, control, (_, callback) -> callback.run(), failures::add);
-        return new PartitionDirOperations(disk, new LogDirectories(all, failed), control);
+        return new PartitionDirOperations(disk, new LogDirectories(all, failed), control, deletions::add);
     }
 
     @Test
@@ -202,7 +201,7 @@ final class PartitionDirScanTest {
             log(disk, "orders-0");
             partitions.renameAsStray(scanned, directory.resolve("orders-0"), TOPIC);
             log(disk, "orders-0");
-            assertNotNull(partitions.renameForDeletion(scanned, ORDERS, TOPIC));
+            partitions.delete(scanned, scanned.pathOf(ORDERS), TOPIC, () -> {});
         }
         control.run();
         assertFalse(Files.exists(directory.resolve("orders-0")));
@@ -229,8 +228,9 @@ final class PartitionDirScanTest {
         log(new NioDisk(), "orders-0");
         LogDirectory scanned = scan(disk);
         PartitionDirOperations partitions = partitions(disk, scanned);
-        Path toDelete = Objects.requireNonNull(partitions.renameForDeletion(scanned, ORDERS, TOPIC));
-        partitions.remove(scanned, toDelete);
+        partitions.delete(scanned, scanned.pathOf(ORDERS), TOPIC, () -> {});
+        deletions.getFirst().run();
+        Path toDelete = scan(disk).leftovers().getFirst();
         partitions.remove(scanned, toDelete);
         control.run();
         assertTrue(Files.exists(toDelete));
@@ -276,7 +276,8 @@ final class PartitionDirScanTest {
                 super.rename(from, to);
             }
         };
-        assertNull(partitions(gone, scanned).renameForDeletion(scanned, ORDERS, TOPIC));
+        partitions(gone, scanned).delete(scanned, scanned.pathOf(ORDERS), TOPIC, () -> {});
+        assertEquals(List.of(), deletions);
         control.run();
         assertEquals(1, failures.size());
         assertFalse(partitions.holds(scanned, ORDERS, TOPIC));
