@@ -5,7 +5,6 @@ import io.odradek.log.io.DiskFile;
 import io.odradek.log.segment.SegmentFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.file.AccessDeniedException;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -22,14 +21,6 @@ public final class Quarantine {
     private static final int CHUNK_BYTES = 1 << 20;
 
     private Quarantine() {}
-
-    /**
-     * Whether a truncation must wait for a copy that has failed. The election has already given the records up, so a full
-     * disk must not keep the replica out of the ISR.
-     */
-    public static boolean isWorthRetrying(IOException e) {
-        return e instanceof AccessDeniedException || LogException.categoryOf(e) == LogException.Category.RETRIABLE;
-    }
 
     /** A new, empty directory for records of {@code log}. */
     public static Path createFor(Disk disk, Path log, long nowMs) throws IOException {

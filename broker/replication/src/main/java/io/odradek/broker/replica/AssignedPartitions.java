@@ -77,7 +77,7 @@ final class AssignedPartitions implements SuspendableReplicas {
         this.control = control;
         this.fetchers = fetchers;
         this.repairs = repairs;
-        var restartQueue = new RestartQueue(context, this, store.suspendedLogs(), fetchers, integrity.stats());
+        var restartQueue = new RestartQueue(context, this, store.suspendedLogs(), fetchers);
         this.restarts = new ReplicaRestarter(context, this, restartQueue);
         this.outdatedLogs = new OutdatedLogGuard(context, integrity, restartQueue);
         this.closedLogs = new ClosedLogRepairer(context, store.disk(), tiers.services(), integrity.stats());
@@ -194,11 +194,7 @@ final class AssignedPartitions implements SuspendableReplicas {
         if (!assigned.settings.equals(topicSettings)) {
             assigned.settings = topicSettings;
             if (assigned.hosted != null) {
-                assigned.hosted.log().reconfigure(topicSettings.log());
-                assigned.hosted.setCompaction(topicSettings.compaction());
-                assigned.hosted.setThrottled(topicSettings.leaderThrottled(), topicSettings.followerThrottled());
-                assigned.hosted.setDeliveryDelay(topicSettings.deliveryDelayMs());
-                assigned.hosted.setFlushIntervals(topicSettings.flushMessages(), topicSettings.flushMs());
+                configure(assigned.hosted, topicSettings);
             }
         }
         if (assigned.hosted != null) {
@@ -210,12 +206,18 @@ final class AssignedPartitions implements SuspendableReplicas {
         rebuildOrReport(update.key(), assigned);
     }
 
+    private static void configure(HostedPartition hosted, TopicSettings settings) {
+        hosted.log().reconfigure(settings.log());
+        hosted.setCompaction(settings.compaction());
+        hosted.setThrottled(settings.leaderThrottled(), settings.followerThrottled());
+        hosted.setDeliveryDelay(settings.deliveryDelayMs());
+        hosted.setFlushIntervals(settings.flushMessages(), settings.flushMs());
+    }
+
     /** Replaces a corrupt log as soon as that is safe, and keeps the controller informed until then. */
     private void rebuildOrReport(PartitionKey key, AssignedPartition assigned) {
         if (!closed && integrity.mayRebuild(assigned)) {
             integrity.onRebuild(key, assigned);
-            assigned.corrupt = false;
-            assigned.failed = false;
             assigned.isNew = false;
             @Nullable HostedPartition hosted = assigned.hosted;
             if (hosted == null) {
@@ -248,6 +250,8 @@ final class AssignedPartitions implements SuspendableReplicas {
         LogStore.OpenRequest openRequest = new LogStore.OpenRequest(
                 assigned.image.directory(context.rules().brokerId()), assigned.isNew);
         assigned.openRequest = openRequest;
+        assigned.corrupt = false;
+        assigned.failed = false;
         control.execute(() -> opener.open(
                 key,
                 assigned.topic,
@@ -317,11 +321,7 @@ final class AssignedPartitions implements SuspendableReplicas {
         assigned.hosted = hosted;
         hosted.start(cause -> interruptedLogs.onInterrupted(hosted, cause));
         tiers.update(hosted, assigned.settings.tier());
-        opened.reconfigure(assigned.settings.log());
-        hosted.setCompaction(assigned.settings.compaction());
-        hosted.setThrottled(assigned.settings.leaderThrottled(), assigned.settings.followerThrottled());
-        hosted.setDeliveryDelay(assigned.settings.deliveryDelayMs());
-        hosted.setFlushIntervals(assigned.settings.flushMessages(), assigned.settings.flushMs());
+        configure(hosted, assigned.settings);
         applyAssignment(assigned, hosted);
         maintenance.checkpoints().queue(hosted);
         tiers.publish(hosted);
@@ -332,11 +332,10 @@ final class AssignedPartitions implements SuspendableReplicas {
     private void repairFromBucket(PartitionKey key, AssignedPartition assigned, CorruptLogException cause) {
         LogStore.@Nullable OpenRequest failed = assigned.openRequest;
         closedLogs.repair(
-                key, cause.file(), () -> !closed && assigned.removal == null && assigned.openRequest == failed, () -> {
-                    assigned.corrupt = false;
-                    assigned.failed = false;
-                    open(key, assigned);
-                });
+                key,
+                cause.file(),
+                () -> !closed && assigned.removal == null && assigned.openRequest == failed,
+                () -> open(key, assigned));
     }
 
     private void retryOpen(PartitionKey key, AssignedPartition assigned, LogException cause) {
@@ -345,7 +344,6 @@ final class AssignedPartitions implements SuspendableReplicas {
                 .schedule(
                         () -> {
                             if (assigned.removal == null && !closed) {
-                                assigned.failed = false;
                                 open(key, assigned);
                             }
                         },

@@ -1,6 +1,5 @@
 package io.odradek.broker.replica;
 
-import io.odradek.broker.replica.integrity.IntegrityStats;
 import io.odradek.broker.replica.partition.HostedPartition;
 import io.odradek.broker.replica.partition.ShardContext;
 import io.odradek.broker.replica.partition.ShardIoScheduler;
@@ -10,14 +9,10 @@ import io.odradek.broker.tier.rebuild.RestartPoint;
 import io.odradek.common.history.EventKind;
 import io.odradek.common.history.HistorySubject;
 import io.odradek.controller.image.Cause;
-import io.odradek.log.io.Disk;
 import io.odradek.log.partition.LogException;
-import io.odradek.log.partition.LogSlice;
 import io.odradek.log.partition.PartitionLog;
-import io.odradek.log.partition.Quarantine;
 import io.odradek.log.shard.Shard;
 import java.io.IOException;
-import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,26 +28,25 @@ final class LogRestart {
      * What to do with the log.
      *
      * @param empties false if the log already continues from the point
-     * @param quarantineFrom the records from this offset on are quarantined before the log is emptied
      * @param markerEpoch the leader epoch in which the lost markers are written; -1 on a follower
      * @param cause for the history; null if there is nothing to report
      */
     record Plan(
             RestartPoint point,
             boolean empties,
-            long quarantineFrom,
+
             int markerEpoch,
             @Nullable Cause cause) {}
 
     private final ShardContext context;
-    private final IntegrityStats stats;
+
     private final HostedPartition hosted;
     private final PartitionLog log;
     private final Plan plan;
 
-    LogRestart(ShardContext context, IntegrityStats stats, HostedPartition hosted, Plan plan) {
+    LogRestart(ShardContext context, HostedPartition hosted, Plan plan) {
         this.context = context;
-        this.stats = stats;
+
         this.hosted = hosted;
         this.log = hosted.log();
         this.plan = plan;
@@ -71,7 +65,7 @@ final class LogRestart {
             worker.run(
                     log,
                     lowered,
-                    this::apply,
+                    _ -> apply(),
                     failure -> context.loop().execute(() -> {
                         done.run();
                         if (failure == null) {
@@ -96,10 +90,9 @@ final class LogRestart {
                 0);
     }
 
-    private void apply(Disk disk) throws IOException {
+    private void apply() throws IOException {
         RestartPoint point = plan.point;
         if (plan.empties) {
-            quarantine(disk, Math.max(plan.quarantineFrom, log.logStartOffset()), log.logEndOffset());
             log.restartAt(point.offset(), point.leaderEpoch(), point.producers());
         }
         int markers = plan.markerEpoch < 0 ? 0 : point.writeLostMarkers(log, plan.markerEpoch, context.wallClockMs());
@@ -109,33 +102,6 @@ final class LogRestart {
                     markers,
                     hosted.access().name());
         }
-    }
-
-    private void quarantine(Disk disk, long from, long to) throws IOException {
-        if (from >= to) {
-            return;
-        }
-        String outcome;
-        try {
-            Path directory = Quarantine.createFor(disk, log.directory(), context.wallClockMs());
-            long next = from;
-            while (next < to && log.read(next, Integer.MAX_VALUE, to, true) instanceof LogSlice slice) {
-                try (slice) {
-                    Quarantine.save(disk, directory, slice);
-                    next = Math.max(next + 1, slice.nextOffset());
-                }
-            }
-            outcome = "are in " + directory;
-        } catch (IOException e) {
-            if (Quarantine.isWorthRetrying(e)) {
-                throw e;
-            }
-            context.disk().failed(hosted.access(), e);
-            outcome = "could not be quarantined: " + LogException.reason(e);
-        }
-        boolean unclean = hosted.replica().predatesUncleanElection();
-        stats.onGivenUp(
-                unclean, context.wallClockMs(), hosted.key(), hosted.access().name(), from, to, outcome);
     }
 
     private void report(long endBefore) {

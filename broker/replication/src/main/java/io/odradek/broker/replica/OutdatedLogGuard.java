@@ -102,7 +102,7 @@ final class OutdatedLogGuard {
         PartitionImage image = assigned.image;
         context.loop().execute(() -> {
             if (!hosted.isClosed() && assigned.image.equals(image)) {
-                var plan = new LogRestart.Plan(RestartPoint.blank(0), true, Long.MAX_VALUE, -1, MAY_LACK_RECORDS);
+                var plan = new LogRestart.Plan(RestartPoint.blank(0), true, -1, MAY_LACK_RECORDS);
                 restarts.restartLog(assigned, hosted, plan, () -> {});
             }
         });

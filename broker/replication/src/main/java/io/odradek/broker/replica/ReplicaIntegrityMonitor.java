@@ -266,34 +266,20 @@ final class ReplicaIntegrityMonitor implements CorruptionListener {
     }
 
     private static ReplicaReport describe(PartitionKey key, AssignedPartition assigned, boolean refuses) {
-        int epoch = assigned.image.leaderEpoch();
-        long committed = assigned.integrityState.checkpointedWatermark;
         @Nullable HostedPartition hosted = assigned.hosted;
-        if (hosted == null) {
-            return new ReplicaReport(
-                    key.topicId(),
-                    key.partition(),
-                    epoch,
-                    LogCondition.UNREADABLE,
-                    0,
-                    committed,
-                    0,
-                    Map.of(),
-                    false,
-                    -1);
-        }
-        LogIntegrity integrity = hosted.log().integrity();
+        @Nullable PartitionLog log = hosted == null ? null : hosted.log();
+        long committed = hosted == null ? 0 : hosted.replica().highWatermark();
         return new ReplicaReport(
                 key.topicId(),
                 key.partition(),
-                epoch,
+                assigned.image.leaderEpoch(),
                 condition(assigned),
-                integrity.plausibleEndOffset(),
-                Math.max(committed, hosted.replica().highWatermark()),
-                integrity.missingOffsets(),
-                epochEnds(hosted.log()),
-                refuses,
-                hosted.log().logStartOffset());
+                log == null ? 0 : log.integrity().plausibleEndOffset(),
+                Math.max(committed, assigned.integrityState.checkpointedWatermark),
+                log == null ? 0 : log.integrity().missingOffsets(),
+                log == null ? Map.of() : epochEnds(log),
+                log != null && refuses,
+                log == null ? -1 : log.logStartOffset());
     }
 
     private static Map<Integer, Long> epochEnds(PartitionLog log) {

@@ -2,6 +2,7 @@ package io.odradek.broker.replica;
 
 import io.odradek.broker.replica.partition.HostedPartition;
 import io.odradek.broker.replica.partition.ShardContext;
+import io.odradek.broker.replica.partition.ShardIoScheduler;
 import io.odradek.broker.replica.rules.PartitionKey;
 import io.odradek.broker.tier.PartitionTier;
 import io.odradek.broker.tier.RemoteFloor;
@@ -201,7 +202,12 @@ final class RestartAttempt {
         int epoch = assigned.image.leaderEpoch();
         boolean leads = reason == Reason.FLOOR;
         boolean empties = !leads || !assigned.reachesFloor(log, Objects.requireNonNull(tier.head()));
-        var plan = new LogRestart.Plan(point, empties, quarantineFrom, leads ? epoch : -1, empties ? cause() : null);
+        if (empties && !hosted.isQuarantined(quarantineFrom)) {
+            done.run();
+            Shard.Timer _ = context.loop().schedule(this::enqueue, ShardIoScheduler.RETRY_NANOS);
+            return;
+        }
+        var plan = new LogRestart.Plan(point, empties, leads ? epoch : -1, empties ? cause() : null);
         queue.end(hosted.key());
         queue.restartLog(assigned, hosted, plan, done);
     }

@@ -1,7 +1,6 @@
 package io.odradek.broker.replica;
 
 import io.odradek.broker.replica.follow.ReplicaFetcherManager;
-import io.odradek.broker.replica.integrity.IntegrityStats;
 import io.odradek.broker.replica.partition.HostedPartition;
 import io.odradek.broker.replica.partition.ShardContext;
 import io.odradek.broker.replica.rules.PartitionKey;
@@ -22,7 +21,7 @@ final class RestartQueue implements RestartAttempt.Scheduler {
     private final SuspendableReplicas replicas;
     private final SuspendedLogWorker worker;
     private final ReplicaFetcherManager fetchers;
-    private final IntegrityStats stats;
+
     private final Map<PartitionKey, RestartAttempt> attempts = new HashMap<>();
     private final SequencedSet<RestartAttempt> waiting = new LinkedHashSet<>();
     private int running;
@@ -31,13 +30,11 @@ final class RestartQueue implements RestartAttempt.Scheduler {
             ShardContext context,
             SuspendableReplicas replicas,
             SuspendedLogWorker worker,
-            ReplicaFetcherManager fetchers,
-            IntegrityStats stats) {
+            ReplicaFetcherManager fetchers) {
         this.context = context;
         this.replicas = replicas;
         this.worker = worker;
         this.fetchers = fetchers;
-        this.stats = stats;
     }
 
     RestartAttempt begin(
@@ -88,7 +85,7 @@ final class RestartQueue implements RestartAttempt.Scheduler {
 
     @Override
     public void restartLog(AssignedPartition assigned, HostedPartition hosted, LogRestart.Plan plan, Runnable done) {
-        new LogRestart(context, stats, hosted, plan).run(replicas, assigned, worker, done);
+        new LogRestart(context, hosted, plan).run(replicas, assigned, worker, done);
     }
 
     @Override

@@ -1,9 +1,6 @@
 package io.odradek.broker.replica.integrity;
 
-import io.odradek.broker.replica.rules.PartitionKey;
 import java.util.concurrent.atomic.LongAdder;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Counters of corruption in this broker's replicas, and of the repairs. Thread-safe.
@@ -21,8 +18,6 @@ public record IntegrityStats(
         LongAdder quarantinedOffsets,
         LongAdder damaged,
         IntegrityIncidents incidents) {
-    private static final Logger LOG = LoggerFactory.getLogger(IntegrityStats.class);
-
     public IntegrityStats() {
         this(
                 new LongAdder(),
@@ -31,29 +26,5 @@ public record IntegrityStats(
                 new LongAdder(),
                 new LongAdder(),
                 new IntegrityIncidents());
-    }
-
-    /**
-     * Reports the offsets from {@code from} up to {@code to} before their truncation.
-     *
-     * @param unclean whether the election was unclean, rather than unverified
-     * @param outcome where they are, or why they could not be quarantined
-     */
-    public void onGivenUp(
-            boolean unclean, long atMs, PartitionKey key, String name, long from, long to, String outcome) {
-        String detail = "offsets %d to %d %s".formatted(from, to - 1, outcome);
-        quarantinedOffsets.add(to - from);
-        incidents.add(
-                unclean ? IntegrityIncidents.Kind.QUARANTINED : IntegrityIncidents.Kind.POSSIBLY_LOST,
-                atMs,
-                key,
-                detail);
-        LOG.warn(
-                "Truncating {}: {}; {}",
-                name,
-                unclean
-                        ? "an unclean election chose a leader without its last records"
-                        : "possible data loss, because a leader without its last records was elected while this replica was down",
-                detail);
     }
 }

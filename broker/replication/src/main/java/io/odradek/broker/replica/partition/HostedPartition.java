@@ -519,6 +519,11 @@ public final class HostedPartition extends ManagedReplica
         return marks.mustDelay(this);
     }
 
+    /** See {@link TruncationGuard#isQuarantined}. */
+    public boolean isQuarantined(long from) {
+        return shared.truncations().isQuarantined(access, from);
+    }
+
     /** See {@link RecoveryMarkScheduler#delay}. */
     public void delayAppend(Runnable retry) {
         marks.delay(this, retry);

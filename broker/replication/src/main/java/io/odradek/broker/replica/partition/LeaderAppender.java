@@ -108,9 +108,8 @@ public final class LeaderAppender {
     private boolean checkWritable(ShardAppendRequest batch, ShardAppendRequest.Item item) {
         ErrorCode error = checkAppend(batch.acks() == -1);
         if (error != ErrorCode.NONE) {
-            traffic.rejected(error, item.records().remaining());
             shared.unknownProducers().onRejected(key, item.records(), log::lastSequence);
-            batch.complete(item.index(), errorResult(error));
+            reject(batch, item, errorResult(error));
         }
         return error == ErrorCode.NONE;
     }
@@ -124,9 +123,9 @@ public final class LeaderAppender {
             String message = shared.producers()
                     .budget()
                     .refuse("a new producer id in " + access.topic() + "-" + key.partition());
-            traffic.rejected(ErrorCode.POLICY_VIOLATION, item.records().remaining());
-            batch.complete(
-                    item.index(),
+            reject(
+                    batch,
+                    item,
                     PartitionAppendResult.failed(
                             ErrorCode.POLICY_VIOLATION, message, replica.leader(), replica.leaderEpoch()));
         } else if (shared.unknownProducers().mustRetry(key, item.records(), log::lastSequence)) {
@@ -139,12 +138,16 @@ public final class LeaderAppender {
     }
 
     private void refuse(ShardAppendRequest batch, ShardAppendRequest.Item item, PartitionAppendResult refusal) {
-        traffic.rejected(refusal.error(), item.records().remaining());
         if (refusal.error() == ErrorCode.NOT_ENOUGH_REPLICAS || refusal.error() == ErrorCode.CORRUPT_MESSAGE) {
             // The producer will retry it, so its later batches must not get ahead.
             shared.unknownProducers().onRejected(key, item.records(), log::lastSequence);
         }
-        batch.complete(item.index(), refusal);
+        reject(batch, item, refusal);
+    }
+
+    private void reject(ShardAppendRequest batch, ShardAppendRequest.Item item, PartitionAppendResult result) {
+        traffic.rejected(result.error(), item.records().remaining());
+        batch.complete(item.index(), result);
     }
 
     private void write(ShardAppendRequest batch, ShardAppendRequest.Item item) {
@@ -170,25 +173,17 @@ public final class LeaderAppender {
                     acks.await(batch, item.index(), first, last, timeMs);
                 case AppendOutcome.Rejected rejected
                 when rejected.reason() == RejectReason.OUT_OF_ORDER_SEQUENCE
-                        && !context.brokers().hasLease() -> {
+                        && !context.brokers().hasLease() ->
                     // The missing batches may be on a newer leader, and a sequence gap is fatal to some clients.
-                    traffic.rejected(
-                            ErrorCode.NOT_LEADER_OR_FOLLOWER, item.records().remaining());
-                    batch.complete(
-                            item.index(), PartitionAppendResult.failed(ErrorCode.NOT_LEADER_OR_FOLLOWER, null, -1, -1));
-                }
-                case AppendOutcome.Rejected rejected -> {
-                    traffic.rejected(
-                            AppendErrorCodes.code(rejected.reason()),
-                            item.records().remaining());
-                    batch.complete(
-                            item.index(),
+                    reject(batch, item, PartitionAppendResult.failed(ErrorCode.NOT_LEADER_OR_FOLLOWER, null, -1, -1));
+                case AppendOutcome.Rejected rejected ->
+                    reject(
+                            batch,
+                            item,
                             PartitionAppendResult.rejected(rejected, replica.leader(), replica.leaderEpoch()));
-                }
             }
         } catch (LogException e) {
-            traffic.rejected(ErrorCode.KAFKA_STORAGE_ERROR, item.records().remaining());
-            batch.complete(item.index(), errorResult(ErrorCode.KAFKA_STORAGE_ERROR));
+            reject(batch, item, errorResult(ErrorCode.KAFKA_STORAGE_ERROR));
             context.disk().logFailed(access, e);
         }
     }

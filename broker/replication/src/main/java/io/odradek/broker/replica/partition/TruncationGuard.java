@@ -1,5 +1,6 @@
 package io.odradek.broker.replica.partition;
 
+import io.odradek.broker.replica.integrity.IntegrityIncidents.Kind;
 import io.odradek.broker.replica.integrity.IntegrityStats;
 import io.odradek.broker.replica.rules.EpochEnd;
 import io.odradek.broker.replica.rules.PartitionReplica;
@@ -10,6 +11,7 @@ import io.odradek.log.partition.LogException;
 import io.odradek.log.partition.LogSlice;
 import io.odradek.log.partition.Quarantine;
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
@@ -49,11 +51,18 @@ public final class TruncationGuard {
         if (!unclean && replica.leaderLacksCommitted(leaderEnd)) {
             return TruncationDecision.REFUSE;
         }
-        if (!unclean && !replica.predatesUnverifiedElection()) {
-            return TruncationDecision.TRUNCATE;
-        }
         // Quarantine everything that is truncated: a follower's high watermark lags behind what was acknowledged.
-        long from = Math.max(target, partition.log().logStartOffset());
+        return (!unclean && !replica.predatesUnverifiedElection()) || isQuarantined(partition, target)
+                ? TruncationDecision.TRUNCATE
+                : TruncationDecision.RETRY;
+    }
+
+    /** Whether the records from {@code offset} on may be removed. If not, they are being copied; ask again later. */
+    boolean isQuarantined(PartitionAccess partition, long offset) {
+        long from = Math.max(offset, partition.log().logStartOffset());
+        if (from >= partition.log().logEndOffset()) {
+            return true;
+        }
         @Nullable QuarantineCopy quarantineCopy = copies.get(partition);
         if (quarantineCopy == null
                 || (quarantineCopy.done
@@ -62,7 +71,7 @@ public final class TruncationGuard {
             copies.put(partition, quarantineCopy);
             quarantineCopy.next(from);
         }
-        return quarantineCopy.done ? TruncationDecision.TRUNCATE : TruncationDecision.RETRY;
+        return quarantineCopy.done;
     }
 
     /** The log was truncated or closed. */
@@ -124,7 +133,8 @@ public final class TruncationGuard {
         }
 
         private void failed(long offset, IOException e) {
-            if (Quarantine.isWorthRetrying(e)) {
+            // The election has already given these records up, so a full disk must not keep the replica out of the ISR.
+            if (e instanceof AccessDeniedException || LogException.categoryOf(e) == LogException.Category.RETRIABLE) {
                 if (!warned) {
                     warned = true;
                     LOG.warn(
@@ -141,7 +151,21 @@ public final class TruncationGuard {
 
         private void report(String outcome) {
             boolean unclean = partition.replica().predatesUncleanElection();
-            stats.onGivenUp(unclean, context.wallClockMs(), partition.key(), partition.name(), from, to, outcome);
+            String detail = "offsets %d to %d %s".formatted(from, to - 1, outcome);
+            stats.quarantinedOffsets().add(to - from);
+            stats.incidents()
+                    .add(
+                            unclean ? Kind.QUARANTINED : Kind.POSSIBLY_LOST,
+                            context.wallClockMs(),
+                            partition.key(),
+                            detail);
+            LOG.warn(
+                    "Truncating {}: {}; {}",
+                    partition.name(),
+                    unclean
+                            ? "an unclean election chose a leader without its last records"
+                            : "possible data loss, because a leader without its last records was elected while this replica was down",
+                    detail);
         }
     }
 }

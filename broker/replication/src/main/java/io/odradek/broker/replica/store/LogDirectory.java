@@ -26,6 +26,8 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -48,25 +50,23 @@ public final class LogDirectory {
     private final Map<Partition, PartitionDirScan.PartitionDir> partitionDir;
     private final List<Path> leftovers;
     private List<RetainedReplicaFiles.Found> retained;
-    private final Map<Partition, Long> watermarks;
-    private final Map<Partition, Long> recoveryPoints;
-    private final Map<Partition, Long> logStarts;
-    private final Map<Partition, Long> cleaned;
+    private final Map<Partition, Offsets> offsets = new HashMap<>();
 
     /** Partitions that were removed from memory, but may still be in the checkpoint files. */
     private final Set<Partition> removedButOnDisk = new HashSet<>();
 
-    /** For restored logs that have not been opened yet, whether they were closed cleanly. */
-    private final Map<Partition, Boolean> restoredClean = new HashMap<>();
-
-    /** The logs that were closed half changed, and have not been recovered since. Thread-safe. */
-    private final Set<Path> interrupted = ConcurrentHashMap.newKeySet();
+    /**
+     * Whether a log was closed cleanly, where the directory's marker does not tell: from its restore, or an interrupted
+     * change, until it is opened. Thread-safe.
+     */
+    private final Map<Path, Boolean> closedCleanly = new ConcurrentHashMap<>();
 
     private final Journal journal;
-    private final CheckpointFile watermarkFile;
-    private final CheckpointFile recoveryFile;
-    private final CheckpointFile logStartFile;
-    private final CheckpointFile cleanedFile;
+
+    /** A replica's entries in the checkpoint files; 0 where it has none. */
+    private record Offsets(long watermark, long recoveryPoint, long logStart, long cleanedTo) {
+        static final Offsets NONE = new Offsets(0, 0, 0, 0);
+    }
 
     private LogDirectory(
             Disk disk,
@@ -82,14 +82,20 @@ public final class LogDirectory {
         this.leftovers = leftovers;
         this.retained = RetainedReplicaFiles.list(disk, path);
         this.journal = new Journal(disk, path);
-        this.watermarkFile = new CheckpointFile(disk, path, CheckpointFile.HIGH_WATERMARKS);
-        this.recoveryFile = new CheckpointFile(disk, path, CheckpointFile.RECOVERY_POINTS);
-        this.logStartFile = new CheckpointFile(disk, path, CheckpointFile.LOG_START_OFFSETS);
-        this.cleanedFile = new CheckpointFile(disk, path, CheckpointFile.CLEANED_OFFSETS);
-        this.watermarks = read(watermarkFile);
-        this.recoveryPoints = read(recoveryFile);
-        this.logStarts = read(logStartFile);
-        this.cleaned = read(cleanedFile);
+        Map<Partition, Long> watermarks = read(CheckpointFile.HIGH_WATERMARKS);
+        Map<Partition, Long> recoveryPoints = read(CheckpointFile.RECOVERY_POINTS);
+        Map<Partition, Long> logStarts = read(CheckpointFile.LOG_START_OFFSETS);
+        Map<Partition, Long> cleaned = read(CheckpointFile.CLEANED_OFFSETS);
+        for (Map<Partition, Long> file : List.of(watermarks, recoveryPoints, logStarts, cleaned)) {
+            file.keySet()
+                    .forEach(name -> offsets.computeIfAbsent(
+                            name,
+                            _ -> new Offsets(
+                                    watermarks.getOrDefault(name, 0L),
+                                    recoveryPoints.getOrDefault(name, 0L),
+                                    logStarts.getOrDefault(name, 0L),
+                                    cleaned.getOrDefault(name, 0L))));
+        }
         this.usedPageCache = disk.exists(path.resolve(PAGE_CACHE_MARKER));
         this.clean = CleanShutdownMarker.take(disk, path);
         this.servedOffset = ServedOffset.read(disk, path);
@@ -134,9 +140,9 @@ public final class LogDirectory {
     }
 
     /** An unreadable file is treated as empty: these files only save work, or name data that is deleted soon. */
-    private static Map<Partition, Long> read(CheckpointFile file) throws IOException {
+    private Map<Partition, Long> read(String file) throws IOException {
         try {
-            return new HashMap<>(file.read());
+            return new CheckpointFile(disk, path, file).read();
         } catch (IOException e) {
             switch (LogException.categoryOf(e)) {
                 case CORRUPT, BLOCKED ->
@@ -145,7 +151,7 @@ public final class LogDirectory {
                             LogException.reason(e));
                 case FULL, RETRIABLE, CLOSED, FAILED -> throw e;
             }
-            return new HashMap<>();
+            return Map.of();
         }
     }
 
@@ -226,28 +232,29 @@ public final class LogDirectory {
         return found;
     }
 
+    private Offsets offsetsOf(Partition topicPartition) {
+        return offsets.getOrDefault(topicPartition, Offsets.NONE);
+    }
+
     long watermark(Partition topicPartition) {
-        return watermarks.getOrDefault(topicPartition, 0L);
+        return offsetsOf(topicPartition).watermark;
     }
 
     long recoveryPoint(Partition topicPartition) {
-        return recoveryPoints.getOrDefault(topicPartition, 0L);
+        return offsetsOf(topicPartition).recoveryPoint;
     }
 
     /** The checkpointed state that is needed to open a partition's log. */
     OpenInfo openInfo(Partition topicPartition) {
+        Offsets known = offsetsOf(topicPartition);
+        @Nullable Boolean ownClose = closedCleanly.get(pathOf(topicPartition));
         return new OpenInfo(
-                restoredClean.getOrDefault(topicPartition, clean) && !interrupted.contains(pathOf(topicPartition)),
-                recoveryPoint(topicPartition),
-                logStart(topicPartition),
-                cleaned.getOrDefault(topicPartition, 0L),
-                durableOffset(topicPartition),
-                watermarks.containsKey(topicPartition) || recoveryPoints.containsKey(topicPartition));
-    }
-
-    /** The high watermark, where the flush policy guarantees that the records below it were fsynced. */
-    long durableOffset(Partition topicPartition) {
-        return mayLackUnflushed() && !restoredClean.containsKey(topicPartition) ? 0 : watermark(topicPartition);
+                ownClose == null ? clean : ownClose,
+                known.recoveryPoint,
+                known.logStart,
+                known.cleanedTo,
+                ownClose == null && mayLackUnflushed() ? 0 : known.watermark,
+                offsets.containsKey(topicPartition));
     }
 
     /** Whether the previous process acknowledged records from the page cache, and crashed. */
@@ -264,75 +271,49 @@ public final class LogDirectory {
         }
     }
 
-    long logStart(Partition topicPartition) {
-        return logStarts.getOrDefault(topicPartition, 0L);
-    }
-
     /** Takes over the offsets of a log that has come back from {@code .deleted}, if they are known. */
     void restored(Partition topicPartition, Optional<RetainedReplicaFiles.State> retained) {
-        retained.ifPresent(state -> update(
+        retained.ifPresent(state -> offsets.put(
                 topicPartition,
-                new LogCheckpoint(
-                        topicPartition.topic(),
-                        topicPartition.partition(),
-                        state.highWatermark(),
-                        state.recoveryPoint(),
-                        state.logStartOffset(),
-                        state.cleanedTo())));
-        restoredClean.put(
-                topicPartition, retained.map(RetainedReplicaFiles.State::clean).orElse(false));
+                new Offsets(state.highWatermark(), state.recoveryPoint(), state.logStartOffset(), state.cleanedTo())));
+        closedCleanly.put(
+                pathOf(topicPartition),
+                retained.map(RetainedReplicaFiles.State::clean).orElse(false));
     }
 
-    /** The log has been opened, so its state at the restore is outdated. */
-    void opened(Partition topicPartition) {
-        restoredClean.remove(topicPartition);
-    }
-
+    /** Thread-safe. */
     void markInterrupted(PartitionLog log) {
-        interrupted.add(log.directory());
+        closedCleanly.put(log.directory(), false);
     }
 
-    void markRecovered(Partition topicPartition) {
-        interrupted.remove(pathOf(topicPartition));
+    /** Thread-safe. */
+    void opened(Partition topicPartition) {
+        closedCleanly.remove(pathOf(topicPartition));
     }
 
     boolean hasInterruptedLogs() {
-        return !interrupted.isEmpty();
+        return closedCleanly.containsValue(false);
     }
 
-    void update(Partition topicPartition, LogCheckpoint checkpoint) {
-        watermarks.put(topicPartition, checkpoint.highWatermark());
-        recoveryPoints.put(topicPartition, checkpoint.recoveryPoint());
-        if (checkpoint.logStartOffset() > 0) {
-            logStarts.put(topicPartition, checkpoint.logStartOffset());
-        } else {
-            logStarts.remove(topicPartition);
-        }
-        if (checkpoint.cleanedTo() > 0) {
-            cleaned.put(topicPartition, checkpoint.cleanedTo());
-        } else {
-            cleaned.remove(topicPartition);
-        }
+    void update(Partition topicPartition, LogCheckpoint state) {
+        offsets.put(
+                topicPartition,
+                new Offsets(state.highWatermark(), state.recoveryPoint(), state.logStartOffset(), state.cleanedTo()));
     }
 
     /** Records that a replica exists here. */
     void created(Partition topicPartition) {
-        watermarks.putIfAbsent(topicPartition, 0L);
+        offsets.putIfAbsent(topicPartition, Offsets.NONE);
     }
 
     int replicaCount() {
-        return watermarks.size();
+        return offsets.size();
     }
 
     void remove(Partition topicPartition) {
         partitionDir.remove(topicPartition);
-        interrupted.remove(pathOf(topicPartition));
-        restoredClean.remove(topicPartition);
-        boolean any = watermarks.remove(topicPartition) != null;
-        any |= recoveryPoints.remove(topicPartition) != null;
-        any |= logStarts.remove(topicPartition) != null;
-        any |= cleaned.remove(topicPartition) != null;
-        if (any) {
+        closedCleanly.remove(pathOf(topicPartition));
+        if (offsets.remove(topicPartition) != null) {
             removedButOnDisk.add(topicPartition);
         }
     }
@@ -351,18 +332,23 @@ public final class LogDirectory {
      */
     CheckpointWrite checkpoint() {
         Set<Partition> removed = Set.copyOf(removedButOnDisk);
-        Map<Partition, Long> watermarks = new LinkedHashMap<>(this.watermarks);
-        Map<Partition, Long> recoveryPoints = new LinkedHashMap<>(this.recoveryPoints);
-        Map<Partition, Long> logStarts = new LinkedHashMap<>(this.logStarts);
-        Map<Partition, Long> cleaned = new LinkedHashMap<>(this.cleaned);
+        Map<Partition, Offsets> all = new LinkedHashMap<>(offsets);
         return new CheckpointWrite() {
             @Override
             public void run() throws IOException {
                 // Log start offsets first: data below one may be deleted once it is written.
-                logStartFile.writeWithChecksum(logStarts);
-                recoveryFile.writeWithChecksum(recoveryPoints);
-                watermarkFile.writeWithChecksum(watermarks);
-                cleanedFile.writeWithChecksum(cleaned);
+                write(CheckpointFile.LOG_START_OFFSETS, Offsets::logStart, 1);
+                write(CheckpointFile.RECOVERY_POINTS, Offsets::recoveryPoint, 0);
+                write(CheckpointFile.HIGH_WATERMARKS, Offsets::watermark, 0);
+                write(CheckpointFile.CLEANED_OFFSETS, Offsets::cleanedTo, 1);
+            }
+
+            /** Omits the offsets below {@code min}. */
+            private void write(String file, ToLongFunction<Offsets> offset, long min) throws IOException {
+                Map<Partition, Long> entries = new LinkedHashMap<>();
+                all.forEach((name, known) -> entries.put(name, offset.applyAsLong(known)));
+                entries.values().removeIf(value -> value < min);
+                new CheckpointFile(disk, path, file).writeWithChecksum(entries);
             }
 
             @Override

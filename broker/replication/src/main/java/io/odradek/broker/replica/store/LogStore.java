@@ -309,12 +309,11 @@ public final class LogStore {
         }
         OpenInfo info = directory.openInfo(topicPartition);
         long watermark = directory.watermark(topicPartition);
-        directory.opened(topicPartition);
         boolean expected =
                 info.expected() || retained.wasRetainedHere(new PartitionKey(topicId, topicPartition.partition()));
         Consumer<LogOpenResult> finish = result -> {
             if (result instanceof LogOpenResult.Ready) {
-                directory.markRecovered(topicPartition);
+                directory.opened(topicPartition);
             }
             done.accept(result);
             control.execute(() -> openDone(topicPartition));

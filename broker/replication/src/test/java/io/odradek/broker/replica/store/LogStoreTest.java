@@ -288,7 +288,7 @@ class LogStoreTest {
         CheckpointFile.Partition partition = new CheckpointFile.Partition(TOPIC, 0);
         assertEquals(0, afterACrash.watermark(partition));
         assertEquals(0, afterACrash.recoveryPoint(partition));
-        assertEquals(0, afterACrash.logStart(partition));
+        assertEquals(0, afterACrash.openInfo(partition).logStartOffset());
         assertEquals(0, afterACrash.openInfo(partition).cleanedTo());
     }
 
