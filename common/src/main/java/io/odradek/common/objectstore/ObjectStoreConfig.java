@@ -112,7 +112,10 @@ public final class ObjectStoreConfig {
         if (has(ENDPOINT)) {
             values.put(ENDPOINT, endpoint(bucket));
         }
-        normalize(REGION, get(REGION).toLowerCase(Locale.ROOT), "[a-z0-9-]{0,63}", "a region such as eu-west-1");
+        // The region is part of each signature, and other vendors have names such as RegionOne.
+        boolean lowerCase = !has(ENDPOINT) || get(REGION).matches("(?i)auto|[a-z]{2}(-[a-z]+)+-\\d");
+        String region = lowerCase ? get(REGION).toLowerCase(Locale.ROOT) : get(REGION);
+        normalize(REGION, region, "[A-Za-z0-9-]{0,63}", "a region such as eu-west-1");
         String pathStyle = has(PATH_STYLE) ? get(PATH_STYLE) : Boolean.toString(has(ENDPOINT));
         normalize(PATH_STYLE, pathStyle.toLowerCase(Locale.ROOT), "true|false", "true or false");
     }

@@ -97,6 +97,11 @@ public sealed interface StoreLocation {
             throw properties.invalid(
                     key, "a bucket's name has at least 3 letters, digits, dots and dashes, and no port or credentials");
         }
+        if (parts[0].matches("(?i).*--xa?-s3")) {
+            throw properties.invalid(
+                    key,
+                    "a directory bucket (S3 Express) does not list its keys in order; use a general purpose bucket");
+        }
         return new S3(parts[0], prefix(properties, key, parts.length > 1 ? parts[1] : "") + morePrefix, key);
     }
 

@@ -44,6 +44,7 @@ final class ObjectStoreConfigTest {
             ENDPOINT      | HTTP://127.0.0.1:9000/bucket/ | http://127.0.0.1:9000
             ENDPOINT      | https://host/storage/v1/s3    | https://host/storage/v1/s3
             REGION        | EU-West-1                     | eu-west-1
+            REGION        | RegionOne                     | RegionOne
             STORAGE_CLASS | standard-ia                   | STANDARD_IA
             ENCRYPTION    | aes256                        | AES256
             ENCRYPTION    | SSE-KMS                       | aws:kms
@@ -51,7 +52,8 @@ final class ObjectStoreConfigTest {
     void normalizesValues(StoreSetting setting, String typed, String normalized) {
         assertEquals(
                 normalized,
-                config("~url=s3://bucket;" + setting.key() + "=" + typed).get(setting));
+                config("~url=s3://bucket;~s3.endpoint=host;" + setting.key() + "=" + typed)
+                        .get(setting));
     }
 
     @Test
@@ -93,6 +95,7 @@ final class ObjectStoreConfigTest {
             ~url=gs://bucket                                                     | s3://BUCKET
             ~url=s3://id:hunter2@bucket/a                                        | storage.url
             ~url=s3://bucket/../a                                                | storage.url
+            ~url=s3://logs--usw2-az1--x-s3/a                                     | directory bucket
             ~url=file://host/a                                                   | storage.url
             ~s3.bucket=bucket                                                    | s3.bucket
             ~s3.endpoint=minio:9000                                              | s3.endpoint

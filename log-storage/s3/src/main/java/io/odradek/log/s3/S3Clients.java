@@ -11,6 +11,7 @@ import io.odradek.common.objectstore.ObjectStoreException.Kind;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
+import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -19,6 +20,7 @@ import java.security.KeyStore;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateFactory;
 import java.time.Duration;
+import java.util.Locale;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 import software.amazon.awssdk.awscore.retry.AwsRetryStrategy;
@@ -26,12 +28,14 @@ import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
 import software.amazon.awssdk.core.checksums.ResponseChecksumValidation;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.http.apache5.Apache5HttpClient;
+import software.amazon.awssdk.http.apache5.ProxyConfiguration;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.regions.providers.DefaultAwsRegionProviderChain;
 import software.amazon.awssdk.regions.providers.SystemSettingsRegionProvider;
 import software.amazon.awssdk.services.s3.LegacyMd5Plugin;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.S3ClientBuilder;
+import software.amazon.awssdk.utils.ProxyConfigProvider;
 
 /** Configures the SDK's client. */
 final class S3Clients {
@@ -54,6 +58,7 @@ final class S3Clients {
                 .maxConnections(config.concurrentReads()
                         + ObjectStoreConfig.CONCURRENT_WRITES
                         + ObjectStoreConfig.CONCURRENT_MAINTENANCE)
+                .proxyConfiguration(proxy(config))
                 .connectionTimeout(silence)
                 .socketTimeout(silence)
                 .connectionTimeToLive(CONNECTION_LIFETIME);
@@ -79,6 +84,30 @@ final class S3Clients {
             builder.endpointOverride(URI.create(config.get(ENDPOINT))).addPlugin(LegacyMd5Plugin.create());
         }
         return builder.build();
+    }
+
+    /** The SDK would take the proxy for the scheme with which it talks to the proxy, and not for that of the endpoint. */
+    private static ProxyConfiguration proxy(ObjectStoreConfig config) {
+        String scheme = config.get(ENDPOINT).startsWith("http:") ? "http" : "https";
+        ProxyConfigProvider found = ProxyConfigProvider.fromSystemEnvironmentSettings(true, true, scheme);
+        ProxyConfiguration.Builder proxy =
+                ProxyConfiguration.builder().useSystemPropertyValues(false).useEnvironmentVariableValues(false);
+        if (found != null && found.host() != null && !found.host().isEmpty()) {
+            try {
+                proxy.endpoint(new URI(
+                                "http", null, found.host(), found.port() > 0 ? found.port() : 80, null, null, null))
+                        .username(found.userName().orElse(null))
+                        .password(found.password().orElse(null))
+                        .nonProxyHosts(found.nonProxyHosts());
+            } catch (URISyntaxException e) {
+                throw new ObjectStoreException(
+                        Kind.MISCONFIGURED,
+                        "The proxy in %s_PROXY or %s.proxyHost is not a valid host name"
+                                .formatted(scheme.toUpperCase(Locale.ROOT), scheme),
+                        e);
+            }
+        }
+        return proxy.build();
     }
 
     private static Region region(ObjectStoreConfig config) {

@@ -18,8 +18,12 @@ import java.io.IOException;
 import java.nio.file.InvalidPathException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Objects;
 import java.util.Properties;
 import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.AwsCredentials;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
@@ -30,6 +34,11 @@ import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 /** Chooses the source of credentials: static keys, a file, a named provider, or the SDK's default chain. */
 final class S3Credentials {
     private static final int MAX_FILE_BYTES = 64 << 10;
+    private static final int MAX_CAUSE_CHARS = 600;
+
+    /** How the SDK's providers say that they have no settings. */
+    private static final Pattern UNCONFIGURED = Pattern.compile(
+            "must be specified|must be set|contained no credentials|variables are set|have been disabled");
 
     private S3Credentials() {}
 
@@ -50,14 +59,29 @@ final class S3Credentials {
             } catch (RuntimeException e) {
                 throw new ObjectStoreException(
                         Kind.MISCONFIGURED,
-                        "Found no credentials for %s: set %s and %s, or give the node an IAM role"
+                        "Found no credentials for %s%s: set %s and %s, or give the node an IAM role"
                                 .formatted(
                                         config.location(),
+                                        causes(e),
                                         config.keyOf(ACCESS_KEY_ID),
                                         config.keyOf(SECRET_ACCESS_KEY)),
                         e);
             }
         };
+    }
+
+    /** Why the sources that are configured have failed, in parentheses. A lasting cause always gives the same text. */
+    private static String causes(RuntimeException failure) {
+        String text = Objects.requireNonNullElse(failure.getMessage(), failure.toString());
+        // The default chain has only the messages of its providers, as a list.
+        String list = text.replaceFirst("(?s)^Unable to load credentials from any .*? : \\[(.*)]$", "$1");
+        String causes = Arrays.stream(list.split(", (?=\\w+Provider\\()"))
+                .filter(cause -> !UNCONFIGURED.matcher(cause).find())
+                .map(cause -> cause.replaceFirst("(?s)^(\\w+Provider)\\(.*?\\): ", "$1: ")
+                        .replaceAll(", Request ID: [^)]*| \\(SDK Attempt Count: \\d+\\)", "")
+                        .replaceAll("\\p{Cntrl}+", " "))
+                .collect(Collectors.joining("; "));
+        return causes.isEmpty() ? "" : " (" + causes.substring(0, Math.min(causes.length(), MAX_CAUSE_CHARS)) + ")";
     }
 
     /** Names the source for an error message. */
