@@ -343,7 +343,7 @@ public final class LogDirectory {
                 write(CheckpointFile.CLEANED_OFFSETS, Offsets::cleanedTo, 1);
             }
 
-            /** Omits the offsets below {@code min}. */
+            // Omits the offsets below min.
             private void write(String file, ToLongFunction<Offsets> offset, long min) throws IOException {
                 Map<Partition, Long> entries = new LinkedHashMap<>();
                 all.forEach((name, known) -> entries.put(name, offset.applyAsLong(known)));
