@@ -144,8 +144,9 @@ final class S3EnvironmentTest {
                         "http://" + other.address()),
                 "-Duser.home=" + directory);
         assertTrue(
-                output.contains("s3://bucket (WebIdentityTokenFileCredentialsProvider: Not authorized to assume the role"
-                        + " (Service: Sts, Status Code: 403)): set "),
+                output.contains(
+                        "s3://bucket (WebIdentityTokenFileCredentialsProvider: Not authorized to assume the role"
+                                + " (Service: Sts, Status Code: 403)): set "),
                 output);
     }
 }
