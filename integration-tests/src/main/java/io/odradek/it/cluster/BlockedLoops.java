@@ -45,7 +45,8 @@ public final class BlockedLoops {
                 end++;
             }
             String entry = String.join("\n", lines.subList(i, end));
-            if (BLOCKING.matcher(entry).find()) {
+            // A node that halts waits for its last log line on purpose.
+            if (BLOCKING.matcher(entry).find() && !entry.contains("app.Main.halt(")) {
                 found.add(entry);
             }
         }

@@ -21,6 +21,13 @@ final class BlockedLoopsTest {
     }
 
     @Test
+    void aNodeThatHaltsMayWait() {
+        String join = "java.util.concurrent.CompletableFuture.join(C.java:1)";
+        assertEquals(1, BlockedLoops.among(report(0, 200, "WAITING", join)).size());
+        assertEquals(List.of(), BlockedLoops.among(report(0, 200, "WAITING", join, "app.Main.halt(Main.java:1)")));
+    }
+
+    @Test
     void onlyWaitingInABlockingCallCounts() {
         var name = report(1, 204, "RUNNABLE", "java.net.InetAddress.getAllByName(I.java:1)", "a.B");
         assertEquals(List.of(String.join("\n", name.subList(1, 4))), BlockedLoops.among(name));
