@@ -9,7 +9,10 @@ import io.odradek.sim.node.SimHost;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.LongStream;
 
@@ -24,14 +27,26 @@ public final class WatermarkNeverFalls implements ClusterChecker {
 
     private record Seen(PartitionLog log, long watermark, Opening opening, boolean missedRecall) {}
 
-    /** A log as it was first seen: its end, and the leader epochs of its records above the high watermark. */
-    private record Opening(long watermark, long end, List<Integer> tailEpochs) {
+    /** A log as it was first seen: its end, and where the leader epochs of its records above the high watermark begin. */
+    private record Opening(long watermark, long end, NavigableMap<Long, Integer> tailEpochs) {
         static Opening of(PartitionLog log, long watermark) {
             long end = Math.min(log.endOffsetAtOpening(), log.logEndOffset());
-            return new Opening(
-                    watermark,
-                    end,
-                    LongStream.range(watermark, end).mapToObj(log::epochAt).toList());
+            var opening = new Opening(watermark, end, new TreeMap<>());
+            if (watermark < end) {
+                opening.addEpochs(log, watermark, end - 1);
+            }
+            return opening;
+        }
+
+        /** Bisects, because a corrupt base offset can put the log end billions of offsets away. */
+        private void addEpochs(PartitionLog log, long first, long last) {
+            if (log.epochAt(first) == log.epochAt(last)) {
+                tailEpochs.put(first, log.epochAt(first));
+            } else {
+                long middle = first + (last - first) / 2;
+                addEpochs(log, first, middle);
+                addEpochs(log, middle + 1, last);
+            }
         }
 
         /** The first offset at which {@code other} has committed a different record; the end if there is none. */
@@ -39,7 +54,9 @@ public final class WatermarkNeverFalls implements ClusterChecker {
             return LongStream.range(
                             Math.max(watermark, other.log().logStartOffset()),
                             Math.min(end, other.replica().highWatermark()))
-                    .filter(offset -> other.log().epochAt(offset) != tailEpochs.get((int) (offset - watermark)))
+                    .filter(offset -> other.log().epochAt(offset)
+                            != Objects.requireNonNull(tailEpochs.floorEntry(offset))
+                                    .getValue())
                     .findFirst()
                     .orElse(end);
         }
