@@ -6,6 +6,7 @@ import io.odradek.sim.tier.TierPlan;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -64,7 +65,10 @@ public final class SoakRunner {
         long startNanos = System.nanoTime();
         List<Thread> workers = new ArrayList<>();
         for (int i = 0; i < threads; i++) {
-            workers.add(Thread.ofPlatform().name("simulation-" + i).start(this::work));
+            workers.add(Thread.ofPlatform()
+                    .name("simulation-" + i)
+                    .uncaughtExceptionHandler(this::onDied)
+                    .start(this::work));
         }
         for (Thread worker : workers) {
             worker.join();
@@ -88,6 +92,12 @@ public final class SoakRunner {
             }
             recordRun(result, failure);
         }
+    }
+
+    /** An error such as a lack of memory ends a worker without a result for its seed. */
+    private synchronized void onDied(Thread worker, Throwable cause) {
+        failures.merge(worker.getName() + " died of " + cause, 1, Integer::sum);
+        Objects.requireNonNull(worker.getThreadGroup()).uncaughtException(worker, cause);
     }
 
     private synchronized OptionalLong take() {
