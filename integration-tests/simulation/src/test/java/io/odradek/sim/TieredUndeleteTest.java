@@ -4,6 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.odradek.common.undelete.DeletedTopicAddress;
 import io.odradek.testing.VirtualTime;
+import io.odradek.wire.api.ErrorCode;
+import io.odradek.wire.message.AddPartitionsToTxnRequest;
+import io.odradek.wire.message.AddPartitionsToTxnRequest.AddPartitionsToTxnTopic;
+import io.odradek.wire.message.AddPartitionsToTxnRequest.AddPartitionsToTxnTransaction;
+import io.odradek.wire.message.AddPartitionsToTxnResponse;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
@@ -12,6 +18,32 @@ import org.junit.jupiter.api.Test;
 @VirtualTime
 final class TieredUndeleteTest {
     private final TieredScript script = new TieredScript(Map.of("deleted.topic.retention.ms", "20000"));
+
+    /** Its commit marker is deferred, so a leader that has missed the deletion would add the records to that transaction. */
+    @Test
+    void aCoordinatorAdmitsNoFurtherTransactionToADeletedTopic() {
+        ScriptedPartition events = script.createTopic("events", Map.of());
+        ScriptedProducer writer = script.producer("writer");
+        writer.send(events, "committed");
+        script.deleteTopic("events");
+        writer.commit();
+
+        var next = new AddPartitionsToTxnTransaction(
+                "writer", writer.id(), (short) 1, false, List.of(new AddPartitionsToTxnTopic("events", List.of(0))));
+        var request =
+                AddPartitionsToTxnRequest.builder().transactions(List.of(next)).build();
+        var response = script.call(script.coordinator(1, "writer"), request, 5, AddPartitionsToTxnResponse.class);
+
+        assertEquals(
+                ErrorCode.UNKNOWN_TOPIC_OR_PARTITION.code(),
+                response.resultsByTransaction()
+                        .getFirst()
+                        .topicResults()
+                        .getFirst()
+                        .resultsByPartition()
+                        .getFirst()
+                        .partitionErrorCode());
+    }
 
     @Test
     void aRestoredTopicHasItsRemoteRecordsAndAnExpiredOneLeavesNone() {

@@ -83,6 +83,8 @@ public final class NoUnboundedGrowth implements ClusterChecker {
     /** The most partitions that deleted topics have retained at once. A broker that was down purges them late. */
     private int retainedPartitions;
 
+    private int lastPartitions;
+
     @Override
     public void acknowledged(SimPartition at, RecordId first, int count, long offset) {
         if (at.topic().equals(ShareGroupPlan.TOPIC)) {
@@ -144,7 +146,9 @@ public final class NoUnboundedGrowth implements ClusterChecker {
                         image.deletedTopics().allRetained().stream()
                                 .mapToInt(topic -> topic.partitions().size())
                                 .sum()));
-        long files = BASE_LIMIT + 6L * counts.segments() + 8L * (counts.partitions() + retainedPartitions);
+        // Without an active controller, and before its logs are open, a host counts no partition but has their files.
+        lastPartitions = counts.partitions() > 0 ? counts.partitions() : lastPartitions;
+        long files = BASE_LIMIT + 6L * counts.segments() + 8L * (lastPartitions + retainedPartitions);
         requireAtMost(host, "files", counts.files(), files, counts);
     }
 

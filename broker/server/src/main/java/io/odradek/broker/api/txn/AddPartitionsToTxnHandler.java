@@ -143,15 +143,25 @@ final class AddPartitionsToTxnHandler implements ApiHandler<AddPartitionsToTxnRe
                 verificationResult.startedMs());
     }
 
-    private static CoordinatorStep<TransactionCoordinator, VerificationResult> step(
+    private CoordinatorStep<TransactionCoordinator, VerificationResult> step(
             AddPartitionsToTxnTransaction transaction) {
         ProducerIdAndEpoch producer = new ProducerIdAndEpoch(transaction.producerId(), transaction.producerEpoch());
         Map<String, List<Integer>> partitions = byTopic(transaction.topics());
         String id = transaction.transactionalId();
+        ClusterImage image = metadata.current();
+        // A leader that has missed the deletion would add the records to a transaction whose marker was deferred.
+        if (transaction.topics().stream().anyMatch(topic -> isDeleted(image, topic.name()))) {
+            return (_, to, _, out) -> out.reply(to, new VerificationResult(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, -1));
+        }
         return transaction.verifyOnly()
                 ? (coordinator, to, _, out) -> coordinator.verify(id, producer, partitions, to, out)
                 : (coordinator, to, now, out) -> coordinator.addPartitions(
                         id, producer, partitions, TransactionCoordinator.SINCE_KIP_890, to, now, out);
+    }
+
+    private static boolean isDeleted(ClusterImage image, String topic) {
+        return image.topic(topic).isEmpty()
+                && !image.deletedTopics().formerlyNamed(topic).isEmpty();
     }
 
     private static short code(ErrorCode error, short version) {
