@@ -44,7 +44,6 @@ final class ObjectStoreConfigTest {
             ENDPOINT      | HTTP://127.0.0.1:9000/bucket/ | http://127.0.0.1:9000
             ENDPOINT      | https://host/storage/v1/s3    | https://host/storage/v1/s3
             REGION        | EU-West-1                     | eu-west-1
-            REGION        | RegionOne                     | RegionOne
             STORAGE_CLASS | standard-ia                   | STANDARD_IA
             ENCRYPTION    | aes256                        | AES256
             ENCRYPTION    | SSE-KMS                       | aws:kms
@@ -52,8 +51,15 @@ final class ObjectStoreConfigTest {
     void normalizesValues(StoreSetting setting, String typed, String normalized) {
         assertEquals(
                 normalized,
-                config("~url=s3://bucket;~s3.endpoint=host;" + setting.key() + "=" + typed)
-                        .get(setting));
+                config("~url=s3://bucket;" + setting.key() + "=" + typed).get(setting));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"RegionOne, RegionOne", "EU-West-1, eu-west-1"})
+    void keepsTheCaseOfAnotherVendorsRegion(String typed, String normalized) {
+        assertEquals(
+                normalized,
+                config("~url=s3://bucket;~s3.endpoint=host;~s3.region=" + typed).get(StoreSetting.REGION));
     }
 
     @Test

@@ -45,6 +45,7 @@ final class ErrorCase {
         var settings = new HashMap<>(operation.settings);
         settings.putAll(Map.of("min.insync.replicas", "1", "auto.leader.rebalance.enable", "false"));
         this.script = new TieredScript(settings, PEER, 2);
+        script.retriesCreations = true;
         this.victim = script.host(VICTIM);
         this.producer = script.producer();
         this.operation = operation;

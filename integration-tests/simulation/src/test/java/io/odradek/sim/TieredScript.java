@@ -79,6 +79,9 @@ final class TieredScript {
     final SimBucket bucket;
     final BucketInspector inspector;
 
+    /** For a test whose faults may make the creation or restore of a topic fail at first. */
+    boolean retriesCreations;
+
     TieredScript() {
         this(Map.of());
     }
@@ -157,12 +160,14 @@ final class TieredScript {
     }
 
     private void create(CreateTopicsRequest request) {
-        retry(
-                this::anyBroker,
-                request,
-                7,
-                CreateTopicsResponse.class,
-                response -> response.topics().getFirst().errorCode());
+        ToIntFunction<CreateTopicsResponse> error =
+                response -> response.topics().getFirst().errorCode();
+        if (retriesCreations) {
+            retry(this::anyBroker, request, 7, CreateTopicsResponse.class, error);
+        } else {
+            var response = call(anyBroker(), request, 7, CreateTopicsResponse.class);
+            assertEquals(0, error.applyAsInt(response), response::toString);
+        }
     }
 
     /** Sets dynamic configs for all brokers. */

@@ -518,7 +518,9 @@ public final class SimDisk implements Disk {
 
     /** A name cannot be durable before the rename into another directory that has freed it. */
     private void reuse(Path name) {
-        unsynced.replaceAll(change -> change.names.containsKey(name) && change.names.get(name) == null
+        unsynced.replaceAll(change -> change.names.containsKey(name)
+                        && change.names.get(name) == null
+                        && !change.directory.equals(parent(name))
                 ? new NameChange(change.directory, change.names, name)
                 : change);
     }
