@@ -37,6 +37,9 @@ public final class IdempotentProducer {
     /** The limit of unsent and in-flight batches per partition: enough for several leaders. */
     private static final int UNACKNOWLEDGED_MAX = 12;
 
+    /** How many of a producer's latest batches a broker recognizes as duplicates. */
+    private static final int DUPLICATE_WINDOW = 5;
+
     private final SimClient client;
     private final ClientHistory history;
     private final List<PartitionSender> senders = new ArrayList<>();
@@ -140,7 +143,7 @@ public final class IdempotentProducer {
         return text.toString();
     }
 
-    private record Batch(RecordId first, int sequence, int count, long sinceNanos) {}
+    private record Batch(RecordId first, int ordinal, int sequence, int count, long sinceNanos) {}
 
     /** One partition's batches, in order. */
     private final class PartitionSender {
@@ -153,6 +156,12 @@ public final class IdempotentProducer {
         /** By leader. */
         private final Map<Integer, Integer> inFlight = new HashMap<>();
 
+        /** With two leaders, later batches can push a batch out of the duplicate window. They then decide its outcome. */
+        private final List<Batch> undecided = new ArrayList<>();
+
+        private int nextOrdinal;
+        private int highestSent = -1;
+        private int highestAcknowledged = -1;
         private int nextSequence;
         private long nextNumber;
         private int sentBelow;
@@ -174,7 +183,7 @@ public final class IdempotentProducer {
             if (unacknowledged.size() < UNACKNOWLEDGED_MAX) {
                 int count = 1 + client.random().nextInt(3);
                 Batch batch =
-                        new Batch(new RecordId(client.host(), nextNumber), nextSequence, count, client.nowNanos());
+                        new Batch(new RecordId(client.host(), nextNumber), nextOrdinal++, nextSequence, count, client.nowNanos());
                 nextNumber += count;
                 nextSequence += count;
                 unacknowledged.add(batch);
@@ -188,7 +197,7 @@ public final class IdempotentProducer {
             while (!unsent.isEmpty() && backoffs == 0) {
                 Batch batch = unsent.firstEntry().getValue();
                 boolean isRetry = batch.sequence < sentBelow;
-                if (isRetry && !batch.equals(unacknowledged.getFirst())) {
+                if (isRetry && !undecided.containsAll(unacknowledged.subList(0, unacknowledged.indexOf(batch)))) {
                     return;
                 }
                 OptionalInt leader = client.leader(at);
@@ -212,6 +221,7 @@ public final class IdempotentProducer {
                 builder.add(nowMs, null, record.bytes(), headers(nowMs));
             }
             inFlight.merge(leader, 1, Integer::sum);
+ highestSent = Math.max(highestSent, batch.ordinal);
             sentBelow = Math.max(sentBelow, batch.sequence + batch.count);
             history.trace(
                     "producer " + client.host(),
@@ -251,16 +261,11 @@ public final class IdempotentProducer {
             switch (error) {
                 case NONE -> {
                     longestWaitNanos = Math.max(longestWaitNanos, client.nowNanos() - batch.sinceNanos);
-                    unacknowledged.remove(batch);
-                    history.acknowledged(at, batch.first, batch.count, part.baseOffset());
+                    acknowledge(batch, part.baseOffset());
                 }
-                case DUPLICATE_SEQUENCE_NUMBER -> {
-                    unacknowledged.remove(batch);
-                    history.acknowledged(at, batch.first, batch.count, -1);
-                }
-                // Only a deposed leader may return OUT_OF_ORDER_SEQUENCE_NUMBER for the oldest unacknowledged batch.
-                case OUT_OF_ORDER_SEQUENCE_NUMBER,
-                        NOT_LEADER_OR_FOLLOWER,
+                case DUPLICATE_SEQUENCE_NUMBER -> acknowledge(batch, -1);
+                case OUT_OF_ORDER_SEQUENCE_NUMBER -> onOutOfOrder(batch);
+                case NOT_LEADER_OR_FOLLOWER,
                         UNKNOWN_TOPIC_OR_PARTITION,
                         LEADER_NOT_AVAILABLE,
                         NOT_ENOUGH_REPLICAS,
@@ -274,7 +279,30 @@ public final class IdempotentProducer {
                     fail(batch, error.name());
                 }
             }
+            for (Batch earlier : List.copyOf(undecided)) {
+                if (earlier.ordinal < highestAcknowledged) {
+                    acknowledge(earlier, -1);
+                }
+            }
             drain();
+        }
+
+        private void acknowledge(Batch batch, long offset) {
+            highestAcknowledged = Math.max(highestAcknowledged, batch.ordinal);
+            unacknowledged.remove(batch);
+            undecided.remove(batch);
+            history.acknowledged(at, batch.first, batch.count, offset);
+        }
+
+        /** Within the window, only a deposed leader may return it for the oldest unacknowledged batch. */
+        private void onOutOfOrder(Batch batch) {
+            if (highestSent - batch.ordinal >= DUPLICATE_WINDOW) {
+                undecided.add(batch);
+                return;
+            }
+            undecided.forEach(earlier -> unsent.put(earlier.sequence, earlier));
+            undecided.clear();
+            fail(batch, ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER.name());
         }
 
         private void fail(Batch batch, String reason) {
