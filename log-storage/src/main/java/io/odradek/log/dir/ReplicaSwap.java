@@ -85,30 +85,23 @@ public final class ReplicaSwap {
                     finish(
                             disk,
                             directories,
-                            entry,
+                            directory,
+                            name,
                             disk.exists(fullNameFile) ? SmallFile.read(disk, fullNameFile) : matcher.group(1));
                 }
             }
         }
     }
 
-    private static void finish(Disk disk, List<Path> directories, Path moved, String replica) throws IOException {
-        String name = String.valueOf(moved.getFileName());
+    private static void finish(Disk disk, List<Path> directories, Path to, String name, String replica)
+            throws IOException {
         String id = name.substring(name.lastIndexOf('.'), name.length() - MOVED.length());
         for (Path directory : directories) {
-            Path old = directory.resolve(replica);
-            if (disk.exists(old)) {
-                disk.rename(old, directory.resolve(ReplicaFolder.withSuffix(replica, id + DELETED)));
-                disk.syncDirectory(directory);
+            if (disk.exists(directory.resolve(replica))) {
+                rename(disk, directory, replica, ReplicaFolder.withSuffix(replica, id + DELETED));
             }
         }
-        Path target = moved.resolveSibling(replica);
-        disk.rename(moved, target);
-        for (Path directory : directories) {
-            if (target.startsWith(directory)) {
-                disk.syncDirectory(directory);
-            }
-        }
+        Path target = rename(disk, to, name, replica);
         disk.delete(target.resolve(FULL_NAME_FILE));
     }
 }

@@ -1,36 +1,28 @@
 package io.odradek.log.dir;
 
 import io.odradek.log.io.Disk;
-import io.odradek.log.io.DiskFile;
 import io.odradek.log.io.WholeFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
 /** Reads and replaces the small text files of a log directory as a whole. */
 final class SmallFile {
 
     /** Far larger than any file that we write; a larger one is not loaded. */
-    private static final long BYTES_MAX = 1 << 20;
+    private static final int BYTES_MAX = 1 << 20;
 
     private SmallFile() {}
 
     /** The file's text, which must be UTF-8. */
     static String read(Disk disk, Path path) throws IOException {
-        try (DiskFile file = disk.open(path, Disk.Mode.READ)) {
-            long size = file.size();
-            if (size > BYTES_MAX) {
-                throw new IOException(
-                        "%s is too large for this type of file (%d bytes); check that it is the right file"
-                                .formatted(path, size));
-            }
-            ByteBuffer bytes = ByteBuffer.allocate((int) size);
-            while (bytes.hasRemaining() && file.read(bytes, bytes.position()) >= 0) {
-                // Reads until the buffer is full or the file ends.
-            }
-            return StandardCharsets.UTF_8.newDecoder().decode(bytes.flip()).toString();
+        try {
+            ByteBuffer bytes =
+                    WholeFile.read(disk, path, BYTES_MAX).orElseThrow(() -> new NoSuchFileException(path.toString()));
+            return StandardCharsets.UTF_8.newDecoder().decode(bytes).toString();
         } catch (CharacterCodingException e) {
             throw new IOException(path + " is not a text file (its bytes are not UTF-8)", e);
         }

@@ -67,7 +67,7 @@ final class AppendQueue {
             @Nullable AssignedPartition assigned = batch.ledPartition();
             if (assigned != null) {
                 batch.validate(assigned);
-                submit(batch);
+                submit(request, batch);
             } else {
                 // Fails at once. In a queue, it could wait until this broker leads, and be written unchecked.
                 batch.write(partitions.hosted(batch.key));
@@ -78,16 +78,15 @@ final class AppendQueue {
 
     /** The caller starts the request's timer. */
     void writeMarker(PartitionKey key, TxnMarkerRequest marker, ShardAppendRequest request, int index) {
-        submit(new Marker(request, key, index, marker));
+        submit(request, new Marker(request, key, index, marker));
     }
 
-    private void submit(Write write) {
+    private void submit(ShardAppendRequest request, Write write) {
         if ((!queues.isEmpty() && queues.containsKey(write.key)) || !write.proceed()) {
             queues.computeIfAbsent(write.key, _ -> new LinkedHashSet<>()).add(write);
         }
-        if (!write.finished) {
-            write.waits = true;
-            write.request.delay(write, loop);
+        if (!write.isFinished()) {
+            request.delay(write, loop);
         }
     }
 
@@ -107,38 +106,20 @@ final class AppendQueue {
         queues.remove(key);
     }
 
-    private abstract class Write implements ShardAppendRequest.Waiter {
-        final ShardAppendRequest request;
+    private abstract class Write extends ShardAppendRequest.Waiter {
         final PartitionKey key;
-        final int index;
-        boolean waits;
-        boolean finished;
 
         Write(ShardAppendRequest request, PartitionKey key, int index) {
-            this.request = request;
+            super(request, index);
             this.key = key;
-            this.index = index;
         }
 
         /** Called while it is first. Returns false if it holds up the others, until it calls {@link #advance}. */
         abstract boolean proceed();
 
-        /** It has its result, or is in the log and waits for its acknowledgement. */
-        void finish() {
-            finished = true;
-            if (waits) {
-                request.endDelay(this, loop);
-            }
-        }
-
-        void fail(PartitionAppendResult result) {
-            request.complete(index, result);
-            finish();
-        }
-
         @Override
-        public void timeOut() {
-            fail(PartitionAppendResult.failed(
+        protected void timeOut() {
+            complete(PartitionAppendResult.failed(
                     ErrorCode.REQUEST_TIMED_OUT,
                     "The records were not written within the request's timeout. They waited for earlier records, for"
                             + " the transaction coordinator, or for the disk to catch up with log.recovery.max.bytes.",
@@ -163,7 +144,7 @@ final class AppendQueue {
         boolean proceed() {
             @Nullable HostedPartition hosted = partitions.hosted(key);
             if (hosted == null) {
-                fail(partitions.unavailable(key));
+                complete(partitions.unavailable(key));
             } else {
                 hosted.asLeader().writeMarker(marker, request, index);
                 finish();
@@ -172,7 +153,7 @@ final class AppendQueue {
         }
     }
 
-    private final class Batch extends Write implements LeaderAppender.Progress {
+    private final class Batch extends Write {
         private ShardAppendRequest.Item item;
 
         /** Another thread reads its records, so it cannot be finished, not even by the request's timeout. */
@@ -261,9 +242,10 @@ final class AppendQueue {
         private void onRepacked(Repacking.@Nullable Outcome outcome) {
             packed = true;
             switch (outcome) {
-                case null -> fail(PartitionAppendResult.failed(ErrorCode.UNKNOWN_SERVER_ERROR, null, -1, -1));
+                case null -> complete(PartitionAppendResult.failed(ErrorCode.UNKNOWN_SERVER_ERROR, null, -1, -1));
                 case Repacking.Outcome.Packed(ByteBuffer batches) -> item = item.with(batches);
-                case Repacking.Outcome.Refused(BatchProblem problem) -> fail(PartitionAppendResult.rejected(problem));
+                case Repacking.Outcome.Refused(BatchProblem problem) ->
+                    complete(PartitionAppendResult.rejected(problem));
             }
             endWork();
         }
@@ -276,8 +258,8 @@ final class AppendQueue {
 
         @Override
         boolean proceed() {
-            if (finished || inWork || awaitsBudget) {
-                return finished;
+            if (isFinished() || inWork || awaitsBudget) {
+                return isFinished();
             }
             @Nullable AssignedPartition assigned = ledPartition();
             if (assigned != null && assigned.hosted != null) {
@@ -301,14 +283,14 @@ final class AppendQueue {
 
         void write(@Nullable HostedPartition hosted) {
             if (hosted == null) {
-                fail(partitions.unavailable(key));
+                complete(partitions.unavailable(key));
             } else {
                 hosted.asLeader().append(request, item, this);
             }
         }
 
         @Override
-        public void timeOut() {
+        protected void timeOut() {
             if (inWork) {
                 return;
             }
@@ -317,11 +299,6 @@ final class AppendQueue {
                 hosted.asLeader().onTimedOut(item);
             }
             super.timeOut();
-        }
-
-        @Override
-        public boolean isFinished() {
-            return finished;
         }
 
         @Override

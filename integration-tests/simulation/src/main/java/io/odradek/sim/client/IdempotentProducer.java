@@ -182,8 +182,8 @@ public final class IdempotentProducer {
             }
             if (unacknowledged.size() < UNACKNOWLEDGED_MAX) {
                 int count = 1 + client.random().nextInt(3);
-                Batch batch =
-                        new Batch(new RecordId(client.host(), nextNumber), nextOrdinal++, nextSequence, count, client.nowNanos());
+                Batch batch = new Batch(
+                        new RecordId(client.host(), nextNumber), nextOrdinal++, nextSequence, count, client.nowNanos());
                 nextNumber += count;
                 nextSequence += count;
                 unacknowledged.add(batch);
@@ -221,7 +221,7 @@ public final class IdempotentProducer {
                 builder.add(nowMs, null, record.bytes(), headers(nowMs));
             }
             inFlight.merge(leader, 1, Integer::sum);
- highestSent = Math.max(highestSent, batch.ordinal);
+            highestSent = Math.max(highestSent, batch.ordinal);
             sentBelow = Math.max(sentBelow, batch.sequence + batch.count);
             history.trace(
                     "producer " + client.host(),

@@ -68,17 +68,8 @@ public final class LeaderAppender {
         this.replica = access.replica();
     }
 
-    /** A batch on its way to the log. */
-    public interface Progress {
-        /** Whether it was finished meanwhile, by its timeout. */
-        boolean isFinished();
-
-        /** The batch was appended or failed, and its records will not be read again. */
-        void finish();
-    }
-
-    /** Appends the batch or fails it, which may have to wait for its transaction's coordinator. */
-    public void append(ShardAppendRequest batch, ShardAppendRequest.Item item, Progress progress) {
+    /** Appends the batch or fails it, which may have to wait for its transaction's coordinator. Then finishes {@code progress}. */
+    public void append(ShardAppendRequest batch, ShardAppendRequest.Item item, ShardAppendRequest.Waiter progress) {
         if (!checkWritable(batch, item)) {
             progress.finish();
         } else if (!transactions.needsVerification(item.records())) {

@@ -1,5 +1,6 @@
 package io.odradek.broker.replica.partition;
 
+import io.odradek.broker.replica.partition.ShardAppendRequest.PendingAck;
 import io.odradek.broker.replica.rules.Durability;
 import io.odradek.broker.replica.rules.PartitionReplica;
 import io.odradek.broker.replica.wait.OffsetWaiters;
@@ -17,13 +18,13 @@ final class PendingAcks {
     private final PartitionLog log;
     private final Durability durability;
     private final FlushSchedule flushes;
-    private final OffsetWaiters<ShardAppendRequest.PendingAck> awaitingCommit = new OffsetWaiters<>();
-    private final OffsetWaiters<ShardAppendRequest.PendingAck> awaitingFsync = new OffsetWaiters<>();
+    private final OffsetWaiters<PendingAck> awaitingCommit = new OffsetWaiters<>();
+    private final OffsetWaiters<PendingAck> awaitingFsync = new OffsetWaiters<>();
 
     private final OffsetWaiters<Unflushed> awaitingFsyncThenCommit = new OffsetWaiters<>();
 
     /** With {@code acks=all} it waits for the fsync of {@code flush.messages}, then for the high watermark. */
-    private record Unflushed(long end, ShardAppendRequest.PendingAck pendingAck) {}
+    private record Unflushed(long end, PendingAck pendingAck) {}
 
     PendingAcks(PartitionAccess partition, Durability durability, FlushSchedule flushes) {
         this.flushes = flushes;
@@ -44,7 +45,7 @@ final class PendingAcks {
                 replica.leader(),
                 replica.leaderEpoch());
         if (batch.acks() != 0 && durability == Durability.PAGE_CACHE && last >= flushes.acknowledgeable()) {
-            ShardAppendRequest.PendingAck pendingAck = batch.await(index, result);
+            PendingAck pendingAck = new PendingAck(batch, index, result);
             if (batch.acks() == 1) {
                 awaitingFsync.add(last + 1, pendingAck);
             } else {
@@ -54,10 +55,10 @@ final class PendingAcks {
             if (last < replica.highWatermark()) {
                 batch.complete(index, result);
             } else {
-                awaitingCommit.add(last + 1, batch.await(index, result));
+                awaitingCommit.add(last + 1, new PendingAck(batch, index, result));
             }
         } else if (batch.acks() == 1 && durability == Durability.SYNC && last >= log.flushedOffset()) {
-            awaitingFsync.add(last + 1, batch.await(index, result));
+            awaitingFsync.add(last + 1, new PendingAck(batch, index, result));
         } else {
             batch.complete(index, result);
         }
@@ -65,7 +66,7 @@ final class PendingAcks {
 
     /** Called when the high watermark may have advanced, or the ISR may have become too small. */
     void completeCommitted() {
-        awaitingCommit.release(replica.highWatermark(), ShardAppendRequest.PendingAck::succeed);
+        awaitingCommit.release(replica.highWatermark(), PendingAck::succeed);
         if (!awaitingCommit.isEmpty() && replica.isLeader() && !replica.hasMinIsr()) {
             failAll(
                     awaitingCommit,
@@ -82,7 +83,7 @@ final class PendingAcks {
         if (!awaitingFsyncThenCommit.isEmpty()) {
             awaitingFsyncThenCommit.release(log.flushedOffset(), this::awaitCommit);
         }
-        awaitingFsync.release(log.flushedOffset(), ShardAppendRequest.PendingAck::succeed);
+        awaitingFsync.release(log.flushedOffset(), PendingAck::succeed);
     }
 
     /** Fails all waiting requests: the next leader decides whether their records survive. */
@@ -92,11 +93,10 @@ final class PendingAcks {
         failAll(awaitingFsync, ErrorCode.NOT_LEADER_OR_FOLLOWER, null);
     }
 
-    private void failAll(
-            OffsetWaiters<ShardAppendRequest.PendingAck> waiters, ErrorCode error, @Nullable String message) {
+    private void failAll(OffsetWaiters<PendingAck> waiters, ErrorCode error, @Nullable String message) {
         PartitionAppendResult result =
                 PartitionAppendResult.failed(error, message, replica.leader(), replica.leaderEpoch());
-        waiters.releaseAll(pending -> pending.finish(result));
+        waiters.releaseAll(pending -> pending.complete(result));
     }
 
     /** Whether no request is waiting. */

@@ -7,9 +7,7 @@ import io.odradek.log.shard.Shard;
 import io.odradek.wire.api.ErrorCode;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,34 +36,64 @@ public final class ShardAppendRequest {
         }
     }
 
-    /** An item that waits to be appended. */
-    public interface Waiter {
-        /** The request's timeout has passed. Unless it calls {@link #endDelay}, it is told again after {@link #startTimer}. */
-        void timeOut();
+    /** An item whose result may have to wait: for its turn to be appended, or for its acknowledgement. */
+    public static class Waiter {
+        protected final ShardAppendRequest request;
+        protected final int index;
+
+        /** Its place among the request's waiters; -1 unless it has had to wait. */
+        private int slot = -1;
+
+        private boolean finished;
+
+        protected Waiter(ShardAppendRequest request, int index) {
+            this.request = request;
+            this.index = index;
+        }
+
+        public final boolean isFinished() {
+            return finished;
+        }
+
+        /** Gives the item its result, unless it is finished. */
+        public final void complete(PartitionAppendResult result) {
+            if (!finished) {
+                request.complete(index, result);
+                finish();
+            }
+        }
+
+        /** It has its result, or another waiter has taken its place. */
+        public void finish() {
+            finished = true;
+            if (slot >= 0) {
+                request.remove(slot);
+            }
+        }
+
+        /** The request's timeout has passed. If it does not finish, it is told again after {@link #startTimer}. */
+        protected void timeOut() {
+            complete(PartitionAppendResult.failed(
+                    ErrorCode.REQUEST_TIMED_OUT,
+                    "The records are in the leader's log, but its disk (acks=1) or the in-sync replicas"
+                            + " (acks=all) have not confirmed them within the request's timeout.",
+                    -1,
+                    -1));
+        }
     }
 
-    /** Appended records whose acknowledgement is pending. Confined to the partition's event loop. */
-    static final class PendingAck {
-        private final ShardAppendRequest batch;
-        private final int index;
-        private final PartitionAppendResult successResult;
-        private boolean done;
+    /** Appended records whose acknowledgement is pending. */
+    static final class PendingAck extends Waiter {
+        private final PartitionAppendResult success;
 
-        private PendingAck(ShardAppendRequest batch, int index, PartitionAppendResult successResult) {
-            this.batch = batch;
-            this.index = index;
-            this.successResult = successResult;
+        PendingAck(ShardAppendRequest request, int index, PartitionAppendResult success) {
+            super(request, index);
+            this.success = success;
+            request.add(this);
         }
 
         void succeed() {
-            finish(successResult);
-        }
-
-        void finish(PartitionAppendResult result) {
-            if (!done) {
-                done = true;
-                batch.finished(index, result);
-            }
+            complete(success);
         }
     }
 
@@ -74,15 +102,18 @@ public final class ShardAppendRequest {
     private final long timeoutNanos;
     private final @Nullable TransactionalClient client;
     private final List<Item> items = new ArrayList<>(1);
-    private final List<PendingAck> waiting = new ArrayList<>(1);
+
+    /** Null where a waiter has finished. */
+    private final List<@Nullable Waiter> waiting = new ArrayList<>(1);
+
     private boolean conditional;
     private long expectedEnd;
     private int recordErrors;
     private int unconsumed;
     private int pendingCount;
 
-    /** Null until an item has had to wait. */
-    private @Nullable Set<Waiter> delayed;
+    /** Whether an item has had to wait to be appended. */
+    private boolean delayed;
 
     private long delayedSinceNanos;
     private Shard.@Nullable Timer timer;
@@ -155,26 +186,15 @@ public final class ShardAppendRequest {
         sink.acked(index, result);
     }
 
-    /** Registers an item whose result comes later. */
-    PendingAck await(int index, PartitionAppendResult successResult) {
-        PendingAck pendingAck = new PendingAck(this, index, successResult);
-        waiting.add(pendingAck);
+    private void add(Waiter waiter) {
+        waiter.slot = waiting.size();
+        waiting.add(waiter);
         pendingCount++;
-        return pendingAck;
     }
 
-    void finished(int index, PartitionAppendResult result) {
-        pendingCount--;
-        cancelTimerIfDone();
-        sink.acked(index, result);
-    }
-
-    private boolean isWaiting() {
-        return pendingCount > 0 || (delayed != null && !delayed.isEmpty());
-    }
-
-    private void cancelTimerIfDone() {
-        if (timer != null && !isWaiting()) {
+    private void remove(int slot) {
+        waiting.set(slot, null);
+        if (--pendingCount == 0 && timer != null) {
             timer.cancel();
             timer = null;
         }
@@ -182,8 +202,8 @@ public final class ShardAppendRequest {
 
     /** Starts the request timeout, if any item is still waiting to be appended or acknowledged. */
     public void startTimer(Shard shard) {
-        if (timer == null && isWaiting()) {
-            long nanos = delayed == null ? timeoutNanos : patienceNanos() - (shard.nanoTime() - delayedSinceNanos);
+        if (timer == null && pendingCount > 0) {
+            long nanos = delayed ? patienceNanos() - (shard.nanoTime() - delayedSinceNanos) : timeoutNanos;
             timer = shard.schedule(this::timedOut, Math.max(0, nanos));
         }
     }
@@ -198,37 +218,21 @@ public final class ShardAppendRequest {
         if (acks == 0) {
             return;
         }
-        if (delayed == null) {
-            delayed = new LinkedHashSet<>();
+        if (!delayed) {
+            delayed = true;
             delayedSinceNanos = shard.nanoTime();
         }
-        delayed.add(waiter);
-    }
-
-    public void endDelay(Waiter waiter, Shard shard) {
-        if (delayed != null) {
-            delayed.remove(waiter);
-        }
-        cancelTimerIfDone();
-        startTimer(shard);
+        add(waiter);
     }
 
     private void timedOut() {
         // The timer stays set meanwhile, so that an item that ends does not restart it for one that cannot.
-        for (Waiter waiter : delayed == null ? List.<Waiter>of() : List.copyOf(delayed)) {
-            if (delayed != null && delayed.contains(waiter)) {
+        for (int slot = 0; slot < waiting.size(); slot++) {
+            @Nullable Waiter waiter = waiting.get(slot);
+            if (waiter != null) {
                 waiter.timeOut();
             }
         }
         timer = null;
-        PartitionAppendResult timedOutResult = PartitionAppendResult.failed(
-                ErrorCode.REQUEST_TIMED_OUT,
-                "The records are in the leader's log, but its disk (acks=1) or the in-sync replicas"
-                        + " (acks=all) have not confirmed them within the request's timeout.",
-                -1,
-                -1);
-        for (PendingAck pendingAck : List.copyOf(waiting)) {
-            pendingAck.finish(timedOutResult);
-        }
     }
 }

@@ -189,17 +189,6 @@ public final class FutureLogManager {
      */
     void swap(FutureLog copy, LogDirectory from, String name, Consumer<Boolean> done) {
         Path to = copy.directory().path();
-        Work promote = _ -> ReplicaSwap.promote(disk, to, name, copy.id());
-        try {
-            promote.run(disk);
-        } catch (IOException e) {
-            directories.check(copy.directory(), e);
-            if (isUnpromoted(copy, name)) {
-                abandon(copy, name, e);
-                done.accept(false);
-                return;
-            }
-        }
         Work retire = _ -> {
             // Unless the promotion is durable, the old log may be the only one.
             if (copy.directory().isOnline()) {
@@ -209,7 +198,21 @@ public final class FutureLogManager {
         };
         Runnable settle = () -> finishStep(
                 copy.directory(), name, _ -> ReplicaSwap.settle(disk, to, name, copy.id()), () -> done.accept(true));
-        finishStep(copy.directory(), name, promote, () -> finishStep(from, name, retire, settle));
+        Runnable afterPromotion = () -> finishStep(from, name, retire, settle);
+        Work promote = _ -> ReplicaSwap.promote(disk, to, name, copy.id());
+        try {
+            promote.run(disk);
+        } catch (IOException e) {
+            directories.check(copy.directory(), e);
+            if (isUnpromoted(copy, name)) {
+                abandon(copy, name, e);
+                done.accept(false);
+            } else {
+                finishStep(copy.directory(), name, promote, afterPromotion);
+            }
+            return;
+        }
+        afterPromotion.run();
     }
 
     /** If the step fails, the next start completes the swap, and would drop whatever the old log received until then. */
