@@ -143,7 +143,7 @@ groups:
           action: "kafka-explain.sh names the brokers and the cause. Nothing is lost, and brokers retry by themselves."
 
       - alert: KafkaRemoteDataDamaged
-        expr: odradek_tiered_problems{kind=~"object-missing|object-corrupt|gap"} > 0
+        expr: odradek_tiered_problems{kind=~"object-missing|object-corrupt|gap|records-lost"} > 0
         for: 1m
         labels: {severity: critical}
         annotations:
@@ -153,7 +153,7 @@ groups:
       # Silent while the store fails, which causes all of these.
       - alert: KafkaTieringStalled
         expr: >-
-          sum by (instance) (odradek_tiered_problems{kind=~"upload-failed|upload-blocked|replica-unverified|commit-failed|delete-failed|compaction-failed|replica-start-failed|recall-failed"}) > 0
+          sum by (instance) (odradek_tiered_problems{kind=~"upload-failed|upload-blocked|replica-unverified|commit-failed|delete-failed|compaction-failed|replica-start-failed|recall-failed|audit-failed|local-deletion-blocked"}) > 0
           unless sum by (instance) (odradek_tiered_problems{kind=~"store-misconfigured|store-unavailable|store-unverified"}) > 0
         for: 15m
         labels: {severity: warning}

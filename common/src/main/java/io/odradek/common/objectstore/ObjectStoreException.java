@@ -40,6 +40,11 @@ public final class ObjectStoreException extends RuntimeException {
                 : new ObjectStoreException(Kind.UNAVAILABLE, failure.toString(), failure);
     }
 
+    /** Whether it concerns one object, and not the store. */
+    public boolean isDamage() {
+        return kind == Kind.NOT_FOUND || kind == Kind.CORRUPT;
+    }
+
     public Kind kind() {
         return kind;
     }

@@ -121,6 +121,29 @@ public final class TieredStorageKeys {
                     ValueRule.integer64(1, Long.MAX_VALUE).or(-1L),
                     "The interval between the backups from which a cluster can be restored; -1: none. It must be the same on all brokers."));
 
+    public static final ConfigKey<Integer> BACKUP_RETENTION_COUNT = own(ConfigKey.ofInt(
+            "remote.log.backup.retention.count",
+            2,
+            2,
+            10_000,
+            "How many of the newest complete backups are kept, with all their objects."));
+    public static final ConfigKey<Long> BACKUP_RETENTION_MS = own(ConfigKey.ofLong(
+            "remote.log.backup.retention.ms", 0, 0, "Complete backups that are younger than this are kept too."));
+    public static final ConfigKey<Long> AUDIT_INTERVAL_MS = own(ConfigKey.ofLong(
+            "remote.log.audit.interval.ms",
+            86_400_000,
+            1,
+            "The interval at which a leader checks that the object store has every object of its partition."));
+    public static final ConfigKey<Long> AUDIT_RATE = own(ConfigKey.ofLong(
+            "remote.log.audit.max.requests.per.second",
+            10,
+            1,
+            "The maximum rate of a broker's requests for those checks. Repairs are not limited."));
+    public static final ConfigKey<Boolean> READ_ONLY = own(
+            ConfigKey.ofBoolean(
+                    "remote.log.read.only",
+                    false,
+                    "Whether the broker neither writes nor deletes in the object store, as while that is copied. Set it cluster-wide."));
     public static final ConfigKey<String> BACKUP_SECRET = ConfigKey.key(
                     "remote.log.backup.secret",
                     ConfigType.PASSWORD,
@@ -169,6 +192,11 @@ public final class TieredStorageKeys {
             READ_AHEAD_BYTES,
             DELETE_GRACE_MS,
             BACKUP_INTERVAL_MS,
+            BACKUP_RETENTION_COUNT,
+            BACKUP_RETENTION_MS,
+            AUDIT_INTERVAL_MS,
+            AUDIT_RATE,
+            READ_ONLY,
             BACKUP_SECRET,
             TASK_INTERVAL_MS,
             RETRY_BACKOFF_MS,

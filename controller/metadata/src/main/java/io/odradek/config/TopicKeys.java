@@ -102,6 +102,11 @@ public final class TopicKeys {
     public static final ResourceKey<Boolean> REMOTE_DELETE_ON_DISABLE = flag(
             "remote.log.delete.on.disable",
             "Whether remote.storage.enable=false deletes the records that are only in the object store.");
+    public static final ResourceKey<Boolean> REMOTE_ACCEPT_LOSS = add(ResourceKey.withoutSynonym(ConfigKey.ofBoolean(
+                    "remote.log.accept.loss",
+                    false,
+                    "Whether records that the object store has lost, and of which no copy is found, are given up. Readers then skip them instead of failing.")
+            .with(ConfigKey.Trait.ODRADEK_ONLY)));
     public static final ResourceKey<Long> COPY_LAG_BYTES =
             withSynonym("remote.copy.lag.bytes", TieredStorageKeys.COPY_LAG_BYTES);
     public static final ResourceKey<Long> COPY_LAG_MS =

@@ -372,6 +372,11 @@ public final class Simulation implements SimEnvironment {
             workload.beginLossy(client(), () -> created[0] = true);
             await("the lossy topic is created", SETUP_NANOS, () -> created[0]);
         }
+        if (plan.tier().damage()) {
+            boolean[] created = {false};
+            workload.beginFragile(client(), swarm.load().replicas(), () -> created[0] = true);
+            await("the fragile topics are created", SETUP_NANOS, () -> created[0]);
+        }
         List<String> others =
                 shareGroupWorkload.partitions().isEmpty() ? List.of() : List.of(ShareGroupPlan.DEAD_LETTERS);
         // Longer transactions span more objects.

@@ -30,7 +30,7 @@ final class TieredMergeTest {
     @Test
     void smallObjectsAreMergedWithFewRequests() {
         int[] puts = {0};
-        script.store.onPut((_, key) -> puts[0] += key.endsWith(".data") ? 1 : 0);
+        script.store.onPut((_, key, _) -> puts[0] += key.endsWith(".data") ? 1 : 0);
         ScriptedPartition events = trickle(Map.of("segment.ms", "1000000000000000", "local.retention.bytes", "0"));
         List<ObjectEntry> objects = events.objects();
         assertTrue(objects.size() < 16, objects.size() + " objects");

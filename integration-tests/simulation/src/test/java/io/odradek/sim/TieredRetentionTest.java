@@ -203,7 +203,8 @@ final class TieredRetentionTest {
         script.awaitNoOrphans();
 
         assertFalse(script.bucket.contains(first));
-        assertTrue(script.store.requests(Operation.LIST) - lists <= 5);
+        // Each replica also lists the new objects before it deletes their records.
+        assertTrue(script.store.requests(Operation.LIST) - lists <= 5 + 3);
     }
 
     @Test

@@ -189,11 +189,11 @@ final class TieredUploadTest {
     }
 
     @Test
-    void uploadsGoOnIfTheLastObjectIsLostAndOnceALostManifestIsDeleted() {
-        var script = new TieredScript(Map.of("log.local.retention.ms", "-2"));
+    void uploadsGoOnIfTheLastObjectOrTheManifestIsLost() {
+        var script = new TieredScript();
         ScriptedPartition events = script.createTopic("events", Map.of());
         events.fill(5);
-        events.awaitUploaded();
+        events.awaitOffloaded();
         script.bucket.remove(events.objects().getLast().key());
         events.fill(5);
         script.run(1_000);
@@ -203,11 +203,11 @@ final class TieredUploadTest {
 
         script.bucket.remove(events.head().manifest().key());
         events.fill(5);
-        script.run(15_000);
-        assertEquals(10, events.head().endOffset());
-        events.deleteRecords(10);
-        events.awaitUploaded();
-        assertEquals(10, events.head().manifest().baseOffset());
+        events.awaitOffloaded();
+        assertEquals(
+                ScriptedPartition.valuesAt(5, 15).size(), events.read(5, false).size());
+        events.deleteRecords(5);
+        script.await("it is pruned", () -> events.head().manifest().baseOffset() == 5);
         script.awaitNoOrphans();
     }
 

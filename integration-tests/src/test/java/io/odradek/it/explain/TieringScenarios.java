@@ -2,6 +2,7 @@ package io.odradek.it.explain;
 
 import static org.apache.kafka.common.config.ConfigResource.Type.BROKER;
 import static org.apache.kafka.common.config.ConfigResource.Type.TOPIC;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.it.cluster.Await;
 import io.odradek.it.cluster.MinioServer;
@@ -150,6 +151,8 @@ record TieringScenarios(ExplainFixture fixture, ScenarioClients clients, Diagnos
     void missingObject() throws Exception {
         archive("journal", 1, 2, 3);
         Files.delete(firstObject("journal"));
+        List<String> audit = List.of("--bootstrap-server", fixture.cluster().bootstrap(), "--json", "--audit");
+        assertTrue(ExplainResult.run(audit).alarms().contains("remote-records-lost"));
         reader("importer", "journal");
         checker.check(
                 "An object was deleted from the store",

@@ -30,10 +30,13 @@ import io.odradek.log.remote.ManifestEditor;
 import io.odradek.log.remote.ManifestRef;
 import io.odradek.log.remote.ObjectEntry;
 import io.odradek.log.remote.ObjectWriter;
+import io.odradek.log.remote.ReadMode;
 import io.odradek.log.remote.RemoteKey;
+import io.odradek.log.remote.RemoteLog;
 import io.odradek.log.remote.RemoteLogRestore;
 import io.odradek.log.remote.RemotePartition;
 import io.odradek.log.remote.RemoteProducers;
+import io.odradek.log.remote.RemoteRead;
 import io.odradek.tools.cli.Launcher;
 import io.odradek.tools.storage.StorageCommand;
 import io.odradek.tools.transfer.NodeFiles;
@@ -42,6 +45,8 @@ import io.odradek.wire.backup.BackupCipher;
 import io.odradek.wire.backup.BackupFormat;
 import io.odradek.wire.backup.BackupKey;
 import io.odradek.wire.control.backup.BackupIndex;
+import io.odradek.wire.control.backup.BackupPart;
+import io.odradek.wire.control.backup.BackupPartRef;
 import io.odradek.wire.control.backup.BackupPartition;
 import io.odradek.wire.control.metadata.MetadataBatch;
 import io.odradek.wire.control.metadata.MetadataRecord;
@@ -59,12 +64,16 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Restores from a small handmade bucket: what is refused, which backup is chosen, and who owns the objects. */
 final class RestoreTest {
@@ -127,7 +136,7 @@ final class RestoreTest {
                     .put(store)
                     .join());
         }
-        ManifestRef manifest = new ManifestEditor(store, new DirectSource(store, Runnable::run), keys)
+        ManifestRef manifest = new ManifestEditor(store, new DirectSource(store, Runnable::run), keys, 4)
                 .append(ManifestRef.empty(0, -1), objects, 0)
                 .join();
         Uuid topic = Uuids.toProto(TOPIC);
@@ -165,6 +174,11 @@ final class RestoreTest {
     private String restore(List<Integer> nodes, int status, String expected, String... more) {
         List<String> line = new ArrayList<>(List.of("restore", "--cluster-id=new"));
         nodes.forEach(id -> line.add("--config=" + root.resolve(id + ".properties")));
+        return run(line, status, expected, more);
+    }
+
+    private static String run(List<String> command, int status, String expected, String... more) {
+        List<String> line = new ArrayList<>(command);
         line.addAll(List.of(more));
         var output = new StringWriter();
         var out = new PrintWriter(output);
@@ -242,7 +256,88 @@ final class RestoreTest {
         assertRefused("has no backup 11", "--backup=11");
         assertRefused("choose one with --source", "--source=other");
         store.delete(List.of(objects.getFirst().key())).join();
-        assertRefused("No backup can be restored");
+        assertRefused("--allow-partial restores all but t-0, offsets 0 to 0");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void eachObjectInTurnCostsOnlyItsOwnRecords(boolean corrupts) throws IOException {
+        var part = BackupKey.part(OLD.backups(), 20, 1);
+        ByteBuffer content = BackupFormat.encode(BackupPart.getDefaultInstance());
+        put(part.toString(), content);
+        String index = publish(
+                index(20, 5)
+                        .addParts(BackupPartRef.newBuilder()
+                                .setPath(part.toString())
+                                .setChecksum(BackupFormat.checksum(content))),
+                BackupKey.COMPLETE);
+        List<String> keys = store.list(OLD.root(), "").join().entries().stream()
+                .map(ObjectStore.Entry::key)
+                .toList();
+        assertEquals(
+                Set.of("data", "page", "root", "json", "complete", "part-1"),
+                keys.stream().map(key -> key.replaceAll(".*[./]", "")).collect(Collectors.toSet()));
+        for (String key : keys) {
+            Path file = root.resolve("bucket").resolve(key);
+            byte[] intact = Files.readAllBytes(file);
+            byte[] corrupt = intact.clone();
+            corrupt[intact.length / 8] ^= 1;
+            Files.write(file, corrupt);
+            if (!corrupts) {
+                Files.delete(file);
+            }
+            List<Long> expected = new ArrayList<>(key.equals(index) ? List.of(0L, 1L) : List.of(0L, 1L, 2L, 3L, 4L));
+            Optional<Long> lost = RemoteKey.parse(key)
+                    .filter(one -> one.kind() == RemoteKey.Kind.DATA)
+                    .map(RemoteKey::offset);
+            lost.ifPresent(expected::remove);
+            String loss = lost.map(offset -> "t-0, offsets %d to %<d".formatted(offset))
+                    .orElse(key.endsWith("part-1") ? "some groups' offsets" : "");
+
+            backup(loss.isEmpty() && !(corrupts && key.equals(index)) ? 0 : 1, loss, "--audit", "--source=old");
+            var _ = restore(0, loss, "--copy", "--allow-partial", "--source=old");
+            assertEquals(expected, restoredOffsets(), key);
+            TransferSteps.delete(
+                    root.resolve("bucket").resolve(BucketLayout.of(image(5)).root()));
+            wipe();
+            Files.createDirectories(file.getParent());
+            Files.write(file, intact);
+        }
+    }
+
+    @Test
+    void aDamagedBackupIsListedAsSuchAndRestoredWithoutACopy() throws IOException {
+        publish(index(20, 5).addHeldBackups(10), BackupKey.COMPLETE);
+        store.delete(List.of(objects.get(2).key())).join();
+        String list = restore(0, "complete (held", "--list");
+        assertTrue(list.matches("(?s).* 20 .* damaged\\s.*"), list);
+
+        var _ = restore(0, "t-0, offsets 2 to 2", "--allow-partial");
+        assertEquals(List.of(0L, 1L, 3L, 4L), restoredOffsets());
+
+        backup(1, "is the newest complete one", "--drop", "--backup=20");
+        backup(0, "Deleted backup 10", "--drop", "--backup=10");
+        backup(1, "has no backup 10", "--audit", "--backup=10");
+    }
+
+    private void backup(int status, String expected, String... more) {
+        var _ = run(List.of("backup", "--config=" + root.resolve("5.properties")), status, expected, more);
+    }
+
+    private List<Long> restoredOffsets() throws IOException {
+        var log = new RemoteLog(
+                new RemotePartition(TOPIC, 0),
+                head().manifest(),
+                0,
+                new DirectSource(store, Runnable::run),
+                Runnable::run);
+        List<Long> offsets = new ArrayList<>();
+        for (long next = 0;
+                log.read(ReadMode.MESSAGES, next, 1, Long.MAX_VALUE, true).join() instanceof RemoteRead.Batches read;
+                next = read.slice().nextOffset()) {
+            offsets.add(read.slice().firstOffset());
+        }
+        return offsets;
     }
 
     @Test
@@ -284,7 +379,8 @@ final class RestoreTest {
 
         var _ = restore(0, "Node 6 is restored", "--copy");
         store.delete(objects.stream().map(ObjectEntry::key).toList()).join();
-        var copy = new RemoteLogRestore(store, new RemotePartition(TOPIC, 0), head().manifest(), 0, 2).verify();
+        var copy = new RemoteLogRestore(store, new RemotePartition(TOPIC, 0), head().manifest(), 0, 2, List.of())
+                .verify(true);
         assertEquals(2, copy.objects());
         assertEquals(Set.of(head().directory()), copy.directories());
     }

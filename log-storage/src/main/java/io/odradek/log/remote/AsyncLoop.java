@@ -1,7 +1,10 @@
 package io.odradek.log.remote;
 
+import io.odradek.common.objectstore.ObjectStoreException;
+import java.util.Iterator;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Repeats an asynchronous step. Steps that complete at once, such as cache hits, do not deepen the stack. */
@@ -13,6 +16,22 @@ public final class AsyncLoop {
         var result = new CompletableFuture<T>();
         run(step, result);
         return result;
+    }
+
+    /** Runs {@code step} for one item after the other. */
+    public static <T> CompletableFuture<Boolean> forEach(Iterable<T> items, Function<T, CompletableFuture<?>> step) {
+        Iterator<T> remaining = items.iterator();
+        return untilPresent(
+                () -> remaining.hasNext() ? step.apply(remaining.next()).thenApply(_ -> Optional.empty()) : done(true));
+    }
+
+    /** Empty if the read fails because its object is missing or corrupt. */
+    public static <T> CompletableFuture<Optional<T>> unlessDamaged(CompletableFuture<T> read) {
+        return read.thenApply(Optional::of)
+                .exceptionallyCompose(
+                        failure -> ObjectStoreException.of(failure).isDamage()
+                                ? again()
+                                : CompletableFuture.failedFuture(failure));
     }
 
     /** The result of a step that is to be repeated. */

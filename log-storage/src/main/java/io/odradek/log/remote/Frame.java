@@ -29,6 +29,10 @@ final class Frame {
         return out.putInt(crc(out.slice(0, out.position()))).flip();
     }
 
+    static int storedSize(ByteBuffer end) {
+        return end.getInt(end.limit() - TRAILER_BYTES);
+    }
+
     static int storedCrc(ByteBuffer frame) {
         return frame.getInt(frame.limit() - Integer.BYTES);
     }

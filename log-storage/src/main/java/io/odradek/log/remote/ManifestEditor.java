@@ -7,6 +7,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Writes new manifests, copy-on-write: an edit reads and rewrites only the pages on the paths to the two ends of its
@@ -77,6 +78,18 @@ public final class ManifestEditor {
                 manifest, objects.getFirst().baseOffset(), objects.getLast().endOffset(), objects);
     }
 
+    /** Replaces a page or object, which is not read, by objects of any commit that cover exactly the same offsets. */
+    public CompletableFuture<ManifestRef> replaceLost(
+            ManifestRef manifest, ManifestNode lost, List<ObjectEntry> objects) {
+        var edit = new Edit(lost.summary().baseOffset(), lost.summary().endOffset(), true);
+        edit.lost = lost;
+        return lost.equals(manifest)
+                ? edit.write(List.copyOf(objects), manifest)
+                : rootOf(manifest)
+                        .thenCompose(root -> edit.splice(root, objects))
+                        .thenCompose(nodes -> edit.write(nodes, manifest));
+    }
+
     /**
      * Replaces everything from the object boundary {@code from} on by {@code objects}, which begin there, may end
      * anywhere, and may be none.
@@ -141,6 +154,7 @@ public final class ManifestEditor {
         private final long to;
         private final boolean aligned;
         private final List<Unwritten> unwritten = new ArrayList<>();
+        private @Nullable ManifestNode lost;
 
         /** @param aligned whether it is an error if an object is only partly in the range */
         Edit(long from, long to, boolean aligned) {
@@ -166,6 +180,13 @@ public final class ManifestEditor {
             long end = node.summary().endOffset();
             if (end <= from || base >= to || (!aligned && node.firstObject().endOffset() > to)) {
                 return CompletableFuture.completedFuture(List.of(node));
+            }
+            if (node.equals(lost)) {
+                List<ManifestNode> nodes = List.copyOf(inserted);
+                for (int height = 0; height < node.height(); height++) {
+                    nodes = intoPages(nodes);
+                }
+                return CompletableFuture.completedFuture(nodes);
             }
             boolean covered = base >= from && end <= to;
             List<ObjectEntry> here = base <= from ? inserted : List.of();

@@ -1,5 +1,6 @@
 package io.odradek.log.remote;
 
+import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.Locale;
 import java.util.Optional;
@@ -22,6 +23,10 @@ public record RemoteKey(String directory, long offset, long generation, int lead
         PAGE,
         ROOT
     }
+
+    /** The order of the commits for which keys were written: a leader builds on every commit of the earlier epochs. */
+    public static final Comparator<RemoteKey> BY_COMMIT =
+            Comparator.comparingInt(RemoteKey::leaderEpoch).thenComparingLong(RemoteKey::generation);
 
     private static final int DIGITS = 20;
     private static final Pattern NAME =
@@ -52,6 +57,11 @@ public record RemoteKey(String directory, long offset, long generation, int lead
         } catch (NumberFormatException _) {
             return Optional.empty();
         }
+    }
+
+    /** With its final slash. */
+    public static String directoryOf(String key) {
+        return key.substring(0, key.lastIndexOf('/') + 1);
     }
 
     /** A listing that starts after this string begins with the keys of {@code offset}. */

@@ -1,24 +1,27 @@
 package io.odradek.log.remote;
 
+import static io.odradek.log.remote.RemoteProducers.NEVER_EXPIRE_MS;
+
 import io.odradek.common.objectstore.ObjectStore;
 import io.odradek.common.objectstore.ObjectStoreException;
-import io.odradek.log.batch.BatchCursor;
+import io.odradek.common.objectstore.WrappedStore;
 import io.odradek.log.batch.BatchFormat;
-import io.odradek.log.batch.TransactionMarker;
 import io.odradek.log.partition.EpochStart;
 import io.odradek.log.segment.AbortedTransaction;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedSet;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Derives a new remote log from a backup's: it ends at the cut, and the transactions that are open there are aborted. The
@@ -31,14 +34,18 @@ public final class RemoteLogRestore {
     public static final long GENERATION = 1;
 
     private static final long COPY_WINDOW_BYTES = 48 << 20;
-    private static final long NEVER_EXPIRE_MS = Long.MAX_VALUE / 4;
+
+    /** Where the objects that stand in for lost ones seem to be until they are written. */
+    private static final String SALVAGED = "salvaged/";
 
     /**
      * What a restore would consist of.
      *
      * @param directories those of its objects
+     * @param losses the offsets that no object has, each with its cause; they are restored without records
      */
-    public record Survey(long objects, long bytes, int abortedTransactions, SortedSet<String> directories) {}
+    public record Survey(
+            long objects, long bytes, int abortedTransactions, SortedSet<String> directories, List<String> losses) {}
 
     /**
      * @param leaderEpoch of the abort markers; above every epoch of the source
@@ -50,54 +57,85 @@ public final class RemoteLogRestore {
     private final ObjectStore store;
     private final RemoteLog source;
     private final long cut;
+    private final Set<String> directories;
+    private final Map<String, ByteBuffer> salvaged = new ConcurrentHashMap<>();
+    private final List<String> losses = new ArrayList<>();
 
-    /** @param cut a batch boundary that the manifest reaches, unless the log start offset does */
+    /** Those with offsets from the log start up to the cut. */
+    private final List<ObjectEntry> objects = new ArrayList<>();
+
+    /**
+     * @param cut a batch boundary that the manifest reaches, unless the log start offset does
+     * @param directories those of the log, besides that of its manifest
+     */
     public RemoteLogRestore(
-            ObjectStore store, RemotePartition partition, ManifestRef manifest, long logStartOffset, long cut) {
-        this.store = store;
+            ObjectStore bucket,
+            RemotePartition partition,
+            ManifestRef manifest,
+            long logStartOffset,
+            long cut,
+            List<String> directories) {
+        this.store = new WithSalvaged(bucket);
         this.source = new RemoteLog(
                 partition, manifest, logStartOffset, new DirectSource(store, Runnable::run), Runnable::run);
         this.cut = Math.max(cut, logStartOffset);
+        this.directories = new TreeSet<>(directories);
     }
 
-    /** Reads the manifest and the state at the cut, and checks that every object exists with its size. Writes nothing. */
-    public Survey verify() {
-        List<ObjectEntry> objects = objects();
-        Map<String, Map<String, Long>> listings = new TreeMap<>();
-        for (ObjectEntry object : objects) {
-            String directory = object.key().substring(0, object.key().lastIndexOf('/') + 1);
-            Long size = listings.computeIfAbsent(directory, this::list).get(object.key());
-            if (size == null) {
-                throw new ObjectStoreException(ObjectStoreException.Kind.NOT_FOUND, object.key() + " is missing.");
+    /**
+     * Finds the objects, or substitutes for those that are missing or corrupt. Writes nothing; call it before
+     * {@link #write}.
+     *
+     * @param readsAll false to read only the objects that the cut changes, and check the others' sizes
+     */
+    public Survey verify(boolean readsAll) {
+        findObjects(_ -> readsAll);
+        int aborted;
+        try {
+            aborted = readAroundCut();
+        } catch (CompletionException | ObjectStoreException e) {
+            if (readsAll || !ObjectStoreException.of(e).isDamage()) {
+                throw e;
             }
-            if (size != object.size()) {
-                throw Frame.corrupt(object.key(), "it has " + size + " bytes instead of " + object.size());
-            }
+            return verify(true);
         }
         return new Survey(
                 objects.size(),
                 objects.stream().mapToLong(object -> object.summary().bytes()).sum(),
-                objects.isEmpty()
-                        ? 0
-                        : stateAtCut(objects.getLast(), 0).openTransactions().size(),
-                new TreeSet<>(listings.keySet()));
+                aborted,
+                objects.stream()
+                        .filter(object -> !isSalvaged(object))
+                        .map(object -> RemoteKey.directoryOf(object.key()))
+                        .collect(Collectors.toCollection(TreeSet::new)),
+                List.copyOf(losses));
+    }
+
+    /** Returns the number of transactions that are open at the cut. */
+    private int readAroundCut() {
+        List<RemoteProducers.OpenTransaction> open =
+                objects.isEmpty() ? List.of() : stateAtCut(0).openTransactions();
+        long changedFrom = changedFrom(aborts(open));
+        objects.stream().filter(object -> object.endOffset() > changedFrom).forEach(this::load);
+        return open.size();
+    }
+
+    private long changedFrom(List<AbortedTransaction> aborts) {
+        return aborts.stream().mapToLong(AbortedTransaction::firstOffset).min().orElse(cut);
     }
 
     /** Stores the objects that differ and a manifest. It ends after the cut by one offset for each aborted transaction. */
     public ManifestRef write(Target target) {
-        List<ObjectEntry> objects = objects();
         if (objects.isEmpty()) {
             return ManifestRef.empty(cut, BatchFormat.NO_LEADER_EPOCH);
         }
         var keys = new KeyAllocator(target.directory, GENERATION, target.leaderEpoch, 0);
-        RemoteProducers state = stateAtCut(objects.getLast(), target.timeMs);
+        RemoteProducers state = stateAtCut(target.timeMs);
         List<AbortedTransaction> aborts = aborts(state.openTransactions());
-        long changedFrom =
-                aborts.stream().mapToLong(AbortedTransaction::firstOffset).min().orElse(cut);
+        long changedFrom = changedFrom(aborts);
         List<ObjectEntry> unchanged = objects.stream()
                 .filter(object -> object.endOffset() <= changedFrom)
                 .toList();
-        List<ObjectEntry> restored = new ArrayList<>(target.copy ? copy(unchanged, target) : unchanged);
+        List<ObjectEntry> restored = new ArrayList<>(copy(unchanged, target));
         for (ObjectEntry object : objects.subList(unchanged.size(), objects.size())) {
             EncodedObject rewritten = object.endOffset() < cut
                     ? withAborts(object, aborts, keys, target)
@@ -110,45 +148,111 @@ public final class RemoteLogRestore {
                 .join();
     }
 
-    /** Those with offsets from the log start up to the cut. */
-    private List<ObjectEntry> objects() {
-        List<ObjectEntry> objects = new ArrayList<>();
+    private void findObjects(Predicate<RangeSummary> read) {
+        objects.clear();
+        losses.clear();
+        salvaged.clear();
         if (source.logStartOffset() == cut) {
-            return objects;
+            return;
         }
         if (source.manifest().baseOffset() > source.logStartOffset() || source.endOffset() < cut) {
             throw Frame.corrupt(source.manifest().key(), "it does not cover the offsets of the backup");
         }
-        ManifestCursor cursor = source.objects(0, range -> range.baseOffset() < cut);
-        for (var next = cursor.next().join();
+        var check = new RemoteLogCheck(store, source, range -> range.baseOffset() < cut, read);
+        for (var next = check.next().join();
                 next.isPresent();
-                next = cursor.next().join()) {
-            objects.add(next.get());
-        }
-        return objects;
-    }
-
-    private Map<String, Long> list(String directory) {
-        Map<String, Long> sizes = new HashMap<>();
-        String after = "";
-        while (true) {
-            ObjectStore.Page page = store.list(directory, after).join();
-            page.entries().forEach(entry -> sizes.put(entry.key(), entry.size()));
-            if (!page.truncated()) {
-                return sizes;
+                next = check.next().join()) {
+            ManifestNode node = next.get().node();
+            @Nullable ObjectStoreException damage = next.get().damage();
+            if (damage == null) {
+                objects.add((ObjectEntry) node);
+            } else {
+                salvage(node, damage, read);
             }
-            after = page.entries().getLast().key();
         }
     }
 
-    private RemoteProducers stateAtCut(ObjectEntry last, long nowMs) {
-        Footer footer = source.footer(last).join();
-        if (last.endOffset() == cut) {
-            return source.source().producers(footer).join();
+    private void salvage(ManifestNode lost, ObjectStoreException cause, Predicate<RangeSummary> read) {
+        Set<String> searched = new TreeSet<>(Set.of(RemoteKey.directoryOf(lost.key())));
+        searched.addAll(directories);
+        var loss = new RemoteLogSalvage.Loss(lost, Math.min(cut, lost.summary().endOffset()), searched, 0);
+        var keys = new KeyAllocator(SALVAGED, 0, 0, salvaged.size());
+        RemoteLogSalvage.Result found =
+                new RemoteLogSalvage(store, source, loss, keys, true).run().join();
+        found.gaps().stream()
+                .filter(gap -> gap.to() > source.logStartOffset())
+                .forEach(gap -> losses.add(gap + ": " + cause.getMessage()));
+        for (ObjectEntry object : found.objects()) {
+            try {
+                // The objects of a lost page have not been read yet.
+                if (lost instanceof ManifestRef && read.test(object.summary())) {
+                    var _ = load(object);
+                }
+                objects.add(object);
+            } catch (CompletionException e) {
+                if (!ObjectStoreException.of(e).isDamage()) {
+                    throw e;
+                }
+                salvage(object, ObjectStoreException.of(e), read);
+            }
         }
-        return source.producersAt(last.baseOffset())
-                .join()
-                .after(batchesBelowCut(footer), cut, List.of(), nowMs, NEVER_EXPIRE_MS);
+    }
+
+    private LoadedObject load(ObjectEntry object) {
+        return LoadedObject.load(store, source, object).join();
+    }
+
+    private static boolean isSalvaged(ObjectEntry object) {
+        return object.key().startsWith(SALVAGED);
+    }
+
+    /** The bucket, and the salvaged objects in memory. */
+    private final class WithSalvaged extends WrappedStore {
+        WithSalvaged(ObjectStore bucket) {
+            super(bucket);
+        }
+
+        @Override
+        public CompletableFuture<Void> put(String key, List<ByteBuffer> content) {
+            if (!key.startsWith(SALVAGED)) {
+                return super.put(key, content);
+            }
+            ByteBuffer whole = ByteBuffer.allocate(
+                    content.stream().mapToInt(ByteBuffer::remaining).sum());
+            content.forEach(part -> whole.put(part.duplicate()));
+            salvaged.put(key, whole.flip());
+            return CompletableFuture.allOf();
+        }
+
+        @Override
+        public CompletableFuture<ByteBuffer> get(String key, long position, int length) {
+            @Nullable ByteBuffer whole = salvaged.get(key);
+            return whole == null
+                    ? super.get(key, position, length)
+                    : CompletableFuture.completedFuture(whole.slice((int) position, length));
+        }
+
+        @Override
+        public CompletableFuture<ByteBuffer> getAll(String key, int maxLength) {
+            return salvaged.containsKey(key) ? get(key, 0, maxLength) : super.getAll(key, maxLength);
+        }
+    }
+
+    private RemoteProducers stateAtCut(long nowMs) {
+        ObjectEntry last = objects.getLast();
+        if (last.endOffset() == cut) {
+            return producersOf(last);
+        }
+        RemoteProducers before = objects.size() > 1
+                ? producersOf(objects.get(objects.size() - 2))
+                : AsyncLoop.unlessDamaged(source.producersAt(last.baseOffset()))
+                        .join()
+                        .orElse(RemoteProducers.NONE);
+        return before.after(load(last).batchesWithin(0, cut), cut, List.of(), nowMs, NEVER_EXPIRE_MS);
+    }
+
+    private RemoteProducers producersOf(ObjectEntry object) {
+        return source.footer(object).thenCompose(source.source()::producers).join();
     }
 
     /** The markers follow the cut in this order. */
@@ -191,10 +295,7 @@ public final class RemoteLogRestore {
         ObjectWriter writer = writerOf(footer);
         List<ByteBuffer> markers = new ArrayList<>();
         for (RemoteProducers.OpenTransaction open : state.openTransactions()) {
-            markers.add(new TransactionMarker(false, Math.max(0, open.coordinatorEpoch()))
-                    .batch(open.producerId(), open.producerEpoch(), target.timeMs)
-                    .putLong(BatchFormat.BASE_OFFSET, cut + markers.size())
-                    .putInt(BatchFormat.LEADER_EPOCH, target.leaderEpoch));
+            markers.add(open.marker(false, cut + markers.size(), target.leaderEpoch, target.timeMs));
         }
         markers.forEach(writer::add);
         long end = cut + markers.size();
@@ -225,45 +326,21 @@ public final class RemoteLogRestore {
 
     private ObjectWriter writerOf(Footer footer) {
         var writer = new ObjectWriter(source.partition(), footer.object().baseOffset(), ObjectWriter.Options.DEFAULT);
-        batchesBelowCut(footer).forEach(writer::add);
+        load(footer.object()).batchesWithin(0, cut).forEach(writer::add);
         return writer;
     }
 
-    private List<ByteBuffer> batchesBelowCut(Footer footer) {
-        ObjectEntry object = footer.object();
-        List<ByteBuffer> batches = new ArrayList<>();
-        if (footer.blocks().isEmpty()) {
-            return batches;
-        }
-        ByteBuffer content =
-                store.get(object.key(), 0, (int) object.summary().bytes()).join();
-        for (ByteBuffer block : verifiedBlocks(footer, content)) {
-            var cursor = new BatchCursor(block.duplicate());
-            int size = 0;
-            while (cursor.next() && cursor.view().nextOffset() <= cut) {
-                size += cursor.view().sizeInBytes();
-            }
-            batches.add(block.slice(0, size));
-        }
-        return batches;
-    }
-
-    private static List<ByteBuffer> verifiedBlocks(Footer footer, ByteBuffer content) {
-        List<ByteBuffer> blocks = new ArrayList<>();
-        for (BlockInfo info : footer.blocks()) {
-            ByteBuffer bytes = content.slice().slice(info.position(), info.size());
-            blocks.add(Block.decode(footer, blocks.size(), bytes).batches());
-        }
-        return blocks;
-    }
-
-    /** Skips what an earlier run has copied. */
-    private List<ObjectEntry> copy(List<ObjectEntry> objects, Target target) {
-        Map<String, Long> existing = list(target.directory);
+    /** Copies the salvaged objects, or all if the target says so. Skips what an earlier run has copied. */
+    private List<ObjectEntry> copy(List<ObjectEntry> unchanged, Target target) {
+        var existing = new KeyListing(store, target.directory, 0);
         List<ObjectEntry> copies = new ArrayList<>();
         List<CompletableFuture<Void>> inFlight = new ArrayList<>();
         long bytesInFlight = 0;
-        for (ObjectEntry object : objects) {
+        for (ObjectEntry object : unchanged) {
+            if (!target.copy && !isSalvaged(object)) {
+                copies.add(object);
+                continue;
+            }
             String key = new RemoteKey(
                             target.directory,
                             object.baseOffset(),
@@ -274,28 +351,25 @@ public final class RemoteLogRestore {
                     .toString();
             copies.add(new ObjectEntry(
                     key, object.summary(), object.producersSize(), object.footerSize(), object.footerCrc()));
-            if (!existing.containsKey(key)) {
+            if (existing.sizeOf(key).join().isEmpty()) {
                 inFlight.add(copy(object, key));
                 // A small object counts as 4 MiB, which also bounds the number of requests.
                 bytesInFlight += Math.max(object.size(), 4 << 20);
             }
-            if (bytesInFlight >= COPY_WINDOW_BYTES || copies.size() == objects.size()) {
+            if (bytesInFlight >= COPY_WINDOW_BYTES) {
                 inFlight.forEach(CompletableFuture::join);
                 inFlight.clear();
                 bytesInFlight = 0;
             }
         }
+        inFlight.forEach(CompletableFuture::join);
         return copies;
     }
 
     private CompletableFuture<Void> copy(ObjectEntry object, String key) {
         return store.get(object.key(), 0, Math.toIntExact(object.size())).thenCompose(whole -> {
-            ByteBuffer content = whole.slice();
-            Footer footer = Footer.decode(object, content.slice((int) object.footerPosition(), object.footerSize()));
-            var _ = verifiedBlocks(footer, content);
-            var _ = RemoteProducers.decode(
-                    footer, content.slice((int) object.producersPosition(), object.producersSize()));
-            return store.put(key, List.of(content));
+            var _ = LoadedObject.decode(source, object, whole.slice());
+            return store.put(key, List.of(whole));
         });
     }
 }

@@ -1,6 +1,8 @@
 package io.odradek.log.remote;
 
 import io.odradek.log.batch.BatchCursor;
+import io.odradek.log.batch.BatchFormat;
+import io.odradek.log.batch.TransactionMarker;
 import io.odradek.log.partition.ProducerState;
 import io.odradek.log.partition.ProducerTracker;
 import io.odradek.log.segment.AbortedTransaction;
@@ -20,6 +22,8 @@ import java.util.Set;
 public final class RemoteProducers {
     public static final RemoteProducers NONE = new RemoteProducers(new ProducerTracker(), Set.of());
 
+    static final long NEVER_EXPIRE_MS = Long.MAX_VALUE / 4;
+
     /** Keeps the state far below {@link ObjectEntry#MAX_SECTION_BYTES}: a producer takes up to 182 bytes. */
     private static final int PRODUCERS_MAX = 200_000;
 
@@ -29,7 +33,14 @@ public final class RemoteProducers {
      * @param coordinatorEpoch that of the producer's previous marker, or -1
      */
     public record OpenTransaction(
-            long producerId, short producerEpoch, int coordinatorEpoch, long firstOffset, boolean aborts) {}
+            long producerId, short producerEpoch, int coordinatorEpoch, long firstOffset, boolean aborts) {
+        ByteBuffer marker(boolean commit, long offset, int leaderEpoch, long timeMs) {
+            return new TransactionMarker(commit, Math.max(0, coordinatorEpoch))
+                    .batch(producerId, producerEpoch, timeMs)
+                    .putLong(BatchFormat.BASE_OFFSET, offset)
+                    .putInt(BatchFormat.LEADER_EPOCH, leaderEpoch);
+        }
+    }
 
     private final ByteBuffer snapshot;
     private final List<OpenTransaction> open;

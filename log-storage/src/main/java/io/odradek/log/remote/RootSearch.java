@@ -4,11 +4,10 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.odradek.common.objectstore.ObjectStore;
 import io.odradek.common.objectstore.ObjectStoreException;
-import java.util.ArrayDeque;
 import java.util.Comparator;
-import java.util.Deque;
 import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -18,15 +17,12 @@ import org.jspecify.annotations.Nullable;
  * Finds the manifests that were written after a head, newest first, for when the metadata has been rolled back. Nobody
  * may delete from the directory meanwhile. It needs 1 LIST per 1,000 keys, and 1 GET per manifest page.
  *
- * <p>Roots are ordered by leader epoch and then generation, because a leader builds on every commit of the earlier
- * epochs. The newest may never have been committed, but then it is the result of a valid change to one that was.
+ * <p>The newest root may never have been committed, but then it is the result of a valid change to one that was.
  */
 public final class RootSearch {
     private static final int ROOTS_MAX = 16;
-    private static final Comparator<RemoteKey> BY_AGE = Comparator.comparingInt(RemoteKey::leaderEpoch)
-            .thenComparingLong(RemoteKey::generation)
-            .thenComparingLong(RemoteKey::offset)
-            .thenComparingLong(RemoteKey::random);
+    private static final Comparator<RemoteKey> BY_AGE =
+            RemoteKey.BY_COMMIT.thenComparingLong(RemoteKey::offset).thenComparingLong(RemoteKey::random);
 
     private final ObjectStore store;
     private final RemoteLog log;
@@ -34,7 +30,7 @@ public final class RootSearch {
     private final long generation;
     private final boolean skipCorrupt;
     private final NavigableSet<RemoteKey> roots = new TreeSet<>(BY_AGE);
-    private @Nullable Listing unlisted;
+    private @Nullable KeyListing unlisted;
 
     /**
      * @param log as of the head, which has {@code directory} and {@code generation}
@@ -46,7 +42,7 @@ public final class RootSearch {
         this.directory = directory;
         this.generation = generation;
         this.skipCorrupt = skipCorrupt;
-        this.unlisted = new Listing(log.endOffset());
+        this.unlisted = new KeyListing(store, directory, log.endOffset());
     }
 
     /** The next older manifest that {@link #isComplete}; empty if there is none. One call may be in flight. */
@@ -98,7 +94,7 @@ public final class RootSearch {
     /** Whether the bucket has all its pages, and all its objects in this directory, from the log start offset on. */
     public CompletableFuture<Boolean> isComplete(ManifestRef manifest) {
         var objects = new ManifestCursor(log.source(), manifest, log.logStartOffset(), _ -> true);
-        var listing = new Listing(manifest.baseOffset());
+        var listing = new KeyListing(store, directory, manifest.baseOffset());
         return unlessLost(
                 false,
                 () -> AsyncLoop.untilPresent(() -> objects.next().thenCompose(object -> {
@@ -107,8 +103,11 @@ public final class RootSearch {
                     }
                     return !object.get().key().startsWith(directory)
                             ? AsyncLoop.again()
-                            : listing.skipTo(object.get())
-                                    .thenApply(found -> found ? Optional.empty() : Optional.of(false));
+                            : listing.sizeOf(object.get().key())
+                                    .thenApply(size -> size.equals(
+                                                    OptionalLong.of(object.get().size()))
+                                            ? Optional.empty()
+                                            : Optional.of(false));
                 })));
     }
 
@@ -120,37 +119,5 @@ public final class RootSearch {
                     ? completedFuture(ifLost)
                     : CompletableFuture.failedFuture(failure);
         });
-    }
-
-    /** The directory's keys from an offset on, with one page in memory. */
-    private final class Listing {
-        private final Deque<ObjectStore.Entry> page = new ArrayDeque<>();
-        private String listedTo;
-        private boolean truncated = true;
-
-        Listing(long from) {
-            listedTo = RemoteKey.before(directory, from);
-        }
-
-        CompletableFuture<Optional<ObjectStore.Entry>> next() {
-            if (!page.isEmpty() || !truncated) {
-                return completedFuture(Optional.ofNullable(page.poll()));
-            }
-            return store.list(directory, listedTo).thenApply(listed -> {
-                page.addAll(listed.entries());
-                truncated = listed.truncated();
-                listedTo = page.isEmpty() ? listedTo : page.getLast().key();
-                return Optional.ofNullable(page.poll());
-            });
-        }
-
-        /** Whether the rest of the listing has the object. A manifest's objects are in the order of their keys. */
-        CompletableFuture<Boolean> skipTo(ObjectEntry object) {
-            var wanted = new ObjectStore.Entry(object.key(), object.size());
-            return AsyncLoop.untilPresent(() -> next().thenApply(
-                            entry -> entry.isPresent() && entry.get().key().compareTo(object.key()) < 0
-                                    ? Optional.empty()
-                                    : Optional.of(entry.equals(Optional.of(wanted)))));
-        }
     }
 }

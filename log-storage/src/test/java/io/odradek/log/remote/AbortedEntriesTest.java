@@ -50,8 +50,9 @@ final class AbortedEntriesTest {
         upload(2, List.of(lost), record(7, 0), record(8, 1));
         upload(3, List.of(new AbortedTransaction(7, 0, 2, 1)), marker(7, 2, false));
 
-        ManifestRef restored = new RemoteLogRestore(store, PARTITION, manifest(), 0, 3)
-                .write(new RemoteLogRestore.Target("restored/", 5, 1, false));
+        var restore = new RemoteLogRestore(store, PARTITION, manifest(), 0, 3, List.of());
+        assertEquals(1, restore.verify(false).abortedTransactions());
+        ManifestRef restored = restore.write(new RemoteLogRestore.Target("restored/", 5, 1, false));
         assertEquals(List.of(new AbortedTransaction(8, 1, 3, 4), lost), abortedIn(restored));
     }
 

@@ -189,9 +189,8 @@ final class LogRecall {
     /** An outage keeps what has been copied. */
     private void onReadFailed(ObjectStoreException failure) {
         String reason = "Failed to read offset %d: %s".formatted(copiedTo, failure.getMessage());
-        boolean ofObject = failure.kind() == ObjectStoreException.Kind.NOT_FOUND
-                || failure.kind() == ObjectStoreException.Kind.CORRUPT;
-        if (++failures >= OBJECT_FAILURES_MAX && ofObject) {
+        tier.onReadFailed(failure, copiedTo);
+        if (++failures >= OBJECT_FAILURES_MAX && failure.isDamage()) {
             end(reason);
             return;
         }

@@ -77,7 +77,13 @@ final class ReplicaRestarter {
 
     /** Attaches this class's part to a new tier. */
     void attach(HostedPartition hosted, PartitionTier tier) {
-        hosted.replica().setBucketCheck((offset, lastEpoch) -> RemoteFloor.isMovedToBucket(tier, offset, lastEpoch));
+        hosted.replica().setBucketCheck((offset, lastEpoch) -> {
+            boolean moved = RemoteFloor.isMovedToBucket(tier, offset, lastEpoch);
+            if (moved) {
+                tier.onFollowerRefused();
+            }
+            return moved;
+        });
         tier.attach(new Part(Objects.requireNonNull(replicas.get(hosted.key())), hosted, tier));
     }
 

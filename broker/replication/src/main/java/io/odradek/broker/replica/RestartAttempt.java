@@ -6,6 +6,7 @@ import io.odradek.broker.replica.partition.ShardIoScheduler;
 import io.odradek.broker.replica.rules.PartitionKey;
 import io.odradek.broker.tier.PartitionTier;
 import io.odradek.broker.tier.RemoteFloor;
+import io.odradek.broker.tier.RemoteLogAudit.Scope;
 import io.odradek.broker.tier.TierCounters;
 import io.odradek.broker.tier.TieringProblem;
 import io.odradek.broker.tier.rebuild.RestartPoint;
@@ -23,6 +24,9 @@ import org.jspecify.annotations.Nullable;
  * Confined to its event loop.
  */
 final class RestartAttempt {
+    /** A follower waits this often for its leader to repair a lost object, and then starts without its producers. */
+    private static final int LOST_READS_MAX = 12;
+
     enum Reason {
         /** The replica must not lead until it continues the remote log. */
         FLOOR,
@@ -65,6 +69,7 @@ final class RestartAttempt {
     private long refusedEnd;
 
     private int failures;
+    private int lostReads;
 
     RestartAttempt(
             ShardContext context,
@@ -140,9 +145,21 @@ final class RestartAttempt {
             giveUp();
         } else if (!RestartPoint.needsStore(tier, head)) {
             restart(RestartPoint.blank(head.nextUploadOffset()), Long.MAX_VALUE, () -> {});
-        } else {
+        } else if (head.isRecovered() || !empties() || log.logStartOffset() == log.logEndOffset()) {
             queue.awaitSlot(this);
+        } else {
+            var local = Scope.between(log.logStartOffset(), log.logEndOffset());
+            Shard.Timer _ = tier.audit().check(new Scope(local, _ -> false, _ -> {}), outcome -> {
+                if (isCurrent()) {
+                    outcome.obstacle().ifPresentOrElse(cause -> onFailure(head, cause), () -> queue.awaitSlot(this));
+                }
+            });
         }
+    }
+
+    /** Whether the restart deletes the local records, which the bucket must then have. */
+    private boolean empties() {
+        return reason != Reason.FLOOR || !assigned.reachesFloor(log, Objects.requireNonNull(tier.head()));
     }
 
     /** Holds a slot. */
@@ -160,7 +177,8 @@ final class RestartAttempt {
                         tier,
                         head,
                         assigned.predatesUncleanElection(log)
-                                || hosted.replica().predatesUnverifiedElection())
+                                || hosted.replica().predatesUnverifiedElection(),
+                        lostReads >= (reason == Reason.FLOOR ? 1 : LOST_READS_MAX))
                 .whenComplete((point, failure) -> context.loop().execute(() -> {
                     if (isCurrent() && failure == null && helps(point.offset())) {
                         // A follower that has truncated meanwhile has quarantined its diverged records itself.
@@ -186,6 +204,7 @@ final class RestartAttempt {
             restart(RestartPoint.blank(head.nextUploadOffset()), Long.MAX_VALUE, () -> {});
             return;
         }
+        lostReads += failure.isDamage() ? 1 : 0;
         String consequence = switch (reason) {
             case FLOOR -> "The partition is unavailable until its leader can read the end of the remote log: ";
             case REFUSED -> "The follower stays out of sync until it can read the end of the remote log: ";
@@ -201,7 +220,7 @@ final class RestartAttempt {
     private void restart(RestartPoint point, long quarantineFrom, Runnable done) {
         int epoch = assigned.image.leaderEpoch();
         boolean leads = reason == Reason.FLOOR;
-        boolean empties = !leads || !assigned.reachesFloor(log, Objects.requireNonNull(tier.head()));
+        boolean empties = empties();
         if (empties && !hosted.isQuarantined(quarantineFrom)) {
             done.run();
             Shard.Timer _ = context.loop().schedule(this::enqueue, ShardIoScheduler.RETRY_NANOS);

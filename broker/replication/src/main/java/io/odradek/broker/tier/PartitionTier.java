@@ -2,6 +2,7 @@ package io.odradek.broker.tier;
 
 import io.odradek.broker.replica.rules.PartitionKey;
 import io.odradek.broker.replica.rules.PartitionReplica;
+import io.odradek.common.objectstore.ObjectStoreException;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.RemoteLogHead;
 import io.odradek.log.partition.PartitionLog;
@@ -200,6 +201,22 @@ public final class PartitionTier {
             }
         }
         return null;
+    }
+
+    public RemoteLogAudit audit() {
+        return Objects.requireNonNull(part(RemoteLogAudit.class));
+    }
+
+    /** Has a leader check the object at {@code offset}, if a read of it has failed as missing or corrupt. */
+    public void onReadFailed(ObjectStoreException cause, long offset) {
+        if (cause.isDamage()) {
+            notifyListeners(listener -> listener.onSuspected(offset));
+        }
+    }
+
+    /** This leader has told a follower to restart at the end of the remote log. */
+    public void onFollowerRefused() {
+        notifyListeners(TierListener::onFollowerRefused);
     }
 
     public void report(TieringProblem.Kind kind, String message) {

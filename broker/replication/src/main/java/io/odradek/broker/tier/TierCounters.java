@@ -4,6 +4,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLongArray;
+import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
 /** The cumulative counts of a broker's work on remote logs, in total and by topic, for metrics. Thread-safe. */
@@ -44,6 +45,7 @@ public final class TierCounters {
 
     private final Counts total = new Counts();
     private final Map<String, Counts> byTopic = new ConcurrentHashMap<>();
+    private final LongAdder repairs = new LongAdder();
     private final ThrottleTimes copyThrottle = new ThrottleTimes();
     private final ThrottleTimes fetchThrottle = new ThrottleTimes();
 
@@ -67,6 +69,11 @@ public final class TierCounters {
     /** Drops the counts of a deleted topic; they stay in the total. */
     public void forget(String topic) {
         byTopic.remove(topic);
+    }
+
+    /** The lost pages and objects that this broker has replaced. */
+    public LongAdder repairs() {
+        return repairs;
     }
 
     public ThrottleTimes copyThrottle() {

@@ -23,4 +23,10 @@ public interface TierListener {
 
     /** The replica was closed, or its mode became {@link TierMode#UNTIERED}. This is the last call. */
     default void onClosed() {}
+
+    /** See {@link PartitionTier#onReadFailed}. */
+    default void onSuspected(long offset) {}
+
+    /** See {@link PartitionTier#onFollowerRefused}. */
+    default void onFollowerRefused() {}
 }

@@ -6,6 +6,7 @@ import io.odradek.broker.metadata.MetadataView;
 import io.odradek.broker.tier.cache.RemoteCache;
 import io.odradek.common.objectstore.ObjectStore;
 import io.odradek.config.TopicConfigs;
+import io.odradek.controller.image.BackupPin;
 import io.odradek.controller.image.BrokerImage;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.ImageDelta;
@@ -158,10 +159,15 @@ public final class TierServices implements MetadataListener {
         }
     }
 
-    /** Whether this process has found the marker of the cluster's store. Until then it must not upload or delete. */
+    /** Whether this process has found the marker of the cluster's store. Until then it must not trust the store. */
     public boolean isStoreVerified() {
         String verified = verifiedStoreId;
         return !verified.isEmpty() && verified.equals(view().current().tiering().storeId());
+    }
+
+    /** Whether this broker may upload and delete. */
+    public boolean isStoreWritable() {
+        return isStoreVerified() && !settings.readOnly();
     }
 
     /**
@@ -184,7 +190,7 @@ public final class TierServices implements MetadataListener {
 
     /** Whether this broker runs the backups and purge tasks: it is the unfenced, verified broker with the lowest id. */
     public boolean isHousekeeper(ClusterImage image) {
-        return isStoreVerified()
+        return isStoreWritable()
                 && image.brokers().values().stream()
                         .filter(broker -> !broker.fenced() && image.tiering().isVerified(broker.id()))
                         .min(Comparator.comparingInt(BrokerImage::id))
@@ -193,9 +199,13 @@ public final class TierServices implements MetadataListener {
                         .isPresent();
     }
 
-    /** Whether the last backup may still need objects that the metadata stopped referring to at {@code metadataOffset}. */
+    /**
+     * Whether a backup may still need objects that the metadata stopped referring to at {@code metadataOffset}. Held
+     * backups do not count.
+     */
     public boolean isPinnedByBackup(long metadataOffset) {
-        return settings.backupsEnabled() && !view().current().tiering().isBackedUp(metadataOffset);
+        @Nullable BackupPin pin = view().current().tiering().backup();
+        return settings.backupsEnabled() && (pin == null || pin.keptFrom() < metadataOffset);
     }
 
     /** Stops sending operations. The store belongs to the node, which closes it. */

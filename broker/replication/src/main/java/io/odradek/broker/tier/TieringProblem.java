@@ -27,11 +27,15 @@ public record TieringProblem(Kind kind, @Nullable PartitionKey partition, String
         OBJECT_MISSING("A remote object is missing"),
         OBJECT_CORRUPT("A remote object is corrupt"),
         GAP("Records are neither in the local nor in the remote log"),
+        RECORDS_LOST("The object store has lost records, and no copy was found"),
+        AUDIT_FAILED("Failed to audit the remote log"),
+        LOCAL_DELETION_BLOCKED("Local records are kept, because they cannot be found in the object store"),
         DELETE_FAILED("Failed to delete remote objects"),
         COMPACTION_FAILED("Failed to compact the remote log"),
         REPLICA_START_FAILED("Failed to start a replica from the remote log"),
         RECALL_FAILED("Failed to copy remote records back"),
-        BACKUP_FAILED("Failed to publish a backup");
+        BACKUP_FAILED("Failed to publish a backup"),
+        BACKUP_HELD("Backups from before a data loss are kept");
 
         private final String description;
 

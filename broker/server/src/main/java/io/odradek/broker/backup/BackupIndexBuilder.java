@@ -36,7 +36,7 @@ final class BackupIndexBuilder {
         this.random = random;
     }
 
-    BackupIndex build(BackupDraft draft, BackupAttempt attempt) {
+    BackupIndex build(BackupDraft draft, BackupAttempt attempt, List<Long> held) {
         ClusterImage image = draft.image();
         String root = BucketLayout.of(image).root();
         BackupIndex.Builder index = BackupIndex.newBuilder()
@@ -48,6 +48,7 @@ final class BackupIndexBuilder {
                 .addAllPartitions(draft.partitions())
                 .addAllParts(draft.parts())
                 .addAllSchemas(draft.schemas())
+                .addAllHeldBackups(held)
                 .addAllDefects(draft.isComplete() ? List.of() : draft.obstacles())
                 .addAllAdoptedDirectories(adoptedDirectories(image, root));
         image.deletedTopics().allRetained().forEach(topic -> index.addDeletedTopics(topic.name()));

@@ -226,23 +226,39 @@ final class BackupRun {
         BackupAttempt cut = attempt;
         var key = new BackupKey(
                 current.directory(), cut.getId(), current.isComplete() ? BackupKey.COMPLETE : BackupKey.PARTIAL);
-        CompletableFuture<Void> stored = CompletableFuture.supplyAsync(
-                        () -> BackupFormat.encode(indexes.build(current, cut)), services.io())
-                .thenCompose(bytes ->
-                        StoreRetries.run(services, () -> services.store().put(key.toString(), List.of(bytes))));
-        then(stored.thenApply(_ -> key), _ -> onPublished(current, key));
+        then(StoreRetries.run(services, () -> new BackupRotation(services, key).plan()), plan -> {
+            CompletableFuture<Void> stored = CompletableFuture.supplyAsync(
+                            () -> BackupFormat.encode(indexes.build(current, cut, plan.held())), services.io())
+                    .thenCompose(bytes ->
+                            StoreRetries.run(services, () -> services.store().put(key.toString(), List.of(bytes))));
+            then(stored.thenApply(_ -> key), _ -> onPublished(current, key, plan));
+        });
     }
 
-    private void onPublished(BackupDraft current, BackupKey key) {
+    private void onPublished(BackupDraft current, BackupKey key, BackupRotation.Plan plan) {
         LOG.debug("Published the backup {}", key);
         published = true;
         if (!key.isComplete()) {
             end("only a partial backup was published: " + current.obstacles().getFirst());
             return;
         }
+        // The pin releases the objects of the expired backups, which must no longer be listed by then.
+        CompletableFuture<Void> expired = plan.expired().isEmpty()
+                ? CompletableFuture.allOf()
+                : StoreRetries.run(services, () -> services.store().delete(plan.expired()));
+        then(expired.thenApply(_ -> key), _ -> pin(current, key, plan));
+    }
+
+    private void pin(BackupDraft current, BackupKey key, BackupRotation.Plan plan) {
         var pin = PinBackup.newBuilder()
                 .setStoreId(current.image().tiering().storeId())
-                .setBackup(new BackupPin(attempt.getCutOffset(), attempt.getCutMs(), key.toString()).toProto());
+                .setBackup(new BackupPin(
+                                attempt.getCutOffset(),
+                                attempt.getCutMs(),
+                                key.toString(),
+                                plan.keptFrom(),
+                                plan.held())
+                        .toProto());
         submit(
                 TieringOperation.newBuilder().setPinBackup(pin),
                 () -> end(
@@ -288,7 +304,7 @@ final class BackupRun {
         if (!ended) {
             cancel();
             // Parts are written after the cut.
-            if (draft != null && services.isStoreVerified()) {
+            if (draft != null && services.isStoreWritable()) {
                 BackupCleaner.run(services, draft.directory(), attempt.getId());
             }
             onEnd.accept(problem);

@@ -59,11 +59,22 @@ final class BackupScheduler {
     void onMetadata(ClusterImage image, ImageDelta delta) {
         if (!services.settings().backupsEnabled() || !services.isHousekeeper(image)) {
             stop();
-        } else if (run != null) {
+            return;
+        }
+        reportHeld(image.tiering().backup());
+        if (run != null) {
             run.onMetadata(image, delta);
         } else if (!active || intervalMs != services.settings().backupIntervalMs()) {
             active = true;
             schedule(untilDueMs(image.tiering()));
+        }
+    }
+
+    private void reportHeld(@Nullable BackupPin pin) {
+        if (pin == null || pin.held().isEmpty()) {
+            services.problems().resolve(TieringProblem.Kind.BACKUP_HELD);
+        } else {
+            services.problems().report(TieringProblem.Kind.BACKUP_HELD, "the backups " + pin.held());
         }
     }
 
@@ -124,6 +135,7 @@ final class BackupScheduler {
             return;
         }
         active = false;
+        reportHeld(null);
         failures = 0;
         services.problems().resolve(TieringProblem.Kind.BACKUP_FAILED);
         if (timer != null) {

@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
  * BROKER, and the consumers' activity for BROKER_LOGGER. Apache's admin client routes that name to the broker with this
  * id, so reports need no listener, API or permission of their own; they require DescribeConfigs on the cluster. A broker
  * of an earlier release rejects the name with INVALID_REQUEST. The broker resource {@code +0ID}, which is routed alike,
- * has the tiered partitions, and its config keys select topics. Thread-safe.
+ * has the tiered partitions, and its config keys select topics. {@code +00ID} starts their audits, within the request budget for those. Thread-safe.
  */
 public final class ReportHandler<Q extends Request> implements DelegatingHandler<Q> {
     private static final Logger LOG = LoggerFactory.getLogger(ReportHandler.class);
@@ -35,6 +35,7 @@ public final class ReportHandler<Q extends Request> implements DelegatingHandler
     private final ApiHandler<Q> delegate;
     private final String name;
     private final String tieringName;
+    private final String auditName;
     private final Map<Byte, ReportSource> sources;
     private final TieringReporter tiering;
 
@@ -43,6 +44,7 @@ public final class ReportHandler<Q extends Request> implements DelegatingHandler
         this.delegate = delegate;
         this.name = "+" + nodeId;
         this.tieringName = "+0" + nodeId;
+        this.auditName = "+00" + nodeId;
         this.sources = sources;
         this.tiering = tiering;
     }
@@ -82,6 +84,9 @@ public final class ReportHandler<Q extends Request> implements DelegatingHandler
         if (resource.resourceType() == BROKER && resource.resourceName().equals(tieringName)) {
             @Nullable List<String> topics = resource.configurationKeys();
             return () -> tiering.partitions(topics == null ? Set.of() : new HashSet<>(topics));
+        }
+        if (resource.resourceType() == BROKER && resource.resourceName().equals(auditName)) {
+            return tiering::startAudits;
         }
         return resource.resourceName().equals(name) ? sources.get(resource.resourceType()) : null;
     }

@@ -24,10 +24,11 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reports the state of tiered storage on one broker. It sends no request to the object store. Thread-safe.
+ * Reports the state of tiered storage on one broker. Only its audits send requests to the object store. Thread-safe.
  *
  * @param services null while tiered storage is off; the reports are then empty
  */
@@ -140,6 +141,18 @@ record TieringReporter(@Nullable TierServices services, ReplicaManager replicas)
                         tier.io());
     }
 
+    /** Returns an empty report. */
+    CompletableFuture<Report> startAudits() {
+        return replicas.gather(shard -> {
+                    shard.tiered().stream()
+                            .flatMap(partition ->
+                                    Stream.ofNullable(partition.access().tier()))
+                            .forEach(tier -> tier.audit().request());
+                    return true;
+                })
+                .thenApply(_ -> new Report());
+    }
+
     private static long remoteEnd(PartitionAccess replica) {
         @Nullable PartitionTier tier = replica.tier();
         @Nullable RemoteLogHead head = tier == null ? null : tier.head();
@@ -181,6 +194,10 @@ record TieringReporter(@Nullable TierServices services, ReplicaManager replicas)
                 Math.max(0, pendingBytes),
                 "copyLag",
                 tier.settings().copyLagMs() != 0 && tier.settings().copyLagBytes() != 0,
+                "auditing",
+                tier.audit().isAuditing(),
+                "auditAgeMs",
+                tier.audit().auditAgeMs(),
                 "recalled",
                 replica.log().logStartOffset() <= tier.logStartOffset()
                         ? remoteEnd(replica)

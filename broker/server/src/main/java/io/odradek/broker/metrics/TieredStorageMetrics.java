@@ -41,6 +41,10 @@ public record TieredStorageMetrics(TierServices services) implements MultiCollec
                 "odradek_tiered_store_verified",
                 "Whether this broker has found the cluster's marker in its object store",
                 services.isStoreVerified() ? 1 : 0);
+        metrics.counter(
+                "odradek_tiered_repairs",
+                "Missing or corrupt objects and manifests that this broker has replaced",
+                services.counters().repairs().sum());
     }
 
     private void addHousekeeping(MetricsBuilder metrics) {

@@ -15,6 +15,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiPredicate;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -24,19 +27,32 @@ public final class SimStore {
 
     /** Observes the PUT requests as they are sent. */
     public interface PutListener {
-        void sent(int host, String key);
+        void sent(int host, String key, List<ByteBuffer> content);
     }
 
     private final SimObjectStore service;
     private final SimObjectStore otherBucket;
     private final Map<Integer, SimObjectStore> views = new TreeMap<>();
     private final Set<Integer> misdirected = new HashSet<>();
-    private PutListener putListener = (_, _) -> {};
+    private PutListener putListener = (_, _, _) -> {};
+    private Consumer<String> readListener = _ -> {};
+
+    /** For the keys that a host does not share with the others at the moment. */
+    private final SimObjectStore unshared;
+
+    private BiPredicate<Integer, String> isUnshared = (_, _) -> false;
+    private boolean sharing = true;
 
     public SimStore(Scheduler scheduler, RandomGenerator random) {
         SimObjectStore.Scheduler clock = (delayMs, task) -> scheduler.after(delayMs * MS, task);
         this.service = new SimObjectStore(clock, random);
         this.otherBucket = new SimObjectStore(clock, random);
+        this.unshared = new SimObjectStore(clock, random);
+        unshared.bucket().onStore(_ -> {
+            if (sharing) {
+                share();
+            }
+        });
     }
 
     /** The client of a new process. Its futures complete on {@code loop}, so never while the process is frozen or dead. */
@@ -69,6 +85,33 @@ public final class SimStore {
         } else {
             misdirected.remove(host);
         }
+    }
+
+    /** The bucket of the hosts that are {@link #misdirect misdirected}. */
+    public SimBucket otherBucket() {
+        return otherBucket.bucket();
+    }
+
+    /** Gives one host an empty store of its own for some keys, until {@link #share}. */
+    public void unshare(int host, Predicate<String> keys) {
+        share();
+        sharing = false;
+        isUnshared = (id, key) -> id == host && keys.test(key);
+    }
+
+    /** Moves what that host has stored to the shared bucket, as an operator would. */
+    public void share() {
+        sharing = true;
+        isUnshared = (_, _) -> false;
+        for (String key : unshared.bucket().keys("")) {
+            bucket().write(key, unshared.bucket().read(key).orElseThrow());
+            unshared.bucket().remove(key);
+        }
+    }
+
+    /** Observes the requests for whole objects as they are sent. */
+    public void onRead(Consumer<String> listener) {
+        readListener = listener;
     }
 
     /** Ends all faults and outages. Late requests still take effect. */
@@ -109,23 +152,24 @@ public final class SimStore {
 
         @Override
         public CompletableFuture<Void> put(String key, List<ByteBuffer> content) {
-            putListener.sent(host, key);
-            return relay(view.put(key, content));
+            putListener.sent(host, key, content);
+            return relay(storeOf(key).put(key, content));
         }
 
         @Override
         public CompletableFuture<ByteBuffer> get(String key, long position, int length) {
-            return relay(view.get(key, position, length));
+            return relay(storeOf(key).get(key, position, length));
         }
 
         @Override
         public CompletableFuture<ByteBuffer> getAll(String key, int maxLength) {
-            return relay(view.getAll(key, maxLength));
+            readListener.accept(key);
+            return relay(storeOf(key).getAll(key, maxLength));
         }
 
         @Override
         public CompletableFuture<Page> list(String prefix, String startAfter) {
-            return relay(view.list(prefix, startAfter));
+            return relay(storeOf(prefix).list(prefix, startAfter));
         }
 
         @Override
@@ -135,7 +179,7 @@ public final class SimStore {
 
         @Override
         public CompletableFuture<Void> delete(List<String> keys) {
-            return relay(view.delete(keys));
+            return relay(storeOf(keys.getFirst()).delete(keys));
         }
 
         @Override
@@ -146,6 +190,10 @@ public final class SimStore {
         /** The view belongs to the host, whose next process uses it. */
         @Override
         public void close() {}
+
+        private ObjectStore storeOf(String key) {
+            return isUnshared.test(host, key) ? unshared : view;
+        }
 
         private <T> CompletableFuture<T> relay(CompletableFuture<T> response) {
             var relayed = new CompletableFuture<T>();

@@ -8,15 +8,17 @@ import io.odradek.sim.client.RecordId;
 import io.odradek.sim.client.SimPartition;
 import io.odradek.sim.client.TransactionAttempt;
 import io.odradek.sim.client.TransactionalProducer;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Restores each pinned backup in memory. No transaction may be half visible in it, a group's offset must be that of the
- * last visible transaction, and none of its objects may be deleted until the next backup is pinned.
+ * last visible transaction, and none of its objects may be deleted for as long as it is listed.
  */
 public final class BackupsAreConsistent {
 
@@ -24,7 +26,10 @@ public final class BackupsAreConsistent {
     private List<TransactionalProducer> producers = List.of();
     private List<SimPartition> partitions = List.of();
     private @Nullable BackupPin pin;
-    private Set<String> pinnedKeys = Set.of();
+
+    /** By the key of the index. */
+    private final Map<String, Set<String>> listed = new HashMap<>();
+
     private long backups;
 
     public BackupsAreConsistent(SimBucket bucket) {
@@ -43,20 +48,24 @@ public final class BackupsAreConsistent {
             return;
         }
         pin = newest;
-        pinnedKeys = Set.of();
+        listed.keySet().removeIf(key -> !bucket.contains(key));
         if (newest != null) {
             var backup = new RestoredBackup(bucket, newest.key());
-            pinnedKeys = backup.keys();
-            pinnedKeys.add(newest.key());
+            listed.put(newest.key(), backup.keys());
             backups++;
             checkTransactions(backup);
         }
     }
 
     void onDeletion(String key) {
-        if (pinnedKeys.contains(key)) {
-            throw violation(key + " is deleted, but is part of the pinned backup");
+        if (pin != null && pin.key().equals(key)) {
+            throw violation(key + " is deleted");
         }
+        listed.forEach((index, keys) -> {
+            if (keys.contains(key) && bucket.contains(index)) {
+                throw violation(key + " is deleted, but is part of " + index);
+            }
+        });
     }
 
     /** A partition that is not uploaded by choice, or that has discarded records, is outside of the cut. */

@@ -24,8 +24,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Follows the committed heads, and checks that none ever refers to a missing object: each new key must exist, and no
- * deletion may hit a key of the newest head.
+ * Follows the committed heads, and checks that none ever refers to a missing object: each new key must exist, and no deletion may hit a key of the newest head. The {@link FragileTopics} have their own checks.
  */
 final class CommittedHeads {
     /** @param nodes the children of each root and page by key; none for an object */
@@ -91,6 +90,12 @@ final class CommittedHeads {
     }
 
     private void update(PartitionKey key, RemoteLogHead head, ClusterImage previous) {
+        highestEnds.merge(key, head.endOffset(), Math::max);
+        if (latest.topic(key.topicId())
+                .filter(topic -> FragileTopics.ownsTopic(topic.name()))
+                .isPresent()) {
+            return;
+        }
         RemoteLog old = logs.get(key);
         if (old != null && old.head.equals(head)) {
             return;
@@ -103,7 +108,6 @@ final class CommittedHeads {
             walk.visit(head.manifest());
         }
         logs.put(key, new RemoteLog(head, walk.nodes));
-        highestEnds.merge(key, head.endOffset(), Math::max);
         listener.accept(new HeadChange(
                 key,
                 new SimPartition(

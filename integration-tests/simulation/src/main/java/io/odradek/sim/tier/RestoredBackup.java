@@ -78,12 +78,16 @@ public final class RestoredBackup {
                 .toList();
     }
 
-    /** The keys of its parts, manifests and objects. */
+    /** The keys of its parts, manifests and objects, which must all exist; except those of the {@link FragileTopics}. */
     public Set<String> keys() {
         Set<String> keys = new HashSet<>();
         index.getPartsList().forEach(part -> keys.add(part.getPath()));
         index.getSchemasList().forEach(object -> keys.add(object.getPath()));
-        index.getPartitionsList().forEach(entry -> keys.addAll(keys(entry)));
+        index.getPartitionsList().stream()
+                .filter(entry -> topicIds.entrySet().stream()
+                        .noneMatch(topic -> FragileTopics.ownsTopic(topic.getKey())
+                                && topic.getValue().equals(Uuids.fromProto(entry.getTopicId()))))
+                .forEach(entry -> keys.addAll(keys(entry)));
         keys.forEach(this::read);
         return keys;
     }
@@ -97,12 +101,22 @@ public final class RestoredBackup {
 
     /** What a {@code read_committed} consumer of the restored partition receives, one object for each fetch. */
     public List<LogRecord> committedRecords(BackupPartition entry) {
+        return restore(entry, keys(entry), false);
+    }
+
+    /** The same, from whatever the partition's directory has. */
+    List<LogRecord> salvagedRecords(BackupPartition entry) {
+        return restore(entry, bucket.keys(entry.getHead().getDirectory()), true);
+    }
+
+    private List<LogRecord> restore(BackupPartition entry, List<String> keys, boolean readsAll) {
         var store = new SimObjectStore();
-        keys(entry).forEach(key -> store.bucket().write(key, read(key)));
+        keys.forEach(key -> store.bucket().write(key, read(key)));
         RemoteLogHead head = RemoteLogHead.fromProto(entry.getHead());
         var partition = new RemotePartition(Uuids.fromProto(entry.getTopicId()), entry.getPartition());
-        var restore = new RemoteLogRestore(store, partition, head.manifest(), head.startOffset(), entry.getEndOffset());
-        int aborted = restore.verify().abortedTransactions();
+        var restore = new RemoteLogRestore(
+                store, partition, head.manifest(), head.startOffset(), entry.getEndOffset(), List.of());
+        int aborted = restore.verify(readsAll).abortedTransactions();
         ManifestRef manifest = restore.write(new RemoteLogRestore.Target("restored/", NEW_EPOCH, 0, false));
         var log = new RemoteLog(
                 partition, manifest, head.startOffset(), new DirectSource(store, Runnable::run), Runnable::run);

@@ -85,9 +85,17 @@ final class TierAdmin {
     void settle() {
         settled = true;
         String unlimited = String.valueOf(Long.MAX_VALUE);
-        alter(BROKER, "", Map.of(TierPlan.COPY_RATE, unlimited, TierPlan.FETCH_RATE, unlimited), succeeded -> {
+        insist(BROKER, "", Map.of(TierPlan.COPY_RATE, unlimited, TierPlan.FETCH_RATE, unlimited));
+    }
+
+    void set(String topic, Map<String, String> changes) {
+        insist(TOPIC, topic, changes);
+    }
+
+    private void insist(byte type, String name, Map<String, String> changes) {
+        alter(type, name, changes, succeeded -> {
             if (!succeeded) {
-                client.after(300 * MS, this::settle);
+                client.after(300 * MS, () -> insist(type, name, changes));
             }
         });
     }

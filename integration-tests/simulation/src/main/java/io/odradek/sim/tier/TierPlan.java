@@ -16,6 +16,7 @@ import java.util.TreeMap;
  * @param latencyMsMax of a request to the store
  * @param faultRates the fraction of all requests that each fault hits
  * @param outages the weight of store outages among the other faults
+ * @param damage whether the run has {@link FragileTopics}
  * @param switches what administrators choose from, with repetitions
  * @param switchEveryMsMax the longest time between two changes by the {@link TierAdmin}
  */
@@ -24,9 +25,10 @@ public record TierPlan(
         int latencyMsMax,
         Map<Fault, Double> faultRates,
         double outages,
+        boolean damage,
         List<TierSwitch> switches,
         int switchEveryMsMax) {
-    public static final TierPlan NONE = new TierPlan(Map.of(), 0, Map.of(), 0, List.of(), 0);
+    public static final TierPlan NONE = new TierPlan(Map.of(), 0, Map.of(), 0, false, List.of(), 0);
 
     static final String GRACE = "remote.log.delete.grace.ms";
     static final String LOCAL_RETENTION = "log.local.retention.ms";
@@ -66,6 +68,7 @@ public record TierPlan(
                 pick(random, List.of(2, 20, 20, 120)),
                 faultRates,
                 pick(random, List.of(0, 1, 3)),
+                new SplittableRandom(seed ^ 0x5be0cd19137e2179L).nextBoolean(),
                 switches(random),
                 pick(random, List.of(3_000, 8_000, 30_000)));
     }
@@ -88,6 +91,7 @@ public record TierPlan(
         values.put(GRACE, pick(random, List.of(200, 2_500, 2_500)));
         values.put("remote.log.backup.interval.ms", pick(random, List.of(-1, -1, 2_500)));
         values.put("remote.log.manager.task.interval.ms", pick(random, List.of(200, 700)));
+        values.put("remote.log.audit.interval.ms", 20_000);
         values.put("remote.log.manager.task.retry.backoff.ms", 100);
         values.put("remote.log.manager.task.retry.backoff.max.ms", 1_000);
         values.put("deleted.topic.retention.ms", pick(random, List.of(0, 3_000)));

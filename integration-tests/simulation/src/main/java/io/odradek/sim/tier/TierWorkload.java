@@ -1,6 +1,8 @@
 package io.odradek.sim.tier;
 
 import io.odradek.broker.replica.rules.PartitionKey;
+import io.odradek.controller.image.BackupPin;
+import io.odradek.controller.image.BucketLayout;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.RemoteLogHead;
 import io.odradek.log.io.SimObjectStore.Operation;
@@ -15,7 +17,9 @@ import io.odradek.sim.mixed.MixedWorkload;
 import io.odradek.sim.node.SimEnvironment;
 import io.odradek.sim.node.SimHost;
 import io.odradek.sim.node.SimStore;
+import io.odradek.wire.backup.BackupKey;
 import io.odradek.wire.control.AlterTieringRequest;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -43,8 +47,10 @@ public final class TierWorkload implements ClusterChecker {
     private final BackupsAreConsistent backups;
     private final List<HistoryReader> readers = new ArrayList<>();
     private final Map<String, Long> counts = new TreeMap<>();
+    private boolean finishing;
     private @Nullable TierAdmin admin;
     private @Nullable LossyWorkload lossy;
+    private @Nullable FragileTopics fragile;
 
     /** @param partitions those that keep every record, and whose values are {@link RecordId}s */
     public TierWorkload(
@@ -111,6 +117,12 @@ public final class TierWorkload implements ClusterChecker {
         lossy.create(created);
     }
 
+    /** Creates the topics whose objects the store damages, and starts to use them. */
+    public void beginFragile(SimClient client, int replicas, Runnable created) {
+        fragile = new FragileTopics(world, client, hosts, heads::latest);
+        fragile.create(replicas, created);
+    }
+
     private long uploadedEnd(SimPartition at) {
         refresh();
         return heads.latest()
@@ -125,6 +137,9 @@ public final class TierWorkload implements ClusterChecker {
         if (lossy != null) {
             lossy.stop();
         }
+        if (fragile != null) {
+            fragile.stop();
+        }
         if (admin != null) {
             admin.settle();
         }
@@ -133,6 +148,7 @@ public final class TierWorkload implements ClusterChecker {
     /** Starts the last lookups. Call it when every record is committed. */
     public void finishReaders() {
         readers.forEach(HistoryReader::finish);
+        finishing = true;
     }
 
     /** The prefixes of the partitions that were read during the faults. */
@@ -159,7 +175,10 @@ public final class TierWorkload implements ClusterChecker {
         fencing.onRequest(request);
     }
 
-    private void onPut(int hostId, String key) {
+    private void onPut(int hostId, String key, List<ByteBuffer> content) {
+        if (fragile != null) {
+            fragile.damage().onPut(key, content);
+        }
         if (key.endsWith(".data")) {
             hosts.stream().filter(host -> host.id() == hostId).forEach(uploads::onUpload);
         }
@@ -209,11 +228,32 @@ public final class TierWorkload implements ClusterChecker {
         refresh();
         localStarts.poll(all);
         bounds.poll(all);
+        if (fragile != null) {
+            fragile.damage().poll();
+            if (finishing && admin != null) {
+                fragile.finish(all, admin);
+            }
+        }
+        if (finishing) {
+            dropHeldBackups();
+        }
+    }
+
+    private void dropHeldBackups() {
+        @Nullable BackupPin pin = heads.latest().tiering().backup();
+        for (long id : pin == null ? List.<Long>of() : pin.held()) {
+            String key = new BackupKey(BucketLayout.of(heads.latest()).backups(), id, BackupKey.COMPLETE).toString();
+            count("held backups dropped", store.bucket().contains(key) ? 1 : 0);
+            store.bucket().remove(key);
+        }
     }
 
     /** Describes what keeps tiering from being at rest; empty if nothing does. */
     public String describePending() {
         refresh();
+        if (fragile != null && !fragile.isDone()) {
+            return "the fragile topics have not been read; " + settles.describePending(hosts);
+        }
         return readers.stream().allMatch(HistoryReader::isDone)
                 ? settles.describePending(hosts)
                 : "a history reader has not finished";
@@ -222,6 +262,9 @@ public final class TierWorkload implements ClusterChecker {
     /** Counts the operations by kind. */
     public Map<String, Long> counts() {
         Map<String, Long> all = new TreeMap<>(counts);
+        if (fragile != null) {
+            fragile.damage().injected().forEach((kind, count) -> all.put(kind, (long) count));
+        }
         all.put("backups restored", backups.count());
         all.put(
                 "offset lookups",

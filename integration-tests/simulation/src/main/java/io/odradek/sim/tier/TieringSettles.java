@@ -9,11 +9,14 @@ import io.odradek.controller.image.BucketLayout;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.ConfigResource;
 import io.odradek.controller.image.RemoteLogHead;
+import io.odradek.sim.check.BucketInspector;
+import io.odradek.sim.check.ClusterChecker;
 import io.odradek.sim.check.ReplicaInspector;
 import io.odradek.sim.node.SimHost;
 import io.odradek.sim.node.SimStore;
 import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -50,8 +53,26 @@ final class TieringSettles {
         });
         image.tiering().purgeTasks().keySet().forEach(directory -> pending.add(directory + " is not purged"));
         hosts.forEach(host -> problems(host).forEach(one -> pending.add("node " + host.id() + " reports " + one)));
+        Set<String> fragile = new HashSet<>();
+        try {
+            image.tiering().heads().forEach((id, all) -> {
+                if (image.topic(id)
+                        .filter(topic -> FragileTopics.ownsTopic(topic.name()))
+                        .isPresent()) {
+                    all.values()
+                            .forEach(head -> new BucketInspector(store.bucket())
+                                    .nodes(head.manifest())
+                                    .forEach(node -> fragile.add(node.key())));
+                }
+            });
+        } catch (ClusterChecker.Violation damage) {
+            pending.add(String.valueOf(damage.getMessage()));
+        }
+        fragile.stream().filter(key -> !store.bucket().contains(key)).forEach(key -> pending.add(key + " is missing"));
         if (pending.isEmpty()) {
-            orphans(image).forEach(key -> pending.add(key + " is an orphan"));
+            orphans(image).stream()
+                    .filter(key -> !fragile.contains(key))
+                    .forEach(key -> pending.add(key + " is an orphan"));
         }
         return String.join("; ", pending.subList(0, Math.min(pending.size(), 6)));
     }

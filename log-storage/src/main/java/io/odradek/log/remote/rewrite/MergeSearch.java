@@ -2,6 +2,7 @@ package io.odradek.log.remote.rewrite;
 
 import io.odradek.common.objectstore.ObjectStore;
 import io.odradek.log.remote.AsyncLoop;
+import io.odradek.log.remote.LoadedObject;
 import io.odradek.log.remote.ManifestCursor;
 import io.odradek.log.remote.ObjectEntry;
 import io.odradek.log.remote.RemoteLog;

@@ -8,6 +8,7 @@ import io.odradek.log.clean.CompactionLimits;
 import io.odradek.log.clean.OffsetMap;
 import io.odradek.log.clean.ProducerTail;
 import io.odradek.log.clean.RangeCleaner;
+import io.odradek.log.remote.LoadedObject;
 import io.odradek.log.remote.ObjectEntry;
 import io.odradek.log.remote.RemoteLog;
 import java.util.concurrent.CompletableFuture;
@@ -122,6 +123,11 @@ public final class RemoteCleaning {
                 && rewrite.sourceCount() < SOURCES_MAX
                 && rewrite.sourceBytes() < (long) SOURCE_BYTES_FACTOR * merging.objectBytes()
                 && merging.inSameWindow(rewrite.firstSource(), next);
+    }
+
+    /** An offset in the object that the next step reads. */
+    public long position() {
+        return cursor;
     }
 
     CleanPlan.Clean plan() {

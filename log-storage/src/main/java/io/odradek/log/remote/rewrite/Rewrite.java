@@ -8,6 +8,7 @@ import io.odradek.log.partition.EpochStart;
 import io.odradek.log.remote.AsyncLoop;
 import io.odradek.log.remote.EncodedObject;
 import io.odradek.log.remote.KeyAllocator;
+import io.odradek.log.remote.LoadedObject;
 import io.odradek.log.remote.ManifestCursor;
 import io.odradek.log.remote.ManifestEditor;
 import io.odradek.log.remote.ManifestRef;

@@ -17,7 +17,9 @@ import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.CompletionException;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Finds and reads the backups in a bucket. Blocks. */
 record BackupCatalog(ObjectStore store) {
@@ -108,18 +110,42 @@ record BackupCatalog(ObjectStore store) {
         return index;
     }
 
-    List<CoordinatorSnapshot> coordinators(BackupIndex index) {
-        List<CoordinatorSnapshot> snapshots = new ArrayList<>();
-        for (BackupPartRef ref : index.getPartsList()) {
-            snapshots.addAll(read(ref, BackupPart.parser()).getCoordinatorsList());
-        }
-        return snapshots;
+    /** @param losses receives the parts that are missing or corrupt */
+    List<CoordinatorSnapshot> coordinators(BackupIndex index, List<String> losses) {
+        return readAll(index.getPartsList(), BackupPart.parser(), "some groups' offsets", losses)
+                .flatMap(part -> part.getCoordinatorsList().stream())
+                .toList();
     }
 
-    List<SchemaRecords.Record> schemas(BackupIndex index) {
-        return index.getSchemasList().stream()
-                .flatMap(ref -> read(ref, SchemaRecords.parser()).getRecordsList().stream())
+    List<SchemaRecords.Record> schemas(BackupIndex index, List<String> losses) {
+        return readAll(index.getSchemasList(), SchemaRecords.parser(), "some or all schemas", losses)
+                .flatMap(object -> object.getRecordsList().stream())
                 .toList();
+    }
+
+    private <M> Stream<M> readAll(List<BackupPartRef> refs, Parser<M> parser, String content, List<String> losses) {
+        return refs.stream().flatMap(ref -> {
+            try {
+                return Stream.of(read(ref, parser));
+            } catch (CompletionException | ObjectStoreException e) {
+                ObjectStoreException failure = ObjectStoreException.of(e);
+                if (!failure.isDamage()) {
+                    throw failure;
+                }
+                losses.add(content + ": " + failure.getMessage());
+                return Stream.empty();
+            }
+        });
+    }
+
+    static BackupKey find(List<BackupKey> backups, long id) {
+        return backups.stream()
+                .filter(key -> key.id() == id)
+                .findFirst()
+                .orElseThrow(() -> new CommandException(
+                        "The cluster has no backup %d; it has %s. A running cluster deletes its old backups."
+                                .formatted(
+                                        id, backups.stream().map(BackupKey::id).toList())));
     }
 
     private <M> M read(BackupPartRef ref, Parser<M> parser) {
@@ -167,11 +193,5 @@ record BackupCatalog(ObjectStore store) {
 
     private static ObjectStoreException corrupt(String key, String reason) {
         return new ObjectStoreException(ObjectStoreException.Kind.CORRUPT, key + " cannot be read: " + reason + ".");
-    }
-
-    /** Whether the failure concerns one object, so that another backup may be usable. */
-    static boolean isDamage(ObjectStoreException failure) {
-        return failure.kind() == ObjectStoreException.Kind.NOT_FOUND
-                || failure.kind() == ObjectStoreException.Kind.CORRUPT;
     }
 }

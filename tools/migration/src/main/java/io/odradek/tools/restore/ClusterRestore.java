@@ -144,7 +144,7 @@ public final class ClusterRestore implements AutoCloseable {
                 wanted = interrupted.get().id();
             }
         }
-        return VerifiedBackup.choose(catalog, backups, wanted, options.allowPartial(), notes);
+        return VerifiedBackup.choose(catalog, backups, wanted, options.allowPartial(), options.copy(), notes);
     }
 
     private static List<NodeRestore> unfilled(List<NodeRestore> local, RestorePlan plan) throws IOException {

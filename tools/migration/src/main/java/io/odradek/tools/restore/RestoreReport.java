@@ -10,6 +10,7 @@ import java.io.PrintWriter;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedSet;
@@ -28,7 +29,10 @@ record RestoreReport(PrintWriter out, RestorePlan plan, RestoredGroups groups, b
 
     static void list(PrintWriter out, BackupCatalog catalog) {
         List<List<String>> rows = new ArrayList<>();
-        catalog.clusters().forEach((root, backups) -> backups.forEach(key -> rows.add(row(catalog, root, key))));
+        catalog.clusters().forEach((root, backups) -> {
+            Set<Long> held = new HashSet<>();
+            backups.forEach(key -> rows.add(row(catalog, root, key, held)));
+        });
         if (rows.isEmpty()) {
             out.println(catalog.store().location() + " has no backup.");
         } else {
@@ -36,13 +40,20 @@ record RestoreReport(PrintWriter out, RestorePlan plan, RestoredGroups groups, b
         }
     }
 
-    private static List<String> row(BackupCatalog catalog, String root, BackupKey key) {
+    /** @param held the backups that the newer ones hold; receives those that this one does */
+    private static List<String> row(BackupCatalog catalog, String root, BackupKey key, Set<Long> held) {
         String id = Long.toString(key.id());
         try {
-            Instant time = Instant.ofEpochMilli(catalog.index(key).getTimeMs());
-            return List.of(BackupCatalog.name(root), id, time.toString(), key.name());
+            BackupIndex index = catalog.index(key);
+            held.addAll(index.getHeldBackupsList());
+            String state = VerifiedBackup.verify(catalog, index, false).losses().isEmpty() ? key.name() : "damaged";
+            return List.of(
+                    BackupCatalog.name(root),
+                    id,
+                    Instant.ofEpochMilli(index.getTimeMs()).toString(),
+                    held.contains(key.id()) ? state + " (held: from before a data loss)" : state);
         } catch (CompletionException | ObjectStoreException e) {
-            if (!BackupCatalog.isDamage(ObjectStoreException.of(e))) {
+            if (!ObjectStoreException.of(e).isDamage()) {
                 throw e;
             }
             return List.of(BackupCatalog.name(root), id, "-", "unreadable");
@@ -59,6 +70,9 @@ record RestoreReport(PrintWriter out, RestorePlan plan, RestoredGroups groups, b
         printPartitions();
         section("Restored", restored(index));
         section("Not restored", notRestored(index));
+        section(
+                "Lost in the bucket: consumers skip these offsets, and transactions may be half visible",
+                plan.backup().losses());
         section(
                 "The backup is partial: transactions may be half visible, and group offsets or schemas missing",
                 index.getDefectsList());

@@ -15,25 +15,35 @@ import io.odradek.wire.control.backup.CoordinatorSnapshot;
 import io.odradek.wire.control.backup.SchemaRecords;
 import io.odradek.wire.control.metadata.MetadataBatch;
 import io.odradek.wire.control.metadata.MetadataRecord;
+import io.odradek.wire.control.metadata.Uuid;
+import io.odradek.wire.control.tiering.RemoteLogHeadRecord;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A backup whose index, parts and manifests are readable, and whose objects all exist.
+ * A backup whose index is readable, with whatever the bucket has of the rest.
  *
  * @param schemas the records of {@code _schemas}
  * @param logs in the order of the index's partitions
+ * @param losses what the bucket has lost of it
  */
 record VerifiedBackup(
-        BackupIndex index, List<CoordinatorSnapshot> coordinators, List<SchemaRecords.Record> schemas, List<Log> logs) {
+        BackupIndex index,
+        List<CoordinatorSnapshot> coordinators,
+        List<SchemaRecords.Record> schemas,
+        List<Log> logs,
+        List<String> losses) {
 
     static final String SCHEMAS_TOPIC = "_schemas";
 
@@ -54,22 +64,20 @@ record VerifiedBackup(
             List<BackupKey> backups,
             @Nullable Long wanted,
             boolean allowPartial,
+            boolean readsAll,
             List<String> notes) {
-        List<BackupKey> candidates = backups.stream()
-                .filter(key -> wanted == null || key.id() == wanted)
-                .toList();
-        if (candidates.isEmpty()) {
-            throw new CommandException(
-                    "The cluster has no backup %d; it has %s. A running cluster deletes its old backups."
-                            .formatted(
-                                    wanted, backups.stream().map(BackupKey::id).toList()));
-        }
+        List<BackupKey> candidates = wanted == null ? backups : List.of(BackupCatalog.find(backups, wanted));
         List<String> skipped = new ArrayList<>();
         for (BackupKey key : candidates) {
             try {
                 BackupIndex index = catalog.index(key);
                 if (key.isComplete() || allowPartial) {
-                    VerifiedBackup backup = verify(catalog, index);
+                    VerifiedBackup backup = verify(catalog, index, readsAll);
+                    if (!allowPartial && !backup.losses.isEmpty()) {
+                        skipped.add("backup %d is damaged; --allow-partial restores all but %s"
+                                .formatted(key.id(), String.join("; ", backup.losses)));
+                        continue;
+                    }
                     skipped.forEach(reason -> notes.add("a newer backup is not used: " + reason));
                     return backup;
                 }
@@ -80,7 +88,7 @@ record VerifiedBackup(
                                 String.join("; ", index.getDefectsList())));
             } catch (CompletionException | ObjectStoreException e) {
                 ObjectStoreException failure = ObjectStoreException.of(e);
-                if (!BackupCatalog.isDamage(failure)) {
+                if (!failure.isDamage()) {
                     throw failure;
                 }
                 skipped.add("backup %d is damaged: %s".formatted(key.id(), failure.getMessage()));
@@ -90,18 +98,33 @@ record VerifiedBackup(
                 "No backup can be restored, so nothing was changed:\n  " + String.join("\n  ", skipped));
     }
 
-    private static VerifiedBackup verify(BackupCatalog catalog, BackupIndex index) {
-        List<CoordinatorSnapshot> coordinators = catalog.coordinators(index);
-        List<SchemaRecords.Record> schemas = catalog.schemas(index);
-        return new VerifiedBackup(index, coordinators, schemas, inParallel(index.getPartitionsList(), partition -> {
+    /** @param readsAll whether to read every object, instead of checking its size */
+    static VerifiedBackup verify(BackupCatalog catalog, BackupIndex index, boolean readsAll) {
+        List<String> losses = new ArrayList<>();
+        List<CoordinatorSnapshot> coordinators = catalog.coordinators(index, losses);
+        List<SchemaRecords.Record> schemas = catalog.schemas(index, losses);
+        List<Log> logs = inParallel(index.getPartitionsList(), partition -> {
+            RemoteLogHeadRecord head = partition.getHead();
             var restore = new RemoteLogRestore(
                     catalog.store(),
                     new RemotePartition(MetadataRecordFactory.id(partition.getTopicId()), partition.getPartition()),
-                    ManifestRef.fromBytes(partition.getHead().getManifest().toByteArray()),
-                    partition.getHead().getStartOffset(),
-                    partition.getEndOffset());
-            return new Log(partition, restore, restore.verify());
-        }));
+                    ManifestRef.fromBytes(head.getManifest().toByteArray()),
+                    head.getStartOffset(),
+                    partition.getEndOffset(),
+                    Stream.concat(Stream.of(head.getDirectory()), head.getInheritedDirectoriesList().stream())
+                            .toList());
+            return new Log(partition, restore, restore.verify(readsAll));
+        });
+        Map<Uuid, String> names = new HashMap<>();
+        index.getRecordsList().stream()
+                .filter(MetadataRecord::hasTopic)
+                .forEach(record -> names.put(
+                        record.getTopic().getTopicId(), record.getTopic().getName()));
+        for (Log log : logs) {
+            String name = names.get(log.partition.getTopicId()) + "-" + log.partition.getPartition();
+            log.survey.losses().forEach(loss -> losses.add(name + ", " + loss));
+        }
+        return new VerifiedBackup(index, coordinators, schemas, logs, losses);
     }
 
     /** Whether the backup has its own copy of that topic, which is restored to the brokers' disks. */

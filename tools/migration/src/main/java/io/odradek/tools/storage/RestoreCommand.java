@@ -73,7 +73,9 @@ final class RestoreCommand extends Tool {
             description = "A SCRAM user to add, as for format; use the same values on all nodes.")
     private final List<String> scram = new ArrayList<>();
 
-    @Option(names = "--allow-partial", description = "Accept a backup in which transactions may be half visible.")
+    @Option(
+            names = "--allow-partial",
+            description = "Accept a backup that lacks some objects, or in which transactions may be half visible.")
     private boolean allowPartial;
 
     @Option(names = "--without-secrets", description = "Leave out the backup's encrypted credentials and passwords.")

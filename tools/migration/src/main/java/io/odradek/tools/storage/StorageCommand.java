@@ -16,6 +16,7 @@ import picocli.CommandLine.Command;
             ExportCommand.class,
             RecoverCommand.class,
             RestoreCommand.class,
+            BackupCommand.class,
             DowngradeCommand.class,
             VersionMappingCommand.class,
             FeatureDependenciesCommand.class,
@@ -29,7 +30,8 @@ public final class StorageCommand extends Tool {
 
     @Override
     public Integer call() {
-        throw usage("Specify a subcommand: info, format, import, export, recover, restore, downgrade, version-mapping,"
-                + " feature-dependencies or random-uuid");
+        throw usage(
+                "Specify a subcommand: info, format, import, export, recover, restore, backup, downgrade, version-mapping,"
+                        + " feature-dependencies or random-uuid");
     }
 }

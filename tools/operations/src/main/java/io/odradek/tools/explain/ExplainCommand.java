@@ -6,6 +6,7 @@ import io.odradek.tools.cli.Launcher;
 import io.odradek.tools.cli.Tool;
 import io.odradek.tools.explain.facts.NodeAddress;
 import io.odradek.tools.explain.gather.BootstrapProbe;
+import io.odradek.tools.explain.gather.BucketAudit;
 import io.odradek.tools.explain.gather.DiagnosisTiming;
 import io.odradek.tools.history.HistoryClient;
 import java.io.IOException;
@@ -20,6 +21,7 @@ import java.util.Objects;
 import java.util.Properties;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ExecutionException;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -39,7 +41,7 @@ import picocli.CommandLine.Option;
         name = "kafka-explain.sh",
         sortOptions = false,
         description = "Diagnose a cluster: what is wrong, why, and what to run next. Without a question it"
-                + " checks the whole cluster. It changes nothing.",
+                + " checks the whole cluster. Without --audit it changes nothing.",
         footer =
                 "%nExit status: 0 no problem, or safe (warnings are possible); 1 wrong arguments; 2 a problem, or not safe; 3 no problem found, but something could not be checked.")
 public final class ExplainCommand extends Tool {
@@ -88,6 +90,12 @@ public final class ExplainCommand extends Tool {
     @Mixin
     private HistoryOptions history = new HistoryOptions();
 
+    @Option(
+            names = "--audit",
+            description =
+                    "First have the brokers check that the object store has every object, and repair what they can.")
+    private boolean audit;
+
     @Option(names = "--json", description = "Print the result as one line of JSON.")
     private boolean json;
 
@@ -113,7 +121,7 @@ public final class ExplainCommand extends Tool {
     }
 
     @Override
-    public Integer call() throws IOException {
+    public Integer call() throws IOException, ExecutionException, InterruptedException {
         if (history.isRequested()) {
             printHistory();
             return 0;
@@ -127,6 +135,7 @@ public final class ExplainCommand extends Tool {
     private void printHistory() throws IOException {
         HistoryOptions.INCOMPATIBLE.forEach(
                 option -> require(!isGiven(option), "--history cannot be combined with --" + option));
+        require(!audit, "--history cannot be combined with --audit");
         ZonedDateTime now = ZonedDateTime.now(ZoneId.systemDefault());
         HistoryQuery query = history.query(topic, partition, group, broker, now);
         Duration timeout = isGiven("timeout-ms") ? timing().timeout() : HistoryOptions.DEFAULT_TIMEOUT;
@@ -217,7 +226,8 @@ public final class ExplainCommand extends Tool {
                 : new DiagnosisTiming(timeout, Duration.ofMillis(sampleMs), Duration.ofMillis(sampleMs));
     }
 
-    private Explanation explain(Function<Explainer, Explanation> question, DiagnosisTiming timing) {
+    private Explanation explain(Function<Explainer, Explanation> question, DiagnosisTiming timing)
+            throws ExecutionException, InterruptedException {
         Properties settings = connection.properties();
         List<NodeAddress> given = Stream.of(settings.getProperty(AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG)
                         .split(","))
@@ -241,6 +251,9 @@ public final class ExplainCommand extends Tool {
                 connection.commandConfig().map(Path::toString).orElse(null));
         Admin admin = Admin.create(settings);
         try {
+            if (audit) {
+                new BucketAudit(admin).run();
+            }
             return question.apply(new Explainer(admin, timing, bootstrap.knownBrokers(), config, _ -> commands));
         } finally {
             // Do not wait for calls that are pending on a frozen broker.

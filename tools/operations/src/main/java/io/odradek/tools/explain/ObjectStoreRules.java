@@ -32,7 +32,7 @@ record ObjectStoreRules(ClusterFacts facts, SuggestedCommands commands) {
         List<TieringProblem> others = tiering()
                 .problems()
                 .filter(one -> one.partition() == null ? clusterWide : wanted.test(one.partition()))
-                .filter(one -> one.isDamage() || isOwnCause(one))
+                .filter(one -> one.isDamage() ? !isRepeated(one) : isOwnCause(one))
                 .toList();
         List<Finding> findings = new ArrayList<>();
         grouped(stores.stream(), this::cause).forEach(same -> findings.add(store(same, wanted)));
@@ -47,6 +47,15 @@ record ObjectStoreRules(ClusterFacts facts, SuggestedCommands commands) {
 
     private TieringFacts tiering() {
         return facts.tiering();
+    }
+
+    /** What an audit has found needs no finding of its own if a read has found it too. */
+    private boolean isRepeated(TieringProblem damage) {
+        return damage.kind() == Kind.RECORDS_LOST
+                && tiering()
+                        .problems()
+                        .anyMatch(one -> (one.kind() == Kind.OBJECT_MISSING || one.kind() == Kind.OBJECT_CORRUPT)
+                                && Objects.equals(one.partition(), damage.partition()));
     }
 
     /** A single failed request is normal for an object store, and is retried. */
@@ -169,12 +178,17 @@ record ObjectStoreRules(ClusterFacts facts, SuggestedCommands commands) {
     private Finding damage(List<TieringProblem> same) {
         Kind kind = same.getFirst().kind();
         return Finding.problem(
-                kind == Kind.GAP ? "remote-log-gap" : kind == Kind.OBJECT_MISSING ? "object-missing" : "object-corrupt",
+                switch (kind) {
+                    case GAP -> "remote-log-gap";
+                    case RECORDS_LOST -> "remote-records-lost";
+                    case OBJECT_MISSING -> "object-missing";
+                    default -> "object-corrupt";
+                },
                 describe(same) + " Reads there fail with KAFKA_STORAGE_ERROR; no record is skipped."
                         + blockedGroups(partitions(same)::contains),
                 kind == Kind.GAP
                         ? "The leader searches the store for these records. See \"Failures\" in docs/tiered-storage.md."
-                        : "Put the object back from the bucket's versions or a copy of the bucket; reads then resume by themselves. Check that no lifecycle rule or other program changes the bucket.");
+                        : "Put the object back from the bucket's versions or a copy of the bucket, or start a replica that still has the records; reads then resume by themselves. Check that no lifecycle rule or other program changes the bucket. The backups share these objects. As a last resort, the topic config remote.log.accept.loss=true gives up these records and no others.");
     }
 
     private Finding failure(List<TieringProblem> same) {
@@ -190,6 +204,12 @@ record ObjectStoreRules(ClusterFacts facts, SuggestedCommands commands) {
                 Finding.problem("remote-read-failed", text + blockedGroups(partitions(same)::contains), advice);
             case UPLOAD_FAILED, UPLOAD_BLOCKED ->
                 Finding.warning("upload-blocked", text + " Local disks keep what is not uploaded.", advice);
+            case BACKUP_HELD ->
+                Finding.warning(
+                        "backup-held",
+                        describe(same)
+                                + " They may have the only copy of what was lost, and their objects are not deleted.",
+                        "Restore one into another cluster with kafka-storage.sh restore --copy --backup ID, or delete it with kafka-storage.sh backup --drop --backup ID.");
             case REPLICA_UNVERIFIED ->
                 Finding.warning(
                         "store-unverified",

@@ -182,7 +182,7 @@ public final class RecordDeleter {
     /**
      * Continues {@link #advanceLocalStart}, after a flush or a change of the head or the store's verification. Records
      * that are still part of the log are deleted only if this replica's own metadata shows them as uploaded, this broker
-     * has verified the store, and they are flushed, so that their producers survive a power loss.
+     * has found them in the store, and they are flushed, so that their producers survive a power loss.
      */
     public void resumeLocalDeletion() {
         @Nullable PartitionTier tier = access.tier();
@@ -196,6 +196,7 @@ public final class RecordDeleter {
             start = tier.logStartOffset();
             context.iteration().queueFlush(host);
         }
+        start = tier.audit().deletableBelow(start);
         if (start <= before) {
             return;
         }

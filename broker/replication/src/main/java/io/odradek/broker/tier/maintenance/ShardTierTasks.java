@@ -4,6 +4,7 @@ import io.odradek.broker.tier.PartitionTier;
 import io.odradek.broker.tier.TierListener;
 import io.odradek.broker.tier.TierServices;
 import io.odradek.broker.tier.Wakeup;
+import io.odradek.broker.tier.audit.PartitionAudit;
 import io.odradek.broker.tier.retention.TieredRetention;
 import io.odradek.broker.tier.sweep.RemoteSweeper;
 import io.odradek.broker.tier.upload.PartitionUploader;
@@ -20,7 +21,12 @@ import java.util.concurrent.TimeUnit;
 final class ShardTierTasks {
 
     /** The parts of one replica. */
-    record Tasks(PartitionTier tier, TieredRetention retention, PartitionUploader uploader, RemoteSweeper sweeper) {}
+    record Tasks(
+            PartitionTier tier,
+            TieredRetention retention,
+            PartitionUploader uploader,
+            RemoteSweeper sweeper,
+            PartitionAudit audit) {}
 
     private final TierServices services;
     private final Shard loop;
@@ -57,6 +63,7 @@ final class ShardTierTasks {
             tasks.retention.wake();
             tasks.uploader.wake();
             tasks.sweeper.wake();
+            tasks.audit.scheduleRoutine();
         }
     }
 

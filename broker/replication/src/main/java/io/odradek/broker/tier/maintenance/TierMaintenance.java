@@ -5,9 +5,12 @@ import io.odradek.broker.replica.partition.HostedPartition;
 import io.odradek.broker.tier.PartitionTier;
 import io.odradek.broker.tier.TierServices;
 import io.odradek.broker.tier.WorkBudget;
+import io.odradek.broker.tier.audit.AuditContext;
+import io.odradek.broker.tier.audit.PartitionAudit;
 import io.odradek.broker.tier.identity.StoreIdProposer;
 import io.odradek.broker.tier.identity.StoreVerifier;
 import io.odradek.broker.tier.retention.TieredRetention;
+import io.odradek.broker.tier.sweep.HeldBackups;
 import io.odradek.broker.tier.sweep.PurgeRunner;
 import io.odradek.broker.tier.sweep.RemoteSweeper;
 import io.odradek.broker.tier.sweep.SweepContext;
@@ -23,7 +26,7 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * A broker's routine work on tiered storage: store identity, activation, uploads, retention, sweeps and purge tasks. It
+ * A broker's routine work on tiered storage: store identity, activation, uploads, retention, audits, sweeps and purge tasks. It
  * must receive the metadata after the replicas. Thread-safe.
  */
 public final class TierMaintenance implements MetadataListener {
@@ -37,6 +40,7 @@ public final class TierMaintenance implements MetadataListener {
     private final StoreVerifier verifier;
     private final UploadContext uploads;
     private final SweepContext sweeps;
+    private final AuditContext audits;
     private final WorkBudget lookups;
     private final PurgeRunner purges;
 
@@ -50,7 +54,9 @@ public final class TierMaintenance implements MetadataListener {
         this.sweeps = new SweepContext(
                 services,
                 new WorkBudget(services.control(), () -> ObjectStoreConfig.CONCURRENT_MAINTENANCE / 2),
+                new HeldBackups(services),
                 verifier::onRequestFailed);
+        this.audits = new AuditContext(services, verifier::onRequestFailed);
         this.lookups = new WorkBudget(services.control(), () -> LOOKUPS_MAX);
         this.purges = new PurgeRunner(sweeps);
         services.onSettingsChange(_ -> wakeAll());
@@ -62,6 +68,8 @@ public final class TierMaintenance implements MetadataListener {
         var sweeper = new RemoteSweeper(tier, sweeps);
         var uploader = new PartitionUploader(reader, uploads, sweeper);
         var retention = new TieredRetention(reader, uploader, lookups);
+        var audit = new PartitionAudit(reader, sweeper, audits);
+        tier.attach(audit);
         tier.attach(sweeper);
         tier.attach(retention);
         tier.attach(uploader);
@@ -69,7 +77,7 @@ public final class TierMaintenance implements MetadataListener {
                 .filter(shard -> shard.loop().equals(tier.loop()))
                 .findFirst()
                 .orElseThrow()
-                .add(new ShardTierTasks.Tasks(tier, retention, uploader, sweeper));
+                .add(new ShardTierTasks.Tasks(tier, retention, uploader, sweeper, audit));
     }
 
     @Override

@@ -15,6 +15,8 @@ import io.odradek.log.partition.ProducerState;
 import io.odradek.log.partition.ProducerTracker;
 import io.odradek.log.remote.AsyncLoop;
 import io.odradek.log.remote.RemoteLog;
+import io.odradek.log.remote.RemoteLogCheck;
+import io.odradek.log.remote.RemoteProducers;
 import io.odradek.log.remote.RemoteProducers.OpenTransaction;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -42,21 +44,28 @@ public record RestartPoint(
         return RemoteFloor.hasLastObject(head) && tier.mode() != TierMode.REMOVING;
     }
 
-    /** Reads the footer of the last object. Call on the partition's event loop; it completes on any thread. */
-    public static CompletableFuture<RestartPoint> read(PartitionTier tier, RemoteLogHead head, boolean findDivergence) {
+    /**
+     * Reads the footer of the last object. Call on the partition's event loop; it completes on any thread.
+     *
+     * @param despiteLoss whether to do without what is missing or corrupt in the bucket
+     */
+    public static CompletableFuture<RestartPoint> read(
+            PartitionTier tier, RemoteLogHead head, boolean findDivergence, boolean despiteLoss) {
         RemoteLog remote = RemoteLogs.direct(tier.services(), tier.key(), head);
         CompletableFuture<Long> divergence =
                 findDivergence ? divergence(remote, tier.log()) : CompletableFuture.completedFuture(Long.MAX_VALUE);
-        return remote.producersAt(head.endOffset())
-                .thenCombineAsync(
-                        divergence,
-                        (producers, divergesAt) -> new RestartPoint(
-                                head.endOffset(),
-                                head.endEpoch(),
-                                producers.forRestart(),
-                                producers.openTransactions(),
-                                Math.max(divergesAt, head.startOffset())),
-                        tier.services().io());
+        CompletableFuture<RemoteProducers> state = despiteLoss
+                ? RemoteLogCheck.producersAt(tier.services().store(), remote, head.endOffset())
+                : remote.producersAt(head.endOffset());
+        return state.thenCombineAsync(
+                despiteLoss ? AsyncLoop.unlessDamaged(divergence).thenApply(found -> found.orElse(0L)) : divergence,
+                (producers, divergesAt) -> new RestartPoint(
+                        head.endOffset(),
+                        head.endEpoch(),
+                        producers.forRestart(),
+                        producers.openTransactions(),
+                        Math.max(divergesAt, head.startOffset())),
+                tier.services().io());
     }
 
     /** Finds the last leader epoch that both logs have, as a follower does with its leader (KIP-279). */

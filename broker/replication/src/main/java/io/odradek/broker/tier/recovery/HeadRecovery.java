@@ -89,7 +89,7 @@ public final class HeadRecovery implements ManifestJob, TierListener {
     public void start(ManifestJobRun run) {
         if (!run.head().isRecovered()) {
             run.finish();
-        } else if (services.isStoreVerified()) {
+        } else if (services.isStoreWritable()) {
             new Attempt(run).tryLaterRoot();
         } else {
             backOff(run);

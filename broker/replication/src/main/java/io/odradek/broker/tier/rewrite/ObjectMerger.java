@@ -74,7 +74,7 @@ final class ObjectMerger implements TierListener {
                 && limit(head) > Math.max(searchedTo, head.startOffset())
                 && !compacting.getAsBoolean()
                 && !backoff.isWaiting()
-                && tier.services().isStoreVerified();
+                && tier.services().isStoreWritable();
     }
 
     /** Dirty objects are not merged: their newest record would make the older ones wait for the compaction lag. */

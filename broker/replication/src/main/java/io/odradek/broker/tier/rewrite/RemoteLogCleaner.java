@@ -49,6 +49,9 @@ final class RemoteLogCleaner implements RemoteCleaner, TierListener {
     private @Nullable Idle idle;
     private @Nullable Hold hold;
 
+    /** Where the latest step of a compaction reads. */
+    private long position;
+
     /** @param onChange has the broker's cleaner call {@link #evaluate} again */
     RemoteLogCleaner(PartitionTier tier, RewriteBackoff backoff, Runnable onChange) {
         this.tier = tier;
@@ -80,11 +83,15 @@ final class RemoteLogCleaner implements RemoteCleaner, TierListener {
         boolean dirty = from < Math.min(head.endOffset(), limit())
                 && (idle == null || nowMs >= idle.untilMs || !idle.inputs.equals(inputs(head, rules)));
         boolean released = from <= head.endOffset() && planner.isReleased(removableBelow(head));
+        if (!dirty && !released) {
+            // What a failed compaction has left may have been deleted since.
+            tier.resolve(TieringProblem.Kind.COMPACTION_FAILED);
+        }
         return (dirty || released)
                         && run == null
                         && RemoteLogAlignment.of(tier) == RemoteLogAlignment.ALIGNED
                         && !backoff.isWaiting()
-                        && tier.services().isStoreVerified()
+                        && tier.services().isStoreWritable()
                 ? new CleanPlan.Clean(from, head.endOffset(), 0)
                 : new CleanPlan.NotYet(nowMs);
     }
@@ -142,6 +149,7 @@ final class RemoteLogCleaner implements RemoteCleaner, TierListener {
 
     private void onFailure(ObjectStoreException cause) {
         backoff.failed(cause);
+        tier.onReadFailed(cause, position);
         tier.report(TieringProblem.Kind.COMPACTION_FAILED, String.valueOf(cause.getMessage()));
     }
 
@@ -234,6 +242,7 @@ final class RemoteLogCleaner implements RemoteCleaner, TierListener {
         }
 
         private void advance(RemoteCleaning cleaning) {
+            position = cleaning.position();
             steps.read(cleaning::next, step -> {
                 Runnable next = step.last()
                         ? () -> complete(cleaning)

@@ -82,7 +82,7 @@ final class RewriteRun {
     private void commit(@Nullable Rewrite rewrite, UnaryOperator<RemoteCompaction> state, Runnable next, int attempt) {
         timer = tier.loop().schedule(this::end, COMMIT_TIMEOUT_NANOS);
         boolean queued = job.submit(tier, run -> {
-            if (!services.isStoreVerified()) {
+            if (!services.isStoreWritable()) {
                 run.finish();
                 end();
                 return;

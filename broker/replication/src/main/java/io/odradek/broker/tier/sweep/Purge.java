@@ -68,13 +68,21 @@ final class Purge {
         } else {
             slot = context.slots().acquire(0, loop, () -> {
                 lastPass = graceLeftNanos() <= 0;
-                list(0, "");
+                StoreCalls.await(context.held().roots(), loop, this::emptyUnlessHeld, this::fail);
             });
         }
     }
 
+    private void emptyUnlessHeld(HeldBackups.Roots held) {
+        if (directories.stream().anyMatch(held::mayNeedAnyIn)) {
+            releaseSlot();
+        } else {
+            list(0, "");
+        }
+    }
+
     private boolean isAllowed() {
-        return !cancelled && services.isStoreVerified() && !services.isPinnedByBackup(task.metadataOffset());
+        return !cancelled && services.isStoreWritable() && !services.isPinnedByBackup(task.metadataOffset());
     }
 
     private long graceLeftNanos() {

@@ -12,6 +12,7 @@ import io.odradek.common.objectstore.ObjectStore;
 import io.odradek.common.objectstore.ObjectStoreException;
 import io.odradek.controller.image.RemoteLogHead;
 import io.odradek.log.remote.ManifestRef;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -56,6 +57,9 @@ public final class RemoteSweeper implements TierListener {
     /** See {@link SweepTarget#previous}. */
     private @Nullable ManifestRef previous;
 
+    /** When one is dropped, what it has kept is garbage. */
+    private List<Long> heldBackups = List.of();
+
     private int partialSweeps;
     private long generation = -1;
 
@@ -70,6 +74,16 @@ public final class RemoteSweeper implements TierListener {
         abandoned = true;
         previous = null;
         onChange();
+    }
+
+    /** Reports the commit of a repair, which may refer to objects that were garbage. */
+    public void onRepair() {
+        if (running != null) {
+            running.cancel();
+            running = null;
+        }
+        dropTarget();
+        onAbandonedObjects();
     }
 
     /**
@@ -91,6 +105,11 @@ public final class RemoteSweeper implements TierListener {
 
     /** Checks again whether a waiting sweep may run. */
     public void wake() {
+        List<Long> held = context.held().current();
+        if (!held.containsAll(heldBackups)) {
+            onAbandonedObjects();
+        }
+        heldBackups = held;
         if (target != null || changed) {
             wakeup.now();
         }
@@ -216,8 +235,8 @@ public final class RemoteSweeper implements TierListener {
             case Sweep.Failed(ObjectStoreException cause) -> {
                 tier.report(TieringProblem.Kind.DELETE_FAILED, StoreCalls.describe(cause));
                 retryNanos = tier.loop().nanoTime() + context.onFailure(tier.topic(), ++failures);
-                if (cause.kind() == ObjectStoreException.Kind.NOT_FOUND
-                        || cause.kind() == ObjectStoreException.Kind.CORRUPT) {
+                tier.onReadFailed(cause, 0);
+                if (cause.isDamage()) {
                     dropTarget(); // A later manifest may not need the damaged page.
                 }
             }

@@ -2,16 +2,26 @@ package io.odradek.broker.tier.sweep;
 
 import io.odradek.broker.tier.PartitionTier;
 import io.odradek.broker.tier.RemoteLogAlignment;
+import io.odradek.broker.tier.RemoteLogAudit.Scope;
 import io.odradek.broker.tier.RemoteLogs;
 import io.odradek.broker.tier.StoreCalls;
 import io.odradek.broker.tier.TierServices;
 import io.odradek.broker.tier.WorkBudget;
 import io.odradek.common.objectstore.ObjectStore;
 import io.odradek.common.objectstore.ObjectStoreException;
+import io.odradek.controller.image.RemoteLogHead;
 import io.odradek.log.remote.GarbageScan;
+import io.odradek.log.remote.RemoteKey;
+import io.odradek.log.shard.Shard;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /** One pass that lists a remote log's keys and deletes the garbage, a page at a time. Confined to the partition's event loop. */
@@ -34,6 +44,7 @@ final class Sweep {
     private final Consumer<Result> callback;
     private final Deque<GarbageScan> scans;
     private final WorkBudget.Permit slot;
+    private Shard.Timer check = () -> {};
     private boolean undecided;
     private boolean ended;
 
@@ -52,7 +63,7 @@ final class Sweep {
     /** Whether the garbage of {@code target} may be deleted once the grace time has passed. */
     static boolean isAllowed(PartitionTier tier, SweepTarget target) {
         return RemoteLogAlignment.of(tier) == RemoteLogAlignment.ALIGNED
-                && tier.services().isStoreVerified()
+                && tier.services().isStoreWritable()
                 && !tier.services().isPinnedByBackup(target.metadataOffset());
     }
 
@@ -63,13 +74,53 @@ final class Sweep {
         if (scans.isEmpty()) {
             end(new Completed(undecided));
         } else if (continues()) {
-            StoreCalls.await(scans.getFirst().next(), tier.loop(), this::delete, this::fail);
+            StoreCalls.await(scans.getFirst().next(), tier.loop(), this::keepHeld, this::fail);
         }
     }
 
-    private void delete(List<ObjectStore.Entry> garbage) {
+    private void keepHeld(List<ObjectStore.Entry> garbage) {
+        StoreCalls.await(
+                context.held().roots(),
+                tier.loop(),
+                held -> keepLastCopies(garbage.stream()
+                        .filter(entry -> !held.mayNeed(entry.key()))
+                        .toList()),
+                this::fail);
+    }
+
+    /** A replaced object is deleted only once its replacement has been read back. A repair may also have put it back. */
+    private void keepLastCopies(List<ObjectStore.Entry> garbage) {
+        if (!continues()) {
+            return;
+        }
+        RemoteLogHead head = Objects.requireNonNull(tier.head());
+        Map<String, Long> replaced = new HashMap<>();
+        garbage.forEach(entry -> RemoteKey.parse(entry.key())
+                .filter(key -> key.kind() == RemoteKey.Kind.DATA
+                        && key.offset() >= head.manifest().baseOffset())
+                .ifPresent(key -> replaced.put(entry.key(), Math.max(key.offset(), head.startOffset()))));
+        if (replaced.isEmpty()) {
+            delete(garbage, Set.of());
+            return;
+        }
+        Set<String> kept = new HashSet<>();
+        var scope = new Scope(
+                Scope.holdingAny(new TreeSet<>(replaced.values())), _ -> true, object -> kept.add(object.key()));
+        check = tier.audit().check(scope, outcome -> {
+            if (outcome.failure() != null) {
+                fail(outcome.failure());
+            } else {
+                delete(garbage, outcome.damage().isEmpty() ? kept : replaced.keySet());
+            }
+        });
+    }
+
+    private void delete(List<ObjectStore.Entry> garbage, Set<String> kept) {
         if (continues()) {
-            StoreCalls.await(context.delete(tier.topic(), garbage), tier.loop(), _ -> listNext(), this::fail);
+            List<ObjectStore.Entry> deleted = garbage.stream()
+                    .filter(entry -> !kept.contains(entry.key()))
+                    .toList();
+            StoreCalls.await(context.delete(tier.topic(), deleted), tier.loop(), _ -> listNext(), this::fail);
         }
     }
 
@@ -94,5 +145,6 @@ final class Sweep {
     void cancel() {
         ended = true;
         slot.release();
+        check.cancel();
     }
 }

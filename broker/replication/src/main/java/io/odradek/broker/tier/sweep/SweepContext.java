@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param slots limits how many directories are worked on at a time
  * @param onStoreFailure may be called on any thread
  */
-public record SweepContext(TierServices services, WorkBudget slots, Runnable onStoreFailure) {
+public record SweepContext(TierServices services, WorkBudget slots, HeldBackups held, Runnable onStoreFailure) {
 
     long graceNanos() {
         return TimeUnit.MILLISECONDS.toNanos(services.settings().deleteGraceMs());

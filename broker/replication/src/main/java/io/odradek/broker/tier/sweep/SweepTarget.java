@@ -10,8 +10,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state of a partition against which a sweep decides what is garbage. The decision stays true however the head
- * changes later, so a sweep can run beside uploads.
+ * The state of a partition against which a sweep decides what is garbage. Only a repair can make the decision untrue, so a sweep can run beside uploads.
  *
  * @param leaderEpoch from the same metadata image as {@code head}
  * @param metadataOffset a backup from this offset on does not need the garbage

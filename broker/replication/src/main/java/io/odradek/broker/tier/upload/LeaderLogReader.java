@@ -10,7 +10,7 @@ import java.io.IOException;
 import java.lang.ScopedValue.CallableOp;
 import java.util.function.Consumer;
 
-/** Queries a leader's local log without blocking its event loop, and reports disk failures. Confined to that event loop. */
+/** Queries a replica's local log without blocking its event loop, and reports disk failures. Confined to that event loop. */
 public record LeaderLogReader(HostedPartition hosted, PartitionTier tier) {
 
     /**
@@ -47,7 +47,7 @@ public record LeaderLogReader(HostedPartition hosted, PartitionTier tier) {
     }
 
     /** Starts the repair of a corrupt batch, or has a failed disk taken offline. */
-    void report(Exception failure) {
+    public void report(Exception failure) {
         switch (failure) {
             case InvalidBatchException invalid -> hosted.reportCorruption(invalid.offset());
             case LogException e -> hosted.context().disk().logFailed(hosted.access(), e);

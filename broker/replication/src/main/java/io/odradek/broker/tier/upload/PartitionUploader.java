@@ -148,7 +148,7 @@ public final class PartitionUploader implements TierListener {
 
     private void check() {
         noticedRecords = false;
-        stalled = !tier.services().isStoreVerified() || RemoteLogAlignment.of(tier) != RemoteLogAlignment.ALIGNED;
+        stalled = !tier.services().isStoreWritable() || RemoteLogAlignment.of(tier) != RemoteLogAlignment.ALIGNED;
         if (busy || stalled) {
             return;
         }

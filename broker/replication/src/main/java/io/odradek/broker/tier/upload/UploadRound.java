@@ -79,7 +79,7 @@ final class UploadRound implements ManifestJob {
     /** A broker without a lease may have been replaced, and what it stores after the new leader's sweep would stay. */
     static boolean mayWrite(LeaderLogReader reader) {
         return RemoteLogAlignment.of(reader.tier()) == RemoteLogAlignment.ALIGNED
-                && reader.tier().services().isStoreVerified()
+                && reader.tier().services().isStoreWritable()
                 && reader.hosted().context().brokers().hasLease();
     }
 
@@ -125,8 +125,7 @@ final class UploadRound implements ManifestJob {
     private void loadProducers(
             ManifestJobRun run, CompletableFuture<RemoteProducers> request, KeyAllocator keys, long from) {
         StoreCalls.await(request, tier.loop(), producers -> upload(run, keys, from, producers), cause -> {
-            producersLost = cause.kind() == ObjectStoreException.Kind.NOT_FOUND
-                    || cause.kind() == ObjectStoreException.Kind.CORRUPT;
+            producersLost = cause.isDamage();
             if (producersLost && withoutProducers) {
                 upload(run, keys, from, RemoteProducers.NONE);
             } else {
@@ -212,6 +211,7 @@ final class UploadRound implements ManifestJob {
 
     private void fail(ManifestJobRun run, ObjectStoreException cause) {
         failure = Objects.requireNonNullElse(failure, cause);
+        tier.onReadFailed(cause, run.head().endOffset() - 1);
         end(run, false);
     }
 

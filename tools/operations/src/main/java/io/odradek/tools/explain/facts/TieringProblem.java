@@ -24,8 +24,11 @@ public record TieringProblem(
         OBJECT_MISSING,
         OBJECT_CORRUPT,
         GAP,
+        RECORDS_LOST,
+        LOCAL_DELETION_BLOCKED,
         RECALL_FAILED,
         BACKUP_FAILED,
+        BACKUP_HELD,
         OTHER
     }
 
@@ -36,7 +39,10 @@ public record TieringProblem(
 
     /** Whether records are missing or corrupt, which retries do not repair. */
     public boolean isDamage() {
-        return kind == Kind.OBJECT_MISSING || kind == Kind.OBJECT_CORRUPT || kind == Kind.GAP;
+        return kind == Kind.OBJECT_MISSING
+                || kind == Kind.OBJECT_CORRUPT
+                || kind == Kind.GAP
+                || kind == Kind.RECORDS_LOST;
     }
 
     /** Whether it makes reads of remote records fail. */
@@ -50,6 +56,7 @@ public record TieringProblem(
                 || kind == Kind.REPLICA_UNVERIFIED
                 || kind == Kind.UPLOAD_FAILED
                 || kind == Kind.UPLOAD_BLOCKED
+                || kind == Kind.LOCAL_DELETION_BLOCKED
                 || kind == Kind.GAP;
     }
 

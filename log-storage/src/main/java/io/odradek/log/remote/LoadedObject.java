@@ -1,34 +1,28 @@
-package io.odradek.log.remote.rewrite;
+package io.odradek.log.remote;
 
 import io.odradek.common.objectstore.ObjectStore;
-import io.odradek.common.objectstore.ObjectStoreException;
-import io.odradek.log.remote.Block;
-import io.odradek.log.remote.BlockInfo;
-import io.odradek.log.remote.Footer;
-import io.odradek.log.remote.ObjectEntry;
-import io.odradek.log.remote.RemoteLog;
-import io.odradek.log.remote.RemoteProducers;
+import io.odradek.log.batch.BatchCursor;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /** A whole object in memory, verified. */
-record LoadedObject(Footer footer, List<ByteBuffer> blocks, RemoteProducers producers) {
+public record LoadedObject(Footer footer, List<ByteBuffer> blocks, RemoteProducers producers) {
 
     /** Reads it with one GET, past any cache, and verifies it on the log's executor. */
-    static CompletableFuture<LoadedObject> load(ObjectStore store, RemoteLog log, ObjectEntry object) {
+    public static CompletableFuture<LoadedObject> load(ObjectStore store, RemoteLog log, ObjectEntry object) {
         return store.get(object.key(), 0, Math.toIntExact(object.size()))
                 .thenApplyAsync(bytes -> decode(log, object, bytes.slice()), log.executor());
     }
 
-    private static LoadedObject decode(RemoteLog log, ObjectEntry object, ByteBuffer bytes) {
+    static LoadedObject decode(RemoteLog log, ObjectEntry object, ByteBuffer bytes) {
         if (bytes.limit() != object.size()) {
-            throw corrupt(object, "it is truncated");
+            throw Frame.corrupt(object.key(), "it is truncated");
         }
         Footer footer = Footer.decode(object, bytes.slice((int) object.footerPosition(), object.footerSize()));
         if (!footer.partition().equals(log.partition())) {
-            throw corrupt(object, "it belongs to " + footer.partition());
+            throw Frame.corrupt(object.key(), "it belongs to " + footer.partition());
         }
         List<ByteBuffer> blocks = new ArrayList<>();
         for (BlockInfo block : footer.blocks()) {
@@ -39,16 +33,28 @@ record LoadedObject(Footer footer, List<ByteBuffer> blocks, RemoteProducers prod
         return new LoadedObject(footer, blocks, RemoteProducers.decode(footer, producers));
     }
 
-    private static ObjectStoreException corrupt(ObjectEntry object, String problem) {
-        return new ObjectStoreException(ObjectStoreException.Kind.CORRUPT, object.key() + " is corrupt: " + problem);
-    }
-
-    ObjectEntry entry() {
+    public ObjectEntry entry() {
         return footer.object();
     }
 
+    /** The batches that end above {@code from} and at or below {@code to}. */
+    List<ByteBuffer> batchesWithin(long from, long to) {
+        List<ByteBuffer> within = new ArrayList<>();
+        for (ByteBuffer block : blocks) {
+            var cursor = new BatchCursor(block.slice());
+            int start = 0;
+            int end = 0;
+            while (cursor.next() && cursor.view().nextOffset() <= to) {
+                end += cursor.view().sizeInBytes();
+                start = cursor.view().nextOffset() <= from ? end : start;
+            }
+            within.add(block.slice().slice(start, end - start));
+        }
+        return within;
+    }
+
     /** A copy of all batches, which does not keep the rest of the object in memory. */
-    ByteBuffer copyBatches() {
+    public ByteBuffer copyBatches() {
         ByteBuffer copy = ByteBuffer.allocate((int) entry().summary().bytes());
         blocks.forEach(block -> copy.put(block.duplicate()));
         return copy.flip();

@@ -1,0 +1,99 @@
+package io.odradek.sim;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.odradek.controller.image.BucketLayout;
+import io.odradek.log.remote.RemoteKey;
+import io.odradek.sim.tier.RestoredBackup;
+import io.odradek.testing.VirtualTime;
+import io.odradek.wire.backup.BackupKey;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.junit.jupiter.api.Test;
+
+/** Which backups a cluster keeps, and that it keeps their objects. */
+@VirtualTime
+final class BackupRetentionTest {
+    private final TieredScript script =
+            new TieredScript(Map.of("remote.log.backup.interval.ms", "1000", "remote.log.delete.grace.ms", "0"), 4, 1);
+
+    private List<BackupKey> listed() {
+        return script.bucket.keys(BucketLayout.of(script.image()).backups()).stream()
+                .flatMap(key -> BackupKey.parse(key).stream())
+                .filter(BackupKey::isComplete)
+                .toList();
+    }
+
+    private List<Long> held() {
+        return Objects.requireNonNull(script.image().tiering().backup()).held();
+    }
+
+    /** Keeps only the last five records, and checks at every step that each listed backup has all its objects. */
+    private void churn(ScriptedPartition topic, int steps) {
+        for (int i = 0; i < steps; i++) {
+            topic.fill(5);
+            topic.deleteRecords(topic.offset(-1) - 5);
+            script.run(150);
+            listed().forEach(key -> new RestoredBackup(script.bucket, key.toString()).keys());
+        }
+    }
+
+    @Test
+    void everyListedBackupIsRestorableAndTheyExpireByCountAndAge() {
+        ScriptedPartition topic = script.createTopic("t", Map.of());
+        churn(topic, 40);
+        script.await("two are listed", () -> listed().size() == 2);
+
+        script.configureBrokers(Map.of("remote.log.backup.retention.count", "4"));
+        churn(topic, 40);
+        assertEquals(4.5, listed().size(), 0.5);
+
+        script.configureBrokers(Map.of("remote.log.backup.retention.ms", "10000"));
+        churn(topic, 80);
+        long oldestMs = new RestoredBackup(script.bucket, listed().getFirst().toString())
+                .index()
+                .getTimeMs();
+        assertEquals(10_000, script.nowMs() - oldestMs, 1_500);
+    }
+
+    @Test
+    void theLastBackupBeforeAnUncleanElectionIsHeldUntilItIsDropped() {
+        ScriptedPartition topic = script.createTopic("t", Map.of());
+        ScriptedPartition lost = script.createTopic(
+                        "lost", List.of(List.of(4)), Map.of("remote.storage.enable", "false"))
+                .getFirst();
+        ScriptedPartition deleted = script.createTopic("deleted", Map.of());
+        deleted.fill(5);
+        lost.fill(5);
+        churn(topic, 10);
+        script.wipe(4);
+        script.start(4);
+        assertEquals(List.of(), held());
+        lost.elect(true);
+        script.await("a backup is held", () -> !held().isEmpty());
+        BackupKey key = listed().stream()
+                .filter(one -> held().contains(one.id()))
+                .findFirst()
+                .orElseThrow();
+
+        script.configureBrokers(Map.of("deleted.topic.retention.ms", "0"));
+        script.deleteTopic("deleted");
+        churn(topic, 60);
+        script.run(10_000);
+        assertEquals(List.of(key.id()), held());
+        assertEquals(key, listed().getFirst());
+        // It holds up no other deletion.
+        assertEquals(
+                50,
+                script.orphans().stream()
+                        .mapToLong(one -> RemoteKey.parse(one).orElseThrow().offset())
+                        .max()
+                        .orElseThrow());
+
+        script.bucket.remove(key.toString());
+        script.awaitNoOrphans();
+        assertEquals(List.of(), held());
+        assertEquals(List.of(), script.bucket.keys(RemoteKey.directoryOf(key.toString())));
+    }
+}

@@ -1,0 +1,267 @@
+package io.odradek.sim;
+
+import static io.odradek.sim.ScriptedPartition.valuesAt;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.odradek.broker.tier.TieringProblem.Kind;
+import io.odradek.log.io.SimObjectStore.Operation;
+import io.odradek.log.remote.ManifestNode;
+import io.odradek.log.remote.ObjectEntry;
+import io.odradek.sim.node.SimHost;
+import io.odradek.testing.VirtualTime;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.LongSupplier;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A store that loses, corrupts and rolls back objects, under a running cluster. */
+@VirtualTime
+final class BucketDamageTest {
+    private static final Map<String, String> KEEP_LOCAL = Map.of("local.retention.ms", "-2");
+    private static final Map<String, String> OFFLOAD = Map.of("local.retention.ms", "0");
+    private static final Map<String, String> ACCEPT_LOSS = Map.of("remote.log.accept.loss", "true");
+
+    private TieredScript script = new TieredScript();
+
+    private boolean reports(Kind kind) {
+        return script.cluster.hosts.stream()
+                .flatMap(host -> Stream.ofNullable(host.broker()))
+                .flatMap(broker -> Objects.requireNonNull(broker.tier()).problems().current().stream())
+                .anyMatch(problem -> problem.kind() == kind);
+    }
+
+    private void flip(String key) {
+        script.bucket.flipBit(key, script.bucket.read(key).orElseThrow().remaining() / 3);
+    }
+
+    /** Offsets 0 to 11 are only in the bucket, and 12 to 23 on the disks too. */
+    private ScriptedPartition halfOffloaded() {
+        ScriptedPartition topic = script.createTopic("t", Map.of());
+        topic.fill(12);
+        topic.awaitOffloaded();
+        topic.configure(KEEP_LOCAL);
+        topic.fill(12);
+        topic.awaitUploaded();
+        return topic;
+    }
+
+    @Test
+    void afterARollbackTheDisksAreUploadedAgainBeforeTheyAreEmptied() {
+        ScriptedPartition topic = halfOffloaded();
+        Map<String, ByteBuffer> copy = new HashMap<>();
+        script.bucket
+                .keys("")
+                .forEach(key -> copy.put(key, script.bucket.read(key).orElseThrow()));
+        topic.fill(400);
+        topic.awaitUploaded();
+        script.cluster.hosts.forEach(SimHost::kill);
+        script.bucket.keys("").forEach(script.bucket::remove);
+        copy.forEach(script.bucket::write);
+        script.cluster.hosts.forEach(SimHost::start);
+
+        topic.leader();
+        topic.configure(OFFLOAD);
+        topic.awaitOffloaded();
+        assertEquals(valuesAt(0, 424), topic.values(false));
+        script.awaitNoOrphans();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void eachObjectInTurnCostsOnlyTheRecordsThatNothingElseHas(boolean corrupts) {
+        Set<String> kinds = new TreeSet<>();
+        for (int index = 0, count = 1; index < count; index++) {
+            // Small objects give the manifest pages.
+            script = new TieredScript(Map.of("remote.log.object.bytes", "800"));
+            ScriptedPartition topic = halfOffloaded();
+            script.awaitNoOrphans();
+            List<ManifestNode> nodes = script.inspector.nodes(topic.head().manifest());
+            count = nodes.size();
+            ManifestNode node = nodes.get(index);
+            kinds.add(node.key().substring(node.key().lastIndexOf('.')));
+            if (corrupts) {
+                flip(node.key());
+            } else {
+                script.bucket.remove(node.key());
+            }
+
+            topic.fill(5);
+            topic.configure(OFFLOAD);
+            topic.awaitOffloaded();
+            List<String> expected = new ArrayList<>(valuesAt(0, 29));
+            if (node instanceof ObjectEntry object && object.endOffset() <= 12) {
+                assertEquals(
+                        valuesAt(object.endOffset(), 29).size(),
+                        topic.read(object.endOffset(), false).size());
+                LongStream.range(object.baseOffset(), object.endOffset()).forEach(offset -> topic.fetch(offset, false));
+                script.await("the loss is reported", () -> reports(Kind.RECORDS_LOST));
+                topic.configure(ACCEPT_LOSS);
+                expected.removeAll(valuesAt(object.baseOffset(), object.endOffset()));
+            }
+            script.await("no loss is reported", () -> !reports(Kind.RECORDS_LOST));
+            assertEquals(expected, topic.values(false), node.key());
+        }
+        assertEquals(Set.of(".data", ".page", ".root"), kinds);
+    }
+
+    @Test
+    void theManifestOfACompactedTopicIsRebuiltAndCompactionGoesOn() {
+        ScriptedPartition topic =
+                script.createTopic("t", Map.of("cleanup.policy", "compact", "min.cleanable.dirty.ratio", "0"));
+        for (int round = 0; round < 2; round++) {
+            for (int i = 0; i < 40; i++) {
+                topic.produce("key" + i % 4, round + "-" + i);
+                script.run(20);
+            }
+            long end = 40 * (round + 1);
+            script.await("it is compacted", () -> topic.head().cleanedTo() == end);
+            script.bucket.remove(topic.head().manifest().key());
+            topic.moveLeaderTo(2 + round);
+            assertEquals(List.of(round + "-36", round + "-37", round + "-38", round + "-39"), topic.values(false));
+        }
+    }
+
+    @Test
+    void theRoutineAuditFindsALossThatNobodyReadsAndNoticesWhenItIsPutBack() {
+        ScriptedPartition topic = halfOffloaded();
+        script.awaitNoOrphans();
+        String lost = topic.objects().getFirst().key();
+        ByteBuffer original = script.bucket.read(lost).orElseThrow();
+        String repairable = topic.objects().getLast().key();
+        script.bucket.remove(lost);
+        script.bucket.remove(repairable);
+        script.run(10_000);
+        assertFalse(reports(Kind.RECORDS_LOST));
+
+        script.configureBrokers(Map.of("remote.log.audit.interval.ms", "5000"));
+        script.await("the loss is reported", () -> reports(Kind.RECORDS_LOST));
+        script.bucket.write(lost, original);
+        script.await("it is resolved", () -> !reports(Kind.RECORDS_LOST));
+        assertNotEquals(repairable, topic.objects().getLast().key());
+        assertEquals(
+                1,
+                Objects.requireNonNull(script.broker(1).tier())
+                        .counters()
+                        .repairs()
+                        .sum());
+    }
+
+    @Test
+    void routineAuditsKeepToTheirBudget() {
+        List<ScriptedPartition> partitions = script.createTopic("t", Collections.nCopies(8, List.of(1)), Map.of());
+        partitions.forEach(partition -> partition.fill(2));
+        partitions.forEach(ScriptedPartition::awaitOffloaded);
+        script.awaitNoOrphans();
+        script.configureBrokers(Map.of(
+                "remote.log.audit.interval.ms", "1",
+                "remote.log.audit.max.requests.per.second", "2",
+                "remote.log.delete.grace.ms", "600000"));
+        LongSupplier requests = () -> script.store.requests(Operation.GET) + script.store.requests(Operation.LIST);
+        script.run(1_000);
+        long before = requests.getAsLong();
+        script.run(10_000);
+        assertEquals(20, requests.getAsLong() - before, 4);
+    }
+
+    @Test
+    void aReturningFollowerStoresTheLastCopyBeforeItDropsItsLog() {
+        ScriptedPartition topic = script.createTopic("t", KEEP_LOCAL);
+        topic.fill(20);
+        topic.awaitUploaded();
+        script.run(6_000); // Checkpoints the high watermark.
+        script.kill(3);
+        topic.fill(20);
+        topic.configure(OFFLOAD);
+        topic.awaitOffloaded();
+        script.awaitNoOrphans();
+        script.bucket.remove(topic.objects().getFirst().key());
+
+        script.start(3);
+        topic.awaitOffloaded();
+        assertEquals(valuesAt(0, 40), topic.values(false));
+    }
+
+    @Test
+    void replacedObjectsAreNotSweptWhileTheirReplacementIsCorrupt() {
+        ScriptedPartition topic =
+                script.createTopic("t", Map.of("cleanup.policy", "compact", "min.cleanable.dirty.ratio", "0"));
+        for (int i = 0; i < 10; i++) {
+            topic.produce("key" + i / 2, "v" + i);
+        }
+        script.await("it is compacted", () -> topic.hasHead() && topic.head().cleanedTo() == 10);
+        topic.awaitOffloaded();
+        flip(topic.objects().getFirst().key());
+
+        script.run(20_000);
+        assertTrue(topic.values(false).containsAll(List.of("v1", "v3", "v5", "v7", "v9")));
+    }
+
+    @Test
+    void anAcceptedLossEndsItsTransactionsAndLetsReplicasStartAndTheTopicBeRecalled() {
+        ScriptedPartition topic = script.createTopic("t", Map.of());
+        ScriptedProducer producer = script.producer("id");
+        script.configureBrokers(Map.of("remote.log.object.bytes", "1"));
+        topic.produce(null, "kept");
+        producer.send(topic, "aborted");
+        producer.abort();
+        script.await("the marker is written", () -> topic.replica(1).log().logEndOffset() == 3);
+        topic.awaitOffloaded();
+        script.awaitNoOrphans();
+        script.bucket.remove(topic.objects().getLast().key());
+
+        script.wipe(3);
+        script.start(3);
+        script.await("the follower is in sync", () -> topic.state().isr().contains(3));
+        assertTrue(reports(Kind.RECORDS_LOST));
+        topic.configure(ACCEPT_LOSS);
+        topic.configure(Map.of("remote.storage.enable", "false"));
+        script.await("it is recalled", () -> !topic.hasHead());
+        producer.send(topic, "committed");
+        producer.commit();
+        script.run(500);
+        assertEquals(List.of("kept", "committed"), topic.values(true));
+    }
+
+    @Test
+    void aReadOnlyClusterChangesNothingInItsBucketSoThatItCanBeCopied() {
+        script = new TieredScript(Map.of("remote.log.backup.interval.ms", "1000"));
+        ScriptedPartition topic = halfOffloaded();
+        script.configureBrokers(Map.of("remote.log.read.only", "true"));
+        script.run(1_000);
+        List<String> keys = script.bucket.keys("");
+        topic.fill(20);
+        topic.deleteRecords(10);
+        script.run(10_000);
+        assertEquals(keys, script.bucket.keys(""));
+
+        keys.forEach(key ->
+                script.store.otherBucket().write(key, script.bucket.read(key).orElseThrow()));
+        for (int id = 1; id <= 3; id++) {
+            script.kill(id);
+            script.store.misdirect(id, true);
+            script.start(id);
+            script.await("it is in sync", () -> topic.state().isr().size() == 3);
+            assertEquals(valuesAt(10, 44), topic.values(false));
+        }
+        keys.forEach(script.bucket::remove);
+        script.configureBrokers(Map.of("remote.log.read.only", ""));
+        topic.configure(OFFLOAD);
+        topic.awaitOffloaded();
+        assertEquals(valuesAt(10, 44), topic.values(false));
+        assertEquals(List.of(), script.bucket.keys(""));
+    }
+}

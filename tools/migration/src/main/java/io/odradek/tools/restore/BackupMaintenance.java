@@ -1,0 +1,80 @@
+package io.odradek.tools.restore;
+
+import io.odradek.common.objectstore.ObjectStoreException;
+import io.odradek.common.objectstore.runtime.ObjectStores;
+import io.odradek.tools.cli.CommandException;
+import io.odradek.wire.backup.BackupKey;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletionException;
+import org.jspecify.annotations.Nullable;
+
+/** Audits and deletes one cluster's backups, with or without the cluster. Blocks. */
+public final class BackupMaintenance implements AutoCloseable {
+    private final BackupCatalog catalog;
+    private final String source;
+    private final PrintWriter out;
+
+    /** @param source as for {@link BackupCatalog#backupsOf} */
+    public BackupMaintenance(Path config, String source, PrintWriter out) {
+        this.catalog = new BackupCatalog(ObjectStores.open(TargetNode.of(config).properties()));
+        this.source = source;
+        this.out = out;
+    }
+
+    /** @param id null for the newest complete backup */
+    public void audit(@Nullable Long id) {
+        explainFailures(() -> {
+            List<BackupKey> backups = catalog.backupsOf(source);
+            BackupKey key =
+                    id == null ? newestComplete(backups).orElse(backups.getFirst()) : BackupCatalog.find(backups, id);
+            VerifiedBackup backup = VerifiedBackup.verify(catalog, catalog.index(key), true);
+            if (!backup.losses().isEmpty()) {
+                throw new CommandException("Backup %d is damaged. restore --allow-partial restores all but:\n  %s"
+                        .formatted(key.id(), String.join("\n  ", backup.losses())));
+            }
+            out.printf(
+                    "Backup %d is %s and can be restored: objects: %d, bytes: %d.%n",
+                    key.id(),
+                    key.name(),
+                    backup.logs().stream()
+                            .mapToLong(log -> log.survey().objects())
+                            .sum(),
+                    backup.logs().stream()
+                            .mapToLong(log -> log.survey().bytes())
+                            .sum());
+        });
+    }
+
+    public void drop(long id) {
+        explainFailures(() -> {
+            List<BackupKey> backups = catalog.backupsOf(source);
+            BackupKey key = BackupCatalog.find(backups, id);
+            if (newestComplete(backups).equals(Optional.of(key))) {
+                throw new CommandException(
+                        "Backup %d is the newest complete one, so it was not deleted.".formatted(id));
+            }
+            catalog.store().delete(List.of(key.toString())).join();
+            out.printf("Deleted backup %d. The cluster deletes its objects after the next backup.%n", id);
+        });
+    }
+
+    private static Optional<BackupKey> newestComplete(List<BackupKey> backups) {
+        return backups.stream().filter(BackupKey::isComplete).findFirst();
+    }
+
+    private static void explainFailures(Runnable work) {
+        try {
+            work.run();
+        } catch (CompletionException | ObjectStoreException e) {
+            throw new CommandException(String.valueOf(ObjectStoreException.of(e).getMessage()), e);
+        }
+    }
+
+    @Override
+    public void close() {
+        catalog.store().close();
+    }
+}
