@@ -19,14 +19,30 @@ public final class ObjectStoreException extends RuntimeException {
     }
 
     private final Kind kind;
+    private final String corruptKey;
 
     public ObjectStoreException(Kind kind, String message) {
         this(kind, message, null);
     }
 
     public ObjectStoreException(Kind kind, String message, @Nullable Throwable cause) {
+        this(kind, message, cause, "");
+    }
+
+    private ObjectStoreException(Kind kind, String message, @Nullable Throwable cause, String corruptKey) {
         super(message, cause);
         this.kind = kind;
+        this.corruptKey = corruptKey;
+    }
+
+    /** An object was read, but has the wrong content. */
+    public static ObjectStoreException corrupt(String key, String problem) {
+        return new ObjectStoreException(Kind.CORRUPT, key + " is corrupt: " + problem, null, key);
+    }
+
+    /** The key that was passed to {@link #corrupt}; otherwise empty. */
+    public String corruptKey() {
+        return corruptKey;
     }
 
     /** Unwraps the failure of a future. Any other exception counts as {@link Kind#UNAVAILABLE}. */

@@ -310,7 +310,7 @@ final class RestoreTest {
         publish(index(20, 5).addHeldBackups(10), BackupKey.COMPLETE);
         store.delete(List.of(objects.get(2).key())).join();
         String list = restore(0, "complete (held", "--list");
-        assertTrue(list.matches("(?s).* 20 .* damaged\\s.*"), list);
+        assertTrue(list.matches("(?s).*\\t20 .*\\tdamaged .*"), list);
 
         var _ = restore(0, "t-0, offsets 2 to 2", "--allow-partial");
         assertEquals(List.of(0L, 1L, 3L, 4L), restoredOffsets());
@@ -335,7 +335,7 @@ final class RestoreTest {
         for (long next = 0;
                 log.read(ReadMode.MESSAGES, next, 1, Long.MAX_VALUE, true).join() instanceof RemoteRead.Batches read;
                 next = read.slice().nextOffset()) {
-            offsets.add(read.slice().firstOffset());
+            offsets.add(read.slice().nextOffset() - 1);
         }
         return offsets;
     }
@@ -424,15 +424,11 @@ final class RestoreTest {
 
     @Test
     void anInterruptedTakeOverDoesNotContinueAfterAnotherOne() throws IOException {
-        for (ObjectEntry object : objects) {
-            // Only a copy reads the records.
-            Path file = root.resolve("bucket").resolve(object.key());
-            byte[] content = Files.readAllBytes(file);
-            content[40] ^= 1;
-            Files.write(file, content);
-        }
-        var _ = restore(1, "corrupt", "--copy", "--take-over");
-
+        String fingerprint =
+                restore(0, "", "--copy", "--take-over", "--dry-run").replaceAll("(?s).*fingerprint (\\w+).*", "$1");
+        // A file in the place of the copies' directory.
+        put("new-" + fingerprint + "/topics", ByteBuffer.allocate(1));
+        var _ = restore(1, "topics", "--copy", "--take-over");
         store.delete(List.of(OLD.marker())).join();
         assertRefused("another cluster has taken these objects over", "--copy", "--take-over");
     }

@@ -71,7 +71,7 @@ final class Frame {
     }
 
     static ObjectStoreException corrupt(String key, String problem) {
-        return new ObjectStoreException(ObjectStoreException.Kind.CORRUPT, key + " is corrupt: " + problem);
+        return ObjectStoreException.corrupt(key, problem);
     }
 
     static int crc(ByteBuffer bytes) {

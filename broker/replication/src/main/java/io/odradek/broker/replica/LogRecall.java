@@ -189,7 +189,7 @@ final class LogRecall {
     /** An outage keeps what has been copied. */
     private void onReadFailed(ObjectStoreException failure) {
         String reason = "Failed to read offset %d: %s".formatted(copiedTo, failure.getMessage());
-        tier.onReadFailed(failure, copiedTo);
+        tier.onReadFailed(failure);
         if (++failures >= OBJECT_FAILURES_MAX && failure.isDamage()) {
             end(reason);
             return;

@@ -6,6 +6,7 @@ import io.odradek.common.objectstore.ObjectStoreException;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.RemoteLogHead;
 import io.odradek.log.partition.PartitionLog;
+import io.odradek.log.remote.RemoteKey;
 import io.odradek.log.shard.Shard;
 import java.util.List;
 import java.util.Objects;
@@ -207,9 +208,11 @@ public final class PartitionTier {
         return Objects.requireNonNull(part(RemoteLogAudit.class));
     }
 
-    /** Has a leader check the object at {@code offset}, if a read of it has failed as missing or corrupt. */
-    public void onReadFailed(ObjectStoreException cause, long offset) {
+    /** Has a leader audit the remote log, if a read has failed because an object is missing or corrupt. */
+    public void onReadFailed(ObjectStoreException cause) {
         if (cause.isDamage()) {
+            long offset =
+                    RemoteKey.parse(cause.corruptKey()).map(RemoteKey::offset).orElse(-1L);
             notifyListeners(listener -> listener.onSuspected(offset));
         }
     }

@@ -24,7 +24,11 @@ public interface TierListener {
     /** The replica was closed, or its mode became {@link TierMode#UNTIERED}. This is the last call. */
     default void onClosed() {}
 
-    /** See {@link PartitionTier#onReadFailed}. */
+    /**
+     * See {@link PartitionTier#onReadFailed}.
+     *
+     * @param offset in the object whose content is in doubt; -1 for none
+     */
     default void onSuspected(long offset) {}
 
     /** See {@link PartitionTier#onFollowerRefused}. */

@@ -125,11 +125,6 @@ public final class RemoteCleaning {
                 && merging.inSameWindow(rewrite.firstSource(), next);
     }
 
-    /** An offset in the object that the next step reads. */
-    public long position() {
-        return cursor;
-    }
-
     CleanPlan.Clean plan() {
         return plan;
     }

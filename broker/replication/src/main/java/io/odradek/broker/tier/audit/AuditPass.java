@@ -192,10 +192,6 @@ final class AuditPass {
         callback.accept(new Outcome(List.copyOf(damage), failure));
     }
 
-    boolean isEnded() {
-        return ended;
-    }
-
     void cancel() {
         ended = true;
         restart.cancel();

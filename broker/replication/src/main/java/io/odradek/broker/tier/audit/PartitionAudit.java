@@ -12,10 +12,10 @@ import io.odradek.broker.tier.upload.LeaderLogReader;
 import io.odradek.common.objectstore.ObjectStoreException;
 import io.odradek.controller.image.RemoteLogHead;
 import io.odradek.log.shard.Shard;
-import java.util.LinkedHashSet;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.NavigableSet;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -42,7 +42,7 @@ public final class PartitionAudit implements RemoteLogAudit, TierListener {
     private final DeletionGate gate;
     private final Wakeup wakeup;
     private final Wakeup refusals;
-    private final Set<AuditPass> passes = new LinkedHashSet<>(0);
+    private final Map<Object, AuditPass> passes = new LinkedHashMap<>(0);
 
     /** Offsets whose objects the next audit reads. */
     private NavigableSet<Long> suspects = new TreeSet<>();
@@ -73,10 +73,16 @@ public final class PartitionAudit implements RemoteLogAudit, TierListener {
 
     private Shard.Timer start(Scope scope, boolean throttled, Consumer<Outcome> callback) {
         onRoleChange();
-        passes.removeIf(AuditPass::isEnded);
-        var pass = new AuditPass(reader, sweeper, context, scope, throttled, callback);
-        passes.add(pass);
-        return pass::cancel;
+        Object token = new Object();
+        var pass = new AuditPass(reader, sweeper, context, scope, throttled, outcome -> {
+            passes.remove(token);
+            callback.accept(outcome);
+        });
+        passes.put(token, pass);
+        return () -> {
+            passes.remove(token);
+            pass.cancel();
+        };
     }
 
     @Override
@@ -109,7 +115,7 @@ public final class PartitionAudit implements RemoteLogAudit, TierListener {
     public void onSuspected(long offset) {
         if (tier.replica().isLeader()) {
             if (suspects.size() < SUSPECTS_MAX) {
-                suspects.add(Math.max(offset, tier.logStartOffset()));
+                suspects.add(offset);
             }
             wakeup.within(backoffNanos());
         }
@@ -165,7 +171,8 @@ public final class PartitionAudit implements RemoteLogAudit, TierListener {
 
     @Override
     public void onClosed() {
-        passes.forEach(AuditPass::cancel);
+        passes.values().forEach(AuditPass::cancel);
+        passes.clear();
         gate.reset();
         wakeup.cancel();
         refusals.cancel();

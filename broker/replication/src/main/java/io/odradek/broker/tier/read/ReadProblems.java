@@ -27,7 +27,7 @@ final class ReadProblems {
             case UNAVAILABLE, MISCONFIGURED -> Kind.READ_FAILED;
         };
         failedOffsets.put(kind, offset);
-        tier.onReadFailed(failure, offset);
+        tier.onReadFailed(failure);
         tier.report(kind, String.valueOf(failure.getMessage()));
         tier.services().counters().add(tier.topic(), Counter.FETCH_ERRORS, 1);
     }

@@ -49,9 +49,6 @@ final class RemoteLogCleaner implements RemoteCleaner, TierListener {
     private @Nullable Idle idle;
     private @Nullable Hold hold;
 
-    /** Where the latest step of a compaction reads. */
-    private long position;
-
     /** @param onChange has the broker's cleaner call {@link #evaluate} again */
     RemoteLogCleaner(PartitionTier tier, RewriteBackoff backoff, Runnable onChange) {
         this.tier = tier;
@@ -149,7 +146,7 @@ final class RemoteLogCleaner implements RemoteCleaner, TierListener {
 
     private void onFailure(ObjectStoreException cause) {
         backoff.failed(cause);
-        tier.onReadFailed(cause, position);
+
         tier.report(TieringProblem.Kind.COMPACTION_FAILED, String.valueOf(cause.getMessage()));
     }
 
@@ -242,7 +239,7 @@ final class RemoteLogCleaner implements RemoteCleaner, TierListener {
         }
 
         private void advance(RemoteCleaning cleaning) {
-            position = cleaning.position();
+
             steps.read(cleaning::next, step -> {
                 Runnable next = step.last()
                         ? () -> complete(cleaning)

@@ -34,6 +34,7 @@ final class RewriteBackoff {
     }
 
     void failed(ObjectStoreException cause) {
+        tier.onReadFailed(cause);
         BrokerTierSettings settings = tier.services().settings();
         long now = tier.loop().nanoTime();
         long nanos = TimeUnit.MILLISECONDS.toNanos(Math.min(settings.retryBackoffMaxMs(), 3_600_000));

@@ -235,7 +235,7 @@ public final class RemoteSweeper implements TierListener {
             case Sweep.Failed(ObjectStoreException cause) -> {
                 tier.report(TieringProblem.Kind.DELETE_FAILED, StoreCalls.describe(cause));
                 retryNanos = tier.loop().nanoTime() + context.onFailure(tier.topic(), ++failures);
-                tier.onReadFailed(cause, 0);
+                tier.onReadFailed(cause);
                 if (cause.isDamage()) {
                     dropTarget(); // A later manifest may not need the damaged page.
                 }

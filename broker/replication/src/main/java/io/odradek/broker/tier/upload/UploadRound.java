@@ -211,7 +211,7 @@ final class UploadRound implements ManifestJob {
 
     private void fail(ManifestJobRun run, ObjectStoreException cause) {
         failure = Objects.requireNonNullElse(failure, cause);
-        tier.onReadFailed(cause, run.head().endOffset() - 1);
+        tier.onReadFailed(cause);
         end(run, false);
     }
 
