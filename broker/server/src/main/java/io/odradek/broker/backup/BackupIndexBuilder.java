@@ -36,7 +36,7 @@ final class BackupIndexBuilder {
         this.random = random;
     }
 
-    BackupIndex build(BackupDraft draft, BackupAttempt attempt, List<Long> held) {
+    BackupIndex build(BackupDraft draft, BackupAttempt attempt, List<Long> held, long intervalMs) {
         ClusterImage image = draft.image();
         String root = BucketLayout.of(image).root();
         BackupIndex.Builder index = BackupIndex.newBuilder()
@@ -44,6 +44,7 @@ final class BackupIndexBuilder {
                 .setId(attempt.getId())
                 .setMetadataOffset(attempt.getCutOffset())
                 .setTimeMs(attempt.getCutMs())
+                .setIntervalMs(intervalMs)
                 .addAllBrokers(new TreeSet<>(image.brokers().keySet()))
                 .addAllPartitions(draft.partitions())
                 .addAllParts(draft.parts())

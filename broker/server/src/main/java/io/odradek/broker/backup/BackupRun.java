@@ -226,9 +226,11 @@ final class BackupRun {
         BackupAttempt cut = attempt;
         var key = new BackupKey(
                 current.directory(), cut.getId(), current.isComplete() ? BackupKey.COMPLETE : BackupKey.PARTIAL);
+        long intervalMs = services.settings().backupIntervalMs();
         then(StoreRetries.run(services, () -> new BackupRotation(services, key).plan()), plan -> {
             CompletableFuture<Void> stored = CompletableFuture.supplyAsync(
-                            () -> BackupFormat.encode(indexes.build(current, cut, plan.held())), services.io())
+                            () -> BackupFormat.encode(indexes.build(current, cut, plan.held(), intervalMs)),
+                            services.io())
                     .thenCompose(bytes ->
                             StoreRetries.run(services, () -> services.store().put(key.toString(), List.of(bytes))));
             then(stored.thenApply(_ -> key), _ -> onPublished(current, key, plan));

@@ -88,7 +88,7 @@ record BackupCatalog(ObjectStore store) {
     }
 
     /** A cluster id may contain hyphens, unlike the store id after it, so "prod" must not select "prod-eu". */
-    private static boolean isOfCluster(String root, String clusterId) {
+    static boolean isOfCluster(String root, String clusterId) {
         return root.substring(0, root.lastIndexOf('-') + 1).equals(directoryPrefix(clusterId));
     }
 
@@ -108,6 +108,20 @@ record BackupCatalog(ObjectStore store) {
             throw corrupt(key.toString(), "it is a backup of " + name(index.getRoot()) + " that was moved or renamed");
         }
         return index;
+    }
+
+    /** The cluster's newest index that can be read; one with empty fields if there is none. */
+    BackupIndex newest(String root) {
+        for (BackupKey key : backups(root)) {
+            try {
+                return index(key);
+            } catch (CompletionException | ObjectStoreException e) {
+                if (!ObjectStoreException.of(e).isDamage()) {
+                    throw e;
+                }
+            }
+        }
+        return BackupIndex.getDefaultInstance();
     }
 
     /** @param losses receives the parts that are missing or corrupt */
