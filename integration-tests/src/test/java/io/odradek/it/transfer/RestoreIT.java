@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -153,6 +154,54 @@ final class RestoreIT {
                     () -> files("restored-once").isEmpty());
             assertEquals(inherited, files(source.clusterId()));
         }
+    }
+
+    @Test
+    void aMajorityServesAndALateNodeJoinsAfterTheOldBackupsAreDeleted() throws Exception {
+        try (ProcessCluster cluster =
+                ProcessCluster.start(spec("restore-late", 3).with(ClusterSpec.Quorum.INITIAL))) {
+            cluster.createTopic(INPUT.topic(), 1, 3, TIERED);
+            DrillClients.write(cluster, INPUT.topic(), "before");
+            awaitBackup(cluster.clusterId(), () -> {});
+            cluster.killAll();
+            cluster.nodes().forEach(ProcessCluster::wipe);
+
+            takeOver(cluster, "-c", config(cluster, 1), "-c", config(cluster, 2));
+            cluster.node(1).start();
+            cluster.node(2).start();
+            cluster.awaitInSync(INPUT.topic(), 2, Duration.ofSeconds(40));
+            DrillClients.write(cluster, INPUT.topic(), "after");
+            Await.until(
+                    "the old backups are deleted",
+                    TIMEOUT,
+                    () -> backups(cluster.clusterId()).isEmpty());
+
+            takeOver(cluster, "-c", config(cluster, 3), "--join");
+            cluster.node(3).start();
+            cluster.awaitInSync(INPUT.topic(), 3, TIMEOUT);
+            // The quorum and the ISR now depend on the late node.
+            cluster.node(1).kill();
+            cluster.awaitInSync(INPUT.topic(), 2, TIMEOUT);
+            DrillClients.write(cluster, INPUT.topic(), "joined");
+            assertEquals(List.of("before", "after", "joined"), DrillClients.values(cluster, INPUT.topic()));
+        }
+    }
+
+    private static String config(ProcessCluster cluster, int node) {
+        return cluster.node(node).config().file().toString();
+    }
+
+    private static void takeOver(ProcessCluster cluster, String... more) {
+        String voters = cluster.nodes().stream()
+                .map(node -> node.id() + "@" + node.config().site().host() + ":"
+                        + node.config().controllerPort())
+                .collect(Collectors.joining(","));
+        Stream<String> common =
+                Stream.of("restore", "-t", "taken", "--take-over", "--brokers=1,2,3", "--controllers=" + voters);
+        String[] arguments = Stream.concat(common, Stream.of(more)).toArray(String[]::new);
+        Command.script(cluster.distribution(), "kafka-storage.sh", arguments)
+                .run()
+                .ok();
     }
 
     private static void createContent(ProcessCluster cluster) throws Exception {

@@ -23,6 +23,7 @@ import io.odradek.log.batch.BatchBuilder;
 import io.odradek.log.dir.RecoveryFiles;
 import io.odradek.log.io.Disk;
 import io.odradek.log.io.NioDisk;
+import io.odradek.log.partition.CleanShutdownMarker;
 import io.odradek.log.partition.EpochStart;
 import io.odradek.log.remote.DirectSource;
 import io.odradek.log.remote.KeyAllocator;
@@ -52,6 +53,7 @@ import io.odradek.wire.control.metadata.MetadataBatch;
 import io.odradek.wire.control.metadata.MetadataRecord;
 import io.odradek.wire.control.metadata.PartitionRecord;
 import io.odradek.wire.control.metadata.Uuid;
+import io.odradek.wire.offline.RecoveryGeneration;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -416,6 +418,10 @@ final class RestoreTest {
         put(BackupKey.part(BucketLayout.of(image(5)).backups(), 1, 5).toString(), ByteBuffer.allocate(1));
         var _ = restore(List.of(6), 1, "add --join", brokers, controllers);
         assertFalse(Files.exists(root.resolve("6a/meta.properties")));
+        TransferSteps.delete(root.resolve("5b"));
+        Files.move(root.resolve("5a"), root.resolve("lost"));
+        var _ = restore(List.of(5), 1, "Node 5 has already run", brokers, controllers, "--join");
+        Files.move(root.resolve("lost"), root.resolve("5a"));
         String reordered = "--controllers=6@localhost:2,5@localhost:1";
         var _ = restore(List.of(6), 0, "Node 6 is restored", brokers, reordered, "--join");
         assertEquals(image(5), image(6));
@@ -467,5 +473,33 @@ final class RestoreTest {
         Files.delete(root.resolve("6b/t-0"));
         configure("remote.log.storage.url=" + root.resolve("typo"));
         assertRefused("typo");
+    }
+
+    @Test
+    void aLateNodeJoinsEmptyOnceTheOldBackupsAreDeleted() throws IOException {
+        String[] join = {"--brokers=5,6", "--take-over", "--join"};
+        var _ = restore(List.of(5), 0, "Node 5 is restored", join);
+        var _ = restore(List.of(6), 0, "Node 6 is restored", join);
+        String identity = Files.readString(root.resolve("6a/meta.properties"));
+        BucketLayout running = BucketLayout.of(image(5));
+        wipe();
+        long id = RecoveryGeneration.firstOffset(1) + 7;
+        MetadataRecord acl = AccessRecords.acl(TOPIC, new AccessImage.Acl(2, "t", 3, "User:anna", "*", 3, 3));
+        put(
+                new BackupKey(running.backups(), id, BackupKey.COMPLETE).toString(),
+                BackupFormat.encode(
+                        index(id, 2).setRoot(running.root()).addRecords(acl).build()));
+        store.delete(List.of(new BackupKey(OLD.backups(), 10, BackupKey.COMPLETE).toString()))
+                .join();
+
+        var _ = restore(List.of(6), 1, "has no authorizer.class.name", join);
+        configure("authorizer.class.name=x");
+        assertRefused("at least one node must have kept its disks", join);
+        var _ = restore(List.of(6), 0, "Node 6 is ready to join", join);
+        var _ = restore(List.of(6), 0, "Node 6 is ready to join", join);
+        assertEquals(identity, Files.readString(root.resolve("6a/meta.properties")));
+        // Without the restored offsets and schemas, it must not pass for an eligible leader.
+        assertFalse(CleanShutdownMarker.take(DISK, root.resolve("6a")));
+        assertTrue(Files.exists(root.resolve("bucket").resolve(running.marker())));
     }
 }

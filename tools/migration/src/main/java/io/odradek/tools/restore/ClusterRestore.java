@@ -69,13 +69,22 @@ public final class ClusterRestore implements AutoCloseable {
         for (NodeRestore node : local) {
             node.requireEmptyOrOf(options.clusterId());
         }
+        Optional<LateJoin> late = LateJoin.find(catalog, options);
+        if (late.isPresent()) {
+            join(late.get(), cluster, local, options);
+        } else {
+            restore(cluster, local, options);
+        }
+    }
+
+    private void restore(TargetCluster cluster, List<NodeRestore> local, RestoreOptions options) throws IOException {
         List<String> notes = new ArrayList<>();
         VerifiedBackup backup = choose(local, options, notes);
         requireAuthorizer(backup.index(), options);
         List<MetadataRecord> secrets =
                 options.withoutSecrets() ? List.of() : backup.secrets(first.get("remote.log.backup.secret"));
         var plan = new RestorePlan(backup, cluster, options, SourceHandover.purged(catalog, backup, options));
-        checkBucket(plan, !unfilled(local, plan).isEmpty());
+        checkBucket(plan, unfilled(local, plan.identity()));
         var groups = new RestoredGroups(plan);
         new RestoreReport(out, plan, groups, !secrets.isEmpty()).print(notes, Instant.now());
         out.flush();
@@ -85,7 +94,7 @@ public final class ClusterRestore implements AutoCloseable {
         }
         try (DirectoryLocks locks = new DirectoryLocks()) {
             lock(local, locks);
-            fill(unfilled(local, plan), plan, groups, secrets);
+            fill(unfilled(local, plan.identity()), plan, groups, secrets);
             if (options.takeOver()) {
                 takeOver(plan);
             }
@@ -99,6 +108,39 @@ public final class ClusterRestore implements AutoCloseable {
                         ? "Start the nodes, in any order."
                         : "Restore the other nodes with the same options and --backup %d, and then start all, in any order."
                                 .formatted(backup.index().getId()));
+    }
+
+    /** The directories stay blank, so the controller does not take the node's replicas for complete ones. */
+    private void join(LateJoin late, TargetCluster cluster, List<NodeRestore> local, RestoreOptions options)
+            throws IOException {
+        RestoredIdentity identity = late.identity();
+        String name = BackupCatalog.name(identity.root());
+        if (nodes.stream().map(TargetNode::id).toList().containsAll(cluster.brokers())) {
+            throw new CommandException(
+                    "The backup from which %s was restored is deleted, so for --join at least one node must have kept its disks: pass only the late nodes' --config, with --brokers. To restore that cluster's own backup, omit --join."
+                            .formatted(name));
+        }
+        requireAuthorizer(late.backup(), options);
+        requireLate(unfilled(local, identity), identity);
+        out.printf(
+                "The backup from which %s was restored is deleted. A late node starts empty, and copies the metadata and its replicas from the running nodes.%n",
+                name);
+        if (options.dryRun()) {
+            out.println("This was a dry run: nothing was changed.");
+            return;
+        }
+        try (DirectoryLocks locks = new DirectoryLocks()) {
+            lock(local, locks);
+            for (NodeRestore node : unfilled(local, identity)) {
+                node.begin("");
+                node.writeVoters(identity.voters(cluster));
+                node.format(identity);
+            }
+            for (NodeRestore node : local) {
+                node.finish();
+                out.printf("Node %d is ready to join: start it.%n", node.node().id());
+            }
+        }
     }
 
     private void requireOneStore() {
@@ -147,10 +189,10 @@ public final class ClusterRestore implements AutoCloseable {
         return VerifiedBackup.choose(catalog, backups, wanted, options.allowPartial(), options.copy(), notes);
     }
 
-    private static List<NodeRestore> unfilled(List<NodeRestore> local, RestorePlan plan) throws IOException {
+    private static List<NodeRestore> unfilled(List<NodeRestore> local, RestoredIdentity cluster) throws IOException {
         List<NodeRestore> unfilled = new ArrayList<>();
         for (NodeRestore node : local) {
-            if (!node.isFilled(plan)) {
+            if (!node.isFilled(cluster)) {
                 unfilled.add(node);
             }
         }
@@ -158,14 +200,31 @@ public final class ClusterRestore implements AutoCloseable {
     }
 
     /** Two clusters must never delete in one directory, nor one in a directory that another has not given up. */
-    private void checkBucket(RestorePlan plan, boolean hasWork) {
+    private void checkBucket(RestorePlan plan, List<NodeRestore> unfilled) {
         RestoreOptions options = plan.options();
-        if (hasWork && !options.join() && hasRun(plan)) {
+        if (!unfilled.isEmpty() && !options.join() && hasRun(plan)) {
             throw new CommandException(
                     "A cluster that was restored with these options has already run, and owns %s. For another cluster, pass a new --cluster-id; for a late node of that one, add --join."
                             .formatted(plan.root()));
         }
+        requireLate(unfilled, plan.identity());
         requireSourceNotTaken(plan);
+    }
+
+    /** A node that has run would return with its old directory ids, but without what it has acknowledged. */
+    private void requireLate(List<NodeRestore> unfilled, RestoredIdentity cluster) {
+        for (NodeRestore node : unfilled) {
+            int id = node.node().id();
+            if (catalog.hasKey(
+                    cluster.root() + "backups/",
+                    key -> BackupKey.parse(key)
+                            .filter(part -> part.equals(BackupKey.part(part.directory(), part.id(), id)))
+                            .isPresent())) {
+                throw new CommandException(
+                        "Node %d has already run in %s, so it cannot join again. If only its disks are lost, format them: see 'Replace a disk' in docs/operations.md."
+                                .formatted(id, BackupCatalog.name(cluster.root())));
+            }
+        }
     }
 
     /** The new cluster's marker shows that it has taken the source over, so it is written only just before that. */
@@ -228,7 +287,7 @@ public final class ClusterRestore implements AutoCloseable {
                 index.getId(),
                 index.getDefectsCount() == 0 ? BackupKey.COMPLETE : BackupKey.PARTIAL);
         for (NodeRestore node : unfilled) {
-            node.begin(key);
+            node.begin(key.toString());
         }
         if (!controllers.isEmpty()) {
             OfflineQuorum quorum = load(OfflineQuorum.class);
@@ -241,7 +300,7 @@ public final class ClusterRestore implements AutoCloseable {
         }
         for (NodeRestore node : unfilled) {
             node.writeLocalLogs(plan, groups);
-            node.format(plan);
+            node.format(plan.identity());
         }
     }
 

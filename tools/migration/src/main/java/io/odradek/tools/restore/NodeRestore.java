@@ -9,6 +9,7 @@ import io.odradek.log.io.DirectoryLock;
 import io.odradek.log.io.Disk;
 import io.odradek.log.io.WholeFile;
 import io.odradek.log.partition.AppendOutcome;
+import io.odradek.log.partition.CleanShutdownMarker;
 import io.odradek.log.partition.LogConfig;
 import io.odradek.log.partition.OpenInfo;
 import io.odradek.log.partition.PartitionLog;
@@ -74,11 +75,11 @@ record NodeRestore(Disk disk, TargetNode node) {
         }
     }
 
-    /** Whether an earlier run of this plan has filled all directories. Fails if they hold anything else. */
-    boolean isFilled(RestorePlan plan) throws IOException {
+    /** Whether an earlier run for this cluster has filled all directories. Fails if they hold anything else. */
+    boolean isFilled(RestoredIdentity cluster) throws IOException {
         boolean filled = true;
         for (Path directory : directories()) {
-            filled &= meta(directory).equals(Optional.of(expectedMeta(plan, directory)));
+            filled &= meta(directory).equals(Optional.of(cluster.meta(node, directory)));
         }
         for (Path directory : directories()) {
             if (!filled && isOccupied(directory)) {
@@ -101,10 +102,6 @@ record NodeRestore(Disk disk, TargetNode node) {
         }
     }
 
-    private MetaProperties expectedMeta(RestorePlan plan, Path directory) {
-        return new MetaProperties(plan.options().clusterId(), node.id(), plan.directoryId(node, directory));
-    }
-
     private CommandException notEmpty(Path directory) {
         return new CommandException(
                 "%s is not empty, so nothing was changed: empty it, or set a new directory in %s. Do not format it."
@@ -117,8 +114,12 @@ record NodeRestore(Disk disk, TargetNode node) {
                 .toList();
     }
 
-    /** Marks the directories, which must be locked, and discards what an interrupted run has left. */
-    void begin(BackupKey backup) throws IOException {
+    /**
+     * Marks the directories, which must be locked, and discards what an interrupted run has left.
+     *
+     * @param backup its key; empty if none is used
+     */
+    void begin(String backup) throws IOException {
         for (Path directory : directories()) {
             WholeFile.replace(disk, marker(directory), StandardCharsets.UTF_8.encode(backup + "\n"));
             disk.delete(MetaProperties.fileIn(directory));
@@ -132,18 +133,25 @@ record NodeRestore(Disk disk, TargetNode node) {
     }
 
     void writeMetadataLog(OfflineQuorum quorum, OfflineQuorum.Snapshot snapshot) throws IOException {
-        Path directory = node.storage().metadataDirectory();
-        quorum.create(directory.resolve(NodeFiles.METADATA_LOG), snapshot);
-        if (!snapshot.voters().isEmpty()) {
-            new InitialVoters(snapshot.voters().stream()
+        quorum.create(node.storage().metadataDirectory().resolve(NodeFiles.METADATA_LOG), snapshot);
+        writeVoters(snapshot.voters());
+    }
+
+    void writeVoters(List<OfflineQuorum.Voter> voters) throws IOException {
+        if (!voters.isEmpty() && node.storage().isController()) {
+            new InitialVoters(voters.stream()
                             .map(voter -> new InitialVoters.Voter(
                                     voter.id(), voter.host(), voter.port(), voter.directoryId()))
                             .toList())
-                    .write(disk, directory);
+                    .write(disk, node.storage().metadataDirectory());
         }
     }
 
-    /** Writes this node's replicas of the coordinators' topics and of {@code _schemas}. */
+    /**
+     * Writes this node's replicas of the coordinators' topics and of {@code _schemas}, and marks the directories as shut
+     * down cleanly. Otherwise the broker would report an empty one as a replaced disk, its replicas would stop being
+     * eligible, and every partition would wait for the last node to start.
+     */
     void writeLocalLogs(RestorePlan plan, RestoredGroups groups) throws IOException {
         List<Path> logDirs = node.storage().dataDirectories();
         int written = 0;
@@ -155,6 +163,9 @@ record NodeRestore(Disk disk, TargetNode node) {
                     writeLog(directory, topic.id(), records, plan);
                 }
             }
+        }
+        for (Path directory : node.storage().isBroker() ? logDirs : List.<Path>of()) {
+            CleanShutdownMarker.leave(disk, directory, 0);
         }
     }
 
@@ -197,12 +208,12 @@ record NodeRestore(Disk disk, TargetNode node) {
     }
 
     /** Comes after all content. */
-    void format(RestorePlan plan) throws IOException {
+    void format(RestoredIdentity cluster) throws IOException {
         for (Path directory : directories()) {
             disk.syncDirectory(directory);
         }
         for (Path directory : directories()) {
-            expectedMeta(plan, directory).write(disk, directory);
+            cluster.meta(node, directory).write(disk, directory);
         }
     }
 

@@ -2,12 +2,10 @@ package io.odradek.tools.restore;
 
 import io.odradek.common.id.KafkaUuid;
 import io.odradek.tools.cli.CommandException;
-import io.odradek.tools.cli.StorageSettings;
 import io.odradek.tools.transfer.plan.MetadataRecordFactory;
 import io.odradek.wire.control.metadata.MetadataRecord;
 import io.odradek.wire.control.metadata.PartitionRecord;
 import io.odradek.wire.offline.RecoveryGeneration;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
@@ -48,7 +46,7 @@ final class RestorePlan {
     private final TargetCluster cluster;
     private final RestoreOptions options;
     private final Set<String> purged;
-    private final String fingerprint;
+    private final RestoredIdentity identity;
     private final int leaderEpoch;
     private final Map<UUID, Topic> topics = new LinkedHashMap<>();
 
@@ -70,8 +68,8 @@ final class RestorePlan {
                         .toList(),
                 List.of(options.withoutSecrets(), options.copy(), options.takeOver()),
                 purged);
-        this.fingerprint = HexFormat.of()
-                .toHexDigits(MetadataRecordFactory.derived(inputs.toString()).getLeastSignificantBits());
+        long hash = MetadataRecordFactory.derived(inputs.toString()).getLeastSignificantBits();
+        this.identity = new RestoredIdentity(options.clusterId(), HexFormat.of().toHexDigits(hash));
         long epoch = EPOCH_MARGIN
                 + backup.index().getRecordsList().stream()
                         .mapToLong(record -> record.getPartition().getLeaderEpoch())
@@ -156,9 +154,12 @@ final class RestorePlan {
         return topics;
     }
 
-    /** A hash of all inputs, which is also the new store id. */
+    RestoredIdentity identity() {
+        return identity;
+    }
+
     String fingerprint() {
-        return fingerprint;
+        return identity.fingerprint();
     }
 
     /** Above all epochs of the source. */
@@ -171,27 +172,12 @@ final class RestorePlan {
         return RecoveryGeneration.ofOffset(backup.index().getMetadataOffset()) + 1;
     }
 
-    /** The new cluster's directory in the bucket, as its brokers derive it. */
     String root() {
-        return BackupCatalog.directoryPrefix(options.clusterId()) + fingerprint + "/";
+        return identity.root();
     }
 
     String directory(VerifiedBackup.Log log) {
         return root() + "topics/" + KafkaUuid.print(log.topicId()) + "/"
                 + log.partition().getPartition() + "-" + leaderEpoch + "/";
-    }
-
-    /** The one directory id of a node that all others can derive. The metadata names no other. */
-    UUID anchorId(int node) {
-        return MetadataRecordFactory.derived(fingerprint + "/" + node);
-    }
-
-    /** The anchor is the metadata directory and, unless that is a log directory, also the first log directory. */
-    UUID directoryId(TargetNode node, Path directory) {
-        StorageSettings storage = node.storage();
-        int index = storage.dataDirectories().indexOf(directory);
-        return index < 0 || index == Math.max(0, storage.dataDirectories().indexOf(storage.metadataDirectory()))
-                ? anchorId(node.id())
-                : MetadataRecordFactory.derived(fingerprint + "/" + node.id() + "/" + index);
     }
 }

@@ -59,10 +59,7 @@ final class RestoredMetadata {
                 RecoveryGeneration.historyId(plan.generation(), plan.fingerprint()),
                 offset(),
                 FIRST_TERM,
-                plan.cluster().voters().stream()
-                        .map(voter -> new OfflineQuorum.Voter(
-                                voter.id(), plan.anchorId(voter.id()), voter.host(), voter.port()))
-                        .toList(),
+                plan.identity().voters(plan.cluster()),
                 metadata.snapshot());
     }
 
@@ -95,7 +92,7 @@ final class RestoredMetadata {
                 .setBrokerRegistration(BrokerRegistrationRecord.newBuilder()
                         .setBrokerId(id)
                         .setFenced(true)
-                        .addLogDirs(MetadataRecordFactory.id(plan.anchorId(id))))
+                        .addLogDirs(MetadataRecordFactory.id(plan.identity().anchorId(id))))
                 .build());
     }
 
