@@ -70,6 +70,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.UUID;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -501,5 +504,32 @@ final class RestoreTest {
         // Without the restored offsets and schemas, it must not pass for an eligible leader.
         assertFalse(CleanShutdownMarker.take(DISK, root.resolve("6a")));
         assertTrue(Files.exists(root.resolve("bucket").resolve(running.marker())));
+    }
+
+    @Test
+    void aSourceThatStillWritesIsTakenOverOnlyByForce() throws IOException {
+        publish(index(20, 2).setTimeMs(System.currentTimeMillis()), BackupKey.COMPLETE);
+        var _ = restore(0, "may still run", "--take-over", "--dry-run");
+        var uploads = new AtomicInteger();
+        try (var source = Executors.newSingleThreadScheduledExecutor()) {
+            var _ = source.scheduleWithFixedDelay(
+                    () -> put(DIRECTORY + uploads.incrementAndGet(), ByteBuffer.allocate(1)),
+                    0,
+                    100,
+                    TimeUnit.MILLISECONDS);
+            var _ = restore(1, "is still running", "--take-over");
+            assertTrue(Files.exists(root.resolve("bucket").resolve(OLD.marker())));
+            assertFalse(Files.exists(root.resolve("5a")));
+            var _ = restore(0, "Node 6 is restored", "--take-over", "--force");
+        }
+    }
+
+    @Test
+    void aSourceThatHasJustDiedIsTakenOverOnceItsNextBackupIsOverdue() throws IOException {
+        configure("remote.log.backup.interval.ms=1000");
+        long backupMs = System.currentTimeMillis() - 4_000;
+        publish(index(20, 2).setTimeMs(backupMs), BackupKey.COMPLETE);
+        var _ = restore(0, "Node 6 is restored", "--take-over");
+        assertTrue(System.currentTimeMillis() - backupMs > 6_900);
     }
 }

@@ -19,6 +19,7 @@ import java.io.PrintWriter;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -85,6 +86,14 @@ public final class ClusterRestore implements AutoCloseable {
                 options.withoutSecrets() ? List.of() : backup.secrets(first.get("remote.log.backup.secret"));
         var plan = new RestorePlan(backup, cluster, options, SourceHandover.purged(catalog, backup, options));
         checkBucket(plan, unfilled(local, plan.identity()));
+        var source = new SourceActivity(catalog, backup.index().getRoot());
+        Duration silence = options.takeOver() && !options.force()
+                ? source.silenceNeeded(first.get("remote.log.backup.interval.ms"), System.currentTimeMillis())
+                : Duration.ZERO;
+        if (silence.isPositive()) {
+            notes.add("the source may still run: it is taken over only if it writes nothing for another %d s"
+                    .formatted(silence.toSeconds() + 1));
+        }
         var groups = new RestoredGroups(plan);
         new RestoreReport(out, plan, groups, !secrets.isEmpty()).print(notes, Instant.now());
         out.flush();
@@ -92,6 +101,7 @@ public final class ClusterRestore implements AutoCloseable {
             out.println("This was a dry run: nothing was changed.");
             return;
         }
+        source.requireSilence(silence, out);
         try (DirectoryLocks locks = new DirectoryLocks()) {
             lock(local, locks);
             fill(unfilled(local, plan.identity()), plan, groups, secrets);

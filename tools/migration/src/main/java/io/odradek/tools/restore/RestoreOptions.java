@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param backup the backup's id; null for the newest
  * @param brokers all brokers of the new cluster; empty if they are all on this machine
  * @param controllers the voters of a dynamic quorum as {@code id@host:port}; empty if they are all on this machine
+ * @param force whether to take the source over without checking that it has stopped
  * @param join whether other nodes of the new cluster may already be running
  */
 public record RestoreOptions(
@@ -25,5 +26,6 @@ public record RestoreOptions(
         boolean withoutAuthorizer,
         boolean copy,
         boolean takeOver,
+        boolean force,
         boolean join,
         boolean dryRun) {}

@@ -97,6 +97,9 @@ final class RestoreCommand extends Tool {
                     "Let the new cluster delete the source's objects and backups. The source must never run again.")
     private boolean takeOver;
 
+    @Option(names = "--force", description = "With --take-over: do not check that the source has stopped.")
+    private boolean force;
+
     @Option(names = "--join", description = "Restore a late node although others of the new cluster have been started.")
     private boolean join;
 
@@ -129,6 +132,9 @@ final class RestoreCommand extends Tool {
         if (clusterId == null) {
             throw usage("Pass the new cluster's id with --cluster-id; kafka-storage.sh random-uuid generates one");
         }
+        if (force && !takeOver) {
+            throw usage("--force applies only to --take-over");
+        }
         String id = clusterId.strip();
         FormatCommand.requireUsable(id);
         return new RestoreOptions(
@@ -143,6 +149,7 @@ final class RestoreCommand extends Tool {
                 withoutAuthorizer,
                 copy,
                 takeOver,
+                force,
                 join,
                 dryRun);
     }
