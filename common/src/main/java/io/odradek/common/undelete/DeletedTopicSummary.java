@@ -10,8 +10,9 @@ import java.util.function.ToLongFunction;
  *
  * @param deletedMs epoch milliseconds, like {@code expiresMs}
  * @param bytes the size of all retained replicas, as far as brokers have reported it
- * @param lostPartitions how many partitions have no complete replica left
- * @param offlinePartitions how many have complete replicas only on brokers that are down
+ * @param lostPartitions how many partitions have neither a complete replica left, nor all their records in the bucket
+ * @param offlinePartitions how many would have no leader until a broker that is down returns
+ * @param remoteBytes what the bucket has of the partitions without a complete replica
  */
 public record DeletedTopicSummary(
         String name,
@@ -21,19 +22,30 @@ public record DeletedTopicSummary(
         long expiresMs,
         long bytes,
         int lostPartitions,
-        int offlinePartitions) {
+        int offlinePartitions,
+        long remoteBytes) {
 
     public DeletedTopicAddress address() {
         return new DeletedTopicAddress(name, id);
     }
 
+    public boolean hasData() {
+        return lostPartitions < partitions || remoteBytes > 0;
+    }
+
     /** Whether and how completely it can be restored, in a few words. */
     public String status() {
-        if (lostPartitions == partitions) {
+        if (!hasData()) {
             return "no data left";
         }
         if (lostPartitions > 0) {
-            return "%d of %d partitions lost".formatted(lostPartitions, partitions);
+            return remoteBytes == 0
+                    ? "%d of %d partitions lost".formatted(lostPartitions, partitions)
+                    : "%d of %d partitions incomplete; the bucket has %d bytes"
+                            .formatted(lostPartitions, partitions, remoteBytes);
+        }
+        if (remoteBytes > 0) {
+            return "restorable; %d bytes only in the bucket".formatted(remoteBytes);
         }
         return offlinePartitions == 0
                 ? "restorable"
@@ -43,7 +55,8 @@ public record DeletedTopicSummary(
     /** The value of its config in the listing. */
     public String encode() {
         return "partitions=" + partitions + ",deleted.ms=" + deletedMs + ",expires.ms=" + expiresMs + ",bytes=" + bytes
-                + ",lost.partitions=" + lostPartitions + ",offline.partitions=" + offlinePartitions;
+                + ",lost.partitions=" + lostPartitions + ",offline.partitions=" + offlinePartitions + ",remote.bytes="
+                + remoteBytes;
     }
 
     /** Reads what {@link #encode} wrote. Fields that a later release adds are skipped. */
@@ -62,6 +75,7 @@ public record DeletedTopicSummary(
                 number.applyAsLong("expires.ms"),
                 number.applyAsLong("bytes"),
                 (int) number.applyAsLong("lost.partitions"),
-                (int) number.applyAsLong("offline.partitions"));
+                (int) number.applyAsLong("offline.partitions"),
+                number.applyAsLong("remote.bytes"));
     }
 }

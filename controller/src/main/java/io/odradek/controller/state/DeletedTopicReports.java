@@ -11,6 +11,7 @@ import io.odradek.wire.control.metadata.DeletedTopicReport;
 import io.odradek.wire.control.metadata.MetadataRecord;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -46,7 +47,8 @@ public final class DeletedTopicReports {
         var after = new DeletedTopic.RetainedReplicas(
                 report.getReplicas().getBytes(),
                 Set.copyOf(report.getReplicas().getMissingPartitionsList()),
-                before.stale());
+                before.stale(),
+                Map.copyOf(report.getReplicas().getPurgedEndOffsetsMap()));
         if (error.code() != ErrorCode.NONE || after.equals(topic.replicas().get(broker))) {
             return Decision.reply(error);
         }
@@ -108,7 +110,9 @@ public final class DeletedTopicReports {
                             .anyMatch(partition ->
                                     partition.isReplica(brokerId) && isStale(partition, brokerId, returned))) {
                 records.add(DeletedTopicRecords.replicas(
-                        topic.id(), brokerId, new DeletedTopic.RetainedReplicas(known.bytes(), known.missing(), true)));
+                        topic.id(),
+                        brokerId,
+                        new DeletedTopic.RetainedReplicas(known.bytes(), known.missing(), true, known.purgedEnds())));
             }
         }
         return records;

@@ -10,6 +10,7 @@ import io.odradek.controller.image.DeletedTopicRecords;
 import io.odradek.controller.image.DeletedTopics;
 import io.odradek.controller.image.ImageRecords;
 import io.odradek.controller.image.PartitionImage;
+import io.odradek.controller.image.RemoteLogHead;
 import io.odradek.controller.record.MetadataRecords;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.control.metadata.MetadataRecord;
@@ -136,7 +137,7 @@ final class RestoreTopic {
 
     private void validateData() throws ItemRejectedException {
         List<Integer> lost = deleted.partitions().stream()
-                .filter(partition -> deleted.completeReplicas(partition).isEmpty())
+                .filter(partition -> deleted.mayHaveLostRecords(partition, image.tiering()))
                 .map(PartitionImage::partition)
                 .toList();
         if (lost.isEmpty() || Boolean.parseBoolean(request.configs().get(UndeleteProtocol.ACCEPT_DATA_LOSS))) {
@@ -149,11 +150,25 @@ final class RestoreTopic {
         throw new ItemRejectedException(
                 ErrorCode.ELIGIBLE_LEADERS_NOT_AVAILABLE,
                 ("No complete replica is left of %s of deleted topic '%s': they were purged for disk space, or their"
-                                + " disks are offline or were replaced. --accept-data-loss restores what is left.")
-                        .formatted(which, deleted.name()));
+                                + " disks are offline or were replaced.%s --accept-data-loss restores what is left.")
+                        .formatted(which, deleted.name(), describeRemoteLogs(lost)));
     }
 
-    private static String abbreviate(List<Integer> partitions) {
+    /** A sentence with a leading space; empty if the bucket has nothing of these partitions. */
+    private String describeRemoteLogs(List<Integer> partitions) {
+        List<String> ranges = new ArrayList<>();
+        for (int partition : partitions) {
+            @Nullable RemoteLogHead head = image.tiering().head(deleted.id(), partition);
+            if (head != null && head.hasRecords()) {
+                ranges.add("%d to %d of partition %d".formatted(head.startOffset(), head.endOffset() - 1, partition));
+            }
+        }
+        return ranges.isEmpty()
+                ? ""
+                : " The bucket has offsets %s; later records may not have been uploaded.".formatted(abbreviate(ranges));
+    }
+
+    private static String abbreviate(List<?> partitions) {
         String shown =
                 partitions.stream().limit(PARTITIONS_SHOWN).map(String::valueOf).collect(Collectors.joining(", "));
         return partitions.size() > PARTITIONS_SHOWN ? shown + ", ..." : shown;

@@ -1,14 +1,24 @@
 package io.odradek.sim;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.common.undelete.DeletedTopicAddress;
+import io.odradek.common.undelete.DeletedTopicSummary;
+import io.odradek.common.undelete.UndeleteProtocol;
 import io.odradek.testing.VirtualTime;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.message.AddPartitionsToTxnRequest;
 import io.odradek.wire.message.AddPartitionsToTxnRequest.AddPartitionsToTxnTopic;
 import io.odradek.wire.message.AddPartitionsToTxnRequest.AddPartitionsToTxnTransaction;
 import io.odradek.wire.message.AddPartitionsToTxnResponse;
+import io.odradek.wire.message.CreateTopicsRequest;
+import io.odradek.wire.message.CreateTopicsRequest.CreatableTopic;
+import io.odradek.wire.message.CreateTopicsRequest.CreatableTopicConfig;
+import io.odradek.wire.message.CreateTopicsResponse;
+import io.odradek.wire.message.CreateTopicsResponse.CreatableTopicResult;
+import io.odradek.wire.message.DescribeConfigsRequest;
+import io.odradek.wire.message.DescribeConfigsResponse;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -69,5 +79,69 @@ final class TieredUndeleteTest {
         script.await(
                 "the objects are purged", () -> script.bucket.keys(directory).isEmpty());
         assertEquals(ScriptedPartition.valuesAt(0, 3), events.values(true));
+    }
+
+    @Test
+    void aTopicWhoseReplicasWerePurgedIsRestoredFromTheBucket() {
+        ScriptedPartition events = script.createTopic("events", Map.of());
+        events.fill(60);
+        events.awaitUploaded();
+        long bytes = events.head().manifest().bytes();
+        DeletedTopicAddress address = deleteAndPurgeReplicas(events);
+
+        assertEquals("restorable; " + bytes + " bytes only in the bucket", status(address));
+        ScriptedPartition restored = script.undelete(address, "events");
+        restored.fill(5);
+        assertEquals(ScriptedPartition.valuesAt(0, 65), restored.values(true));
+    }
+
+    @Test
+    void recordsThatWereNotUploadedAreGivenUpOnlyIfTheLossIsAccepted() {
+        ScriptedPartition events = script.createTopic("events", Map.of());
+        events.fill(60);
+        events.awaitUploaded();
+        long bytes = events.head().manifest().bytes();
+        // Uploads stop at an open transaction.
+        script.producer("writer").send(events, "open");
+        events.fill(3);
+        DeletedTopicAddress address = deleteAndPurgeReplicas(events);
+
+        assertEquals("1 of 1 partitions incomplete; the bucket has " + bytes + " bytes", status(address));
+        String refusal = String.valueOf(restore(address, false).errorMessage());
+        assertTrue(refusal.contains("The bucket has offsets 0 to 59 of partition 0"), refusal);
+        assertEquals(0, restore(address, true).errorCode());
+        assertEquals(ScriptedPartition.valuesAt(0, 60), events.values(true));
+    }
+
+    private DeletedTopicAddress deleteAndPurgeReplicas(ScriptedPartition events) {
+        var address = new DeletedTopicAddress("events", events.topicId());
+        script.deleteTopic("events");
+        script.configureBrokers(Map.of("deleted.topic.min.free.bytes", Long.toString(Long.MAX_VALUE)));
+        script.run(5_000);
+        return address;
+    }
+
+    private String status(DeletedTopicAddress address) {
+        var listing = new DescribeConfigsRequest.DescribeConfigsResource(
+                TieredScript.TOPIC_RESOURCE, UndeleteProtocol.LISTING, null);
+        var request = new DescribeConfigsRequest(List.of(listing), false, false);
+        return script.call(1, request, 4, DescribeConfigsResponse.class).results().getFirst().configs().stream()
+                .filter(config -> config.name().equals(address.toString()))
+                .map(config -> DeletedTopicSummary.decode(address, String.valueOf(config.value())))
+                .findFirst()
+                .orElseThrow()
+                .status();
+    }
+
+    private CreatableTopicResult restore(DeletedTopicAddress address, boolean acceptLoss) {
+        var topic = CreatableTopic.builder()
+                .name(address.name())
+                .numPartitions(-1)
+                .replicationFactor((short) -1)
+                .configs(List.of(
+                        new CreatableTopicConfig(UndeleteProtocol.RESTORE_FROM, address.toString()),
+                        new CreatableTopicConfig(UndeleteProtocol.ACCEPT_DATA_LOSS, Boolean.toString(acceptLoss))));
+        var request = new CreateTopicsRequest(List.of(topic.build()), 30_000, false);
+        return script.call(1, request, 7, CreateTopicsResponse.class).topics().getFirst();
     }
 }

@@ -5,14 +5,18 @@ import io.odradek.common.undelete.UndeleteProtocol;
 import io.odradek.config.ConfigSource;
 import io.odradek.config.DeletedTopicKeys;
 import io.odradek.config.TopicConfigs;
+import io.odradek.controller.image.BrokerImage;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.ConfigResource;
 import io.odradek.controller.image.DeletedTopic;
 import io.odradek.controller.image.DeletedTopics;
 import io.odradek.controller.image.PartitionImage;
+import io.odradek.controller.image.RemoteLogHead;
 import io.odradek.wire.message.DescribeConfigsResponse.DescribeConfigsResourceResult;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** Builds the response to DescribeConfigs of {@link UndeleteProtocol#LISTING}. The authorizer filters it afterwards. */
 final class DeletedTopicListing {
@@ -52,13 +56,23 @@ final class DeletedTopicListing {
     private static DeletedTopicSummary summary(ClusterImage image, DeletedTopic topic) {
         int lost = 0;
         int offline = 0;
+        long remoteBytes = 0;
+        Predicate<Integer> isOffline = id -> {
+            @Nullable BrokerImage broker = image.brokers().get(id);
+            return broker == null || broker.fenced();
+        };
         for (PartitionImage partition : topic.partitions()) {
             List<Integer> complete = topic.completeReplicas(partition);
-            if (complete.isEmpty()) {
+            @Nullable RemoteLogHead head = image.tiering().head(topic.id(), partition.partition());
+            if (complete.isEmpty() && head != null && head.hasRecords()) {
+                remoteBytes += head.manifest().bytes();
+            }
+            if (topic.mayHaveLostRecords(partition, image.tiering())) {
                 lost++;
-            } else if (complete.stream()
-                    .map(image.brokers()::get)
-                    .allMatch(broker -> broker == null || broker.fenced())) {
+            } else if (complete.isEmpty()
+                    // An election among emptied replicas waits for the reports of all.
+                    ? partition.replicas().stream().anyMatch(isOffline)
+                    : complete.stream().allMatch(isOffline)) {
                 offline++;
             }
         }
@@ -73,7 +87,8 @@ final class DeletedTopicListing {
                 topic.expiresMs(),
                 bytes,
                 lost,
-                offline);
+                offline,
+                remoteBytes);
     }
 
     private static DescribeConfigsResourceResult entry(String name, String value) {

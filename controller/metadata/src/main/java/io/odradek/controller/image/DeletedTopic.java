@@ -8,6 +8,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.pcollections.PMap;
 
 /**
@@ -43,10 +44,11 @@ public record DeletedTopic(
      *
      * @param missing its partitions that were purged or are in an offline log directory
      * @param stale whether the broker has returned with a disk that may lack acknowledged records
+     * @param purgedEnds the log end offsets of the replicas that it has purged for disk space, by partition
      */
-    public record RetainedReplicas(long bytes, Set<Integer> missing, boolean stale) {
+    public record RetainedReplicas(long bytes, Set<Integer> missing, boolean stale, Map<Integer, Long> purgedEnds) {
         /** What is assumed of a broker that has not reported yet. */
-        public static final RetainedReplicas UNREPORTED = new RetainedReplicas(0, Set.of(), false);
+        public static final RetainedReplicas UNREPORTED = new RetainedReplicas(0, Set.of(), false, Map.of());
     }
 
     public boolean isRestored() {
@@ -64,12 +66,29 @@ public record DeletedTopic(
 
     /** The replicas that had every committed record of {@code partition}, and are not known to have lost any. */
     public List<Integer> completeReplicas(PartitionImage partition) {
+        return eligible(partition)
+                .filter(broker -> isPresent(partition, broker))
+                .toList();
+    }
+
+    private Stream<Integer> eligible(PartitionImage partition) {
         List<Integer> eligible = Stream.concat(partition.isr().stream(), partition.eligibleLeaderReplicas().stream())
                 .toList();
         return (eligible.isEmpty() ? partition.lastKnownElr() : eligible)
-                .stream()
-                        .filter(broker -> !replicasOf(broker).stale() && isPresent(partition, broker))
-                        .toList();
+                .stream().filter(broker -> !replicasOf(broker).stale());
+    }
+
+    /**
+     * Whether committed records of {@code partition} may be gone: no complete replica is left, and the remote log is not
+     * known to reach the end of the purged ones.
+     */
+    public boolean mayHaveLostRecords(PartitionImage partition, TieringImage tiering) {
+        @Nullable RemoteLogHead head = tiering.head(id, partition.partition());
+        long end = eligible(partition)
+                .mapToLong(broker -> replicasOf(broker).purgedEnds().getOrDefault(partition.partition(), -1L))
+                .max()
+                .orElse(-1);
+        return completeReplicas(partition).isEmpty() && (head == null || end < 0 || head.nextUploadOffset() < end);
     }
 
     /** Whether the broker has its replica, as far as is known. */

@@ -95,6 +95,7 @@ public final class DeletedTopicRecords {
                 .setBytes(replicas.bytes())
                 .addAllMissingPartitions(new TreeSet<>(replicas.missing()))
                 .setStale(replicas.stale())
+                .putAllPurgedEndOffsets(new TreeMap<>(replicas.purgedEnds()))
                 .build();
     }
 

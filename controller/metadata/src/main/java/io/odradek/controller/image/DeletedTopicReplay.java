@@ -98,7 +98,10 @@ final class DeletedTopicReplay {
     private static DeletedTopic.RetainedReplicas replicas(ConfigRecord record) throws InvalidProtocolBufferException {
         RetainedReplicasRecord value = RetainedReplicasRecord.parseFrom(bytes(record));
         return new DeletedTopic.RetainedReplicas(
-                value.getBytes(), Set.copyOf(value.getMissingPartitionsList()), value.getStale());
+                value.getBytes(),
+                Set.copyOf(value.getMissingPartitionsList()),
+                value.getStale(),
+                Map.copyOf(value.getPurgedEndOffsetsMap()));
     }
 
     private static List<DeferredMarker> markers(ConfigRecord record) throws InvalidProtocolBufferException {

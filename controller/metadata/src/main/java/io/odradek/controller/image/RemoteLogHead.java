@@ -53,6 +53,11 @@ public record RemoteLogHead(
         return manifest.endEpoch();
     }
 
+    /** Whether the bucket has any offset that is not deleted. */
+    public boolean hasRecords() {
+        return !manifest.isEmpty() && endOffset() > startOffset;
+    }
+
     public long cleanedTo() {
         return compaction.cleanedTo();
     }

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 final class DeletedTopicRulesTest {
     private final DeletedTopicRules rules = new DeletedTopicRules(
-            () -> List.of(new DeletedTopicSummary("orders", new UUID(1, 2), 3, 0, 3_600_000, 100, 0, 0)),
+            () -> List.of(new DeletedTopicSummary("orders", new UUID(1, 2), 3, 0, 3_600_000, 100, 0, 0, 0)),
             600_000,
             FactsFixture.COMMANDS);
     private final List<Finding> unknown = new FactsFixture().rules().topic("topic orders");

@@ -9,9 +9,11 @@ import io.odradek.controller.image.Uuids;
 import io.odradek.log.shard.Shard;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.control.metadata.DeletedTopicReport;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.Set;
@@ -91,14 +93,18 @@ final class RetainedLogReporter {
             return Optional.empty();
         }
         long bytes = 0;
+        DeletedTopic.RetainedReplicas known = topic.replicasOf(self);
+        // Once a log is purged, only the metadata remembers its end.
+        Map<Integer, Long> purgedEnds = new HashMap<>(known.purgedEnds());
         for (RetainedLog log : held) {
             if (log.directory.isOnline() && !log.released) {
                 missing.remove(log.key.partition());
                 bytes += log.bytes;
+            } else if (log.released && log.endOffset >= 0) {
+                purgedEnds.put(log.key.partition(), log.endOffset);
             }
         }
-        var actual = new DeletedTopic.RetainedReplicas(
-                bytes, missing, topic.replicasOf(self).stale());
+        var actual = new DeletedTopic.RetainedReplicas(bytes, missing, known.stale(), purgedEnds);
         return actual.equals(topic.replicas().get(self))
                 ? Optional.empty()
                 : Optional.of(DeletedTopicReport.newBuilder()

@@ -229,6 +229,7 @@ public final class RetainedLogs {
             control.execute(() -> {
                 if (moved) {
                     target.bytes = bytes;
+                    target.setEndOffset(state);
                     index.add(target);
                 }
                 done.run();
@@ -324,6 +325,7 @@ public final class RetainedLogs {
                     states.get(i).ifPresent(state -> {
                         log.expiresMs = state.expiresMs();
                         log.history = state.history();
+                        log.setEndOffset(state);
                     });
                     index.measured(log, sizes.get(i));
                 }

@@ -168,7 +168,7 @@ public final class FactCollector {
         DeadlineWaits.until(listing, System.nanoTime() + timing.timeout().toNanos());
         return listing.state() == Future.State.SUCCESS
                 ? listing.resultNow().topics().stream()
-                        .filter(topic -> topic.lostPartitions() < topic.partitions())
+                        .filter(DeletedTopicSummary::hasData)
                         .toList()
                 : List.of();
     }
