@@ -179,7 +179,11 @@ public record BrokerRegistration(
                 brokerId, epoch, incarnationId, endpoints, rack, true, false, logDirs, clampedOffsets)));
         records.addAll(TieringFeature.onRegistration(context.image(), brokerId, epoch, hasStore));
         records.addAll(SchemaValidationFeature.onRegistration(context.image()));
-        return attached(context, records, epoch, reconciliation.warnings(missingDirs))
+        return attached(
+                        context,
+                        records,
+                        epoch,
+                        reconciliation.warnings(missingDirs, context.image().tiering()))
                 .andThen(sessions -> sessions.reported().onRegistered(brokerId, context.nowMs()));
     }
 

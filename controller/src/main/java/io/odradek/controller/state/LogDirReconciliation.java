@@ -3,6 +3,7 @@ package io.odradek.controller.state;
 import io.odradek.common.id.KafkaUuid;
 import io.odradek.controller.image.BrokerImage;
 import io.odradek.controller.image.PartitionImage;
+import io.odradek.controller.image.TieringImage;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -156,18 +157,19 @@ final class LogDirReconciliation implements DepartingReplicas {
     }
 
     /** Warnings for the logs of the controller and the broker. */
-    List<String> warnings(SortedMap<UUID, Integer> missingDirs) {
+    List<String> warnings(SortedMap<UUID, Integer> missingDirs, TieringImage tiering) {
+        String consequence = tiering.backupAdvice() + CONSEQUENCE;
         List<String> warnings = new ArrayList<>();
         missingDirs.forEach((directory, replicas) -> warnings.add(
                 remappedDirs.containsValue(directory)
                         ? ("A log directory of broker %d is older than what it had acknowledged (%d"
                                         + " replicas affected): was it restored from a backup or snapshot, or"
                                         + " wiped? %s")
-                                .formatted(registration.brokerId(), replicas, CONSEQUENCE)
+                                .formatted(registration.brokerId(), replicas, consequence)
                         : ("Broker %d registered without its log directory %s, which has %d"
                                         + " replicas: was the disk replaced or not mounted? %s")
                                 .formatted(
-                                        registration.brokerId(), KafkaUuid.print(directory), replicas, CONSEQUENCE)));
+                                        registration.brokerId(), KafkaUuid.print(directory), replicas, consequence)));
         return warnings;
     }
 }

@@ -45,10 +45,14 @@ final class Reassignments {
         if (!uncleanPossible && !holders.isEmpty() && Collections.disjoint(holders, replicas)) {
             throw new ItemRejectedException(
                     ErrorCode.INVALID_REPLICA_ASSIGNMENT,
-                    ("%s cannot be reassigned to %s now: only replicas %s have all its records. Wait until"
+                    ("%s cannot be reassigned to %s now: only replicas %s have all its records. %sWait until"
                                     + " one of the others is in sync, or allow unclean elections for the topic and accept"
                                     + " data loss.")
-                            .formatted(name, replicas, holders));
+                            .formatted(
+                                    name,
+                                    replicas,
+                                    holders,
+                                    context.image().tiering().backupAdvice()));
         }
     }
 }

@@ -12,6 +12,7 @@ import com.google.protobuf.ByteString;
 import io.odradek.common.id.KafkaUuid;
 import io.odradek.controller.OfflineMetadataReader;
 import io.odradek.controller.image.AccessImage;
+import io.odradek.controller.image.BackupPin;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.ConfigResource;
 import io.odradek.controller.image.DeletedTopic;
@@ -396,6 +397,18 @@ final class RecoverTest {
     }
 
     @Test
+    void theBackupIsNamedBeforeALossIsAccepted() throws IOException {
+        List<MetadataRecord> tiering = new ArrayList<>(TieringRecords.enable(5));
+        tiering.add(TieringRecords.storeId("s"));
+        tiering.add(TieringRecords.backup(new BackupPin(7, 60_000, "backups/7")));
+        one.metadataCopy(30, metadata(topic("t", List.of(1), List.of(1)), tiering));
+        one.log("a/t-0", "t", 1000, 3, 5);
+        one.checkpoints(CheckpointFile.HIGH_WATERMARKS).write(Map.of(new Partition("t", 0), 50L));
+
+        assertOutput(recover(all), 1, "a backup of 1970-01-01T00:01:00Z", "--accept-loss");
+    }
+
+    @Test
     void aTopicThatMayHaveLostItsRemoteLogNeedsAcceptLoss() throws IOException {
         Files.writeString(
                 one.config(),
@@ -408,6 +421,7 @@ final class RecoverTest {
         String refused = recover(all, ALL);
         assertOutput(refused, 1, "topic cut may have been tiered", "topics/" + idText("cut") + "/");
         assertFalse(refused.contains("topic whole may"), refused);
+        assertOutput(refused, 1, "kafka-storage.sh restore --list");
         assertOutput(recover(all, ALL, "--accept-loss"), 0);
         assertEquals(SUSPENDED, configs("cut"));
         assertEquals(TieringImage.EMPTY, image().tiering());

@@ -1,5 +1,6 @@
 package io.odradek.controller.image;
 
+import io.odradek.common.objectstore.BackupAdvice;
 import io.odradek.wire.control.tiering.BackupAttempt;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -77,6 +78,11 @@ public record TieringImage(
     public boolean isSupportedBy(BrokerImage broker) {
         @Nullable Long epoch = supportingBrokers.get(broker.id());
         return epoch != null && epoch == broker.epoch();
+    }
+
+    /** What a message says before it offers to accept a loss, with a final space; empty if there is no backup. */
+    public String backupAdvice() {
+        return backup == null ? "" : BackupAdvice.of(backup.timeMs()) + " ";
     }
 
     /** Whether a published backup includes the metadata up to {@code offset}. */

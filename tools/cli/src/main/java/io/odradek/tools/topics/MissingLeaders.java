@@ -1,11 +1,15 @@
 package io.odradek.tools.topics;
 
+import io.odradek.common.objectstore.BackupAdvice;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Config;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartitionInfo;
 import org.jspecify.annotations.Nullable;
@@ -21,10 +25,18 @@ final class MissingLeaders {
     /** Partitions by the brokers that are known to have all their records. */
     private final Map<List<Integer>, List<String>> waiting = new LinkedHashMap<>();
 
+    private boolean hasTieredTopic;
+
     void add(String topic, TopicPartitionInfo info) {
         if (!TopicText.hasLeader(info)) {
             waiting.computeIfAbsent(holders(info), _ -> new ArrayList<>()).add(topic + "-" + info.partition());
         }
+    }
+
+    /** A cluster takes backups once any topic is tiered. */
+    void addConfig(Config topic) {
+        @Nullable ConfigEntry enable = topic.get("remote.storage.enable");
+        hasTieredTopic |= enable != null && Boolean.parseBoolean(enable.value());
     }
 
     boolean isEmpty() {
@@ -44,8 +56,9 @@ final class MissingLeaders {
      * @param live the running brokers
      */
     List<String> messages(Set<Integer> live) {
-        return waiting.entrySet().stream()
-                .map(one -> message(one.getValue(), one.getKey(), live))
+        return Stream.concat(
+                        hasTieredTopic ? Stream.of(BackupAdvice.POSSIBLE) : Stream.empty(),
+                        waiting.entrySet().stream().map(one -> message(one.getValue(), one.getKey(), live)))
                 .toList();
     }
 

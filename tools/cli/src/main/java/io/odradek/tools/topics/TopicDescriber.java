@@ -67,6 +67,7 @@ final class TopicDescriber {
             print(topic, config == null ? new Config(List.of()) : config, moving, live, missing);
         }
         if (!missing.isEmpty()) {
+            configs.values().forEach(missing::addConfig);
             out.flush();
             missing.messages(liveBrokers()).forEach(notes::println);
         }

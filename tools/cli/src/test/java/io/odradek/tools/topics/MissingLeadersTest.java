@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.Set;
+import org.apache.kafka.clients.admin.Config;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartitionInfo;
 import org.jspecify.annotations.Nullable;
@@ -50,5 +52,14 @@ final class MissingLeadersTest {
         missing.add("t", partition(0, null, ONE));
         missing.add("t", partition(1, null));
         assertEquals(2, missing.messages(Set.of()).size());
+    }
+
+    @Test
+    void aTieredTopicPointsToTheBackupFirst() {
+        missing.add("t", partition(0, null, ONE));
+        missing.addConfig(new Config(List.of(new ConfigEntry("remote.storage.enable", "false"))));
+        assertEquals(1, missing.messages(Set.of()).size());
+        missing.addConfig(new Config(List.of(new ConfigEntry("remote.storage.enable", "true"))));
+        assertTrue(missing.messages(Set.of()).getFirst().contains("restore --list"));
     }
 }

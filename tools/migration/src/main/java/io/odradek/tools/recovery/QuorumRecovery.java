@@ -113,7 +113,10 @@ public final class QuorumRecovery {
             new RecoveryReport(out, plan).print(participants.keySet(), options.dryRun());
             if (!plan.findings().losses().isEmpty() && !options.acceptLoss()) {
                 throw new CommandException(
-                        "Acknowledged records may be lost, as listed, so nothing was changed. Include the missing brokers or disks, or add --accept-loss.");
+                        "Acknowledged records may be lost, as listed, so nothing was changed. %sInclude the missing brokers or disks, or add --accept-loss."
+                                .formatted(plan.backupAdvice()
+                                        .map(advice -> advice + " ")
+                                        .orElse("")));
             }
             if (options.dryRun()) {
                 out.println("This was a dry run: nothing was changed.");

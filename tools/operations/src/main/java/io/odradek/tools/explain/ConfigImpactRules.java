@@ -152,7 +152,9 @@ record ConfigImpactRules(ClusterFacts facts, SuggestedCommands commands, Propose
 
     private String deletionTiming(List<PartitionView> affected) {
         if (affected.stream().anyMatch(one -> facts.tiering().isTiered(one.topic()))) {
-            return "That includes the records in the object store: to free only the disks, lower local.retention.ms or local.retention.bytes instead.";
+            return facts.tiering().storeFailure().isPresent()
+                    ? "That includes the records in the object store."
+                    : "That includes the records in the object store: to free only the disks, lower local.retention.ms or local.retention.bytes instead.";
         }
         long intervalMs = facts.brokerSettings().number("log.retention.check.interval.ms", 0);
         return "Only whole segments are deleted, starting at the next retention check"

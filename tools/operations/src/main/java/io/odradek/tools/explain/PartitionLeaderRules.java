@@ -1,5 +1,6 @@
 package io.odradek.tools.explain;
 
+import io.odradek.common.objectstore.BackupAdvice;
 import io.odradek.tools.explain.facts.ClusterFacts;
 import io.odradek.tools.state.PartitionView;
 import java.util.ArrayList;
@@ -67,14 +68,21 @@ record PartitionLeaderRules(ClusterFacts facts, SuggestedCommands commands) {
                 ? "Start the brokers of all replicas, with their original disks."
                 : "Bring back broker %s with its original disk; it then becomes the leader automatically."
                         .formatted(electable.stream().map(String::valueOf).collect(Collectors.joining(" or ")));
+        String backup = facts.tiering()
+                .newestBackup()
+                .map(one -> " "
+                        + BackupAdvice.of("in %s that is %s old"
+                                .formatted(one.location(), FindingFormat.time(one.backupAgeMs()))))
+                .orElse("");
         return Finding.problem(
                         "no-leader",
                         "There is no leader for %s, so reads and writes fail. %s"
                                 .formatted(FindingFormat.partitions(partitions), reason),
                         election.isPresent()
-                                ? wait
+                                ? wait + backup
                                 : wait
-                                        + " Nothing shows that these records are lost. If a disk is, start its broker with a new one, and run this again.")
+                                        + " Nothing shows that these records are lost. If a disk is, start its broker with a new one, and run this again."
+                                        + backup)
                 .with(election);
     }
 

@@ -4,6 +4,7 @@ import io.odradek.tools.explain.facts.ClusterFacts;
 import io.odradek.tools.explain.facts.GroupFacts;
 import io.odradek.tools.explain.facts.ProposedConfigChange;
 import io.odradek.tools.explain.facts.TieredReplica;
+import io.odradek.tools.explain.facts.TieringProblem;
 import io.odradek.tools.state.ConfigView;
 import io.odradek.tools.state.LogDirView;
 import io.odradek.tools.state.PartitionView;
@@ -208,6 +209,14 @@ record TieringImpactRules(ClusterFacts facts, SuggestedCommands commands, Propos
     }
 
     private Finding freed(List<PartitionView> affected) {
+        Optional<TieringProblem> failure = facts.tiering().storeFailure();
+        if (failure.isPresent()) {
+            return Finding.warning(
+                    "would-depend-on-store",
+                    "Broker %d cannot use the object store. What %s has not uploaded would stay on the disks, and what leaves them could not be read until the store works."
+                            .formatted(failure.get().broker(), FindingFormat.partitions(affected)),
+                    "Repair the store before you make this change.");
+        }
         return Finding.ok(
                 "would-free-disk",
                 "Up to %s of %s would leave each replica's disk, in whole segments and only once they are uploaded. No record would be lost: consumers then read them from the object store."

@@ -140,6 +140,7 @@ record UploadRules(ClusterFacts facts, SuggestedCommands commands) {
                 .flatMap(one -> facts.tiering().problemsOf(one.partition()))
                 .filter(TieringProblem::holdsLocalRecords)
                 .findFirst()
+                .or(facts.tiering()::storeFailure)
                 .map(one -> one.summary().substring(0, 1).toLowerCase(Locale.ROOT)
                         + one.summary().substring(1) + " on broker " + one.broker())
                 .or(() -> ifAny(

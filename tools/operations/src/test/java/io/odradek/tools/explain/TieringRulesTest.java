@@ -3,6 +3,7 @@ package io.odradek.tools.explain;
 import static io.odradek.tools.explain.FactsFixture.alarms;
 import static io.odradek.tools.explain.FactsFixture.destructive;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.tools.explain.facts.BrokerReports;
@@ -25,6 +26,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
@@ -249,5 +251,33 @@ final class TieringRulesTest {
         mode = TieredReplica.Mode.RECALLING;
         assertEquals("would-delete-remote", alarms(set(arm)));
         assertEquals(1, destructive(set(arm)).size());
+    }
+
+    /** The leader is idle, and has not noticed the outage. */
+    @Test
+    void aLowerLocalRetentionIsNotAdvisedWhileTheStoreIsDown() {
+        usableBytes = 0;
+        Map<String, String> whole = Map.of("retention.bytes", "" + 300 * MIB);
+        assertTrue(rules().cluster().toString().contains("A lower local.retention"));
+        assertMentions(set(whole), "lower local.retention");
+
+        problem(2, Kind.STORE_UNAVAILABLE, null, 60_000);
+        assertFalse(rules().cluster().toString().contains("local.retention"));
+        assertFalse(set(whole).toString().contains("local.retention"));
+        assertTrue(alarms(set(Map.of("local.retention.bytes", "" + 50 * MIB))).contains("would-depend-on-store"));
+    }
+
+    @Test
+    void theBackupIsNamedBeforeAnUncleanElection() {
+        fixture.partition("lost", 1, List.of(9, 1));
+        Supplier<String> steps = () -> rules().cluster().stream()
+                .filter(one -> one.cause().equals("no-leader"))
+                .findFirst()
+                .orElseThrow()
+                .next()
+                .getFirst();
+        assertTrue(steps.get().contains("a backup in s3://bucket that is 5 min old"), steps);
+        backupAgeMs = -1;
+        assertFalse(steps.get().contains("backup"), steps);
     }
 }

@@ -2,11 +2,13 @@ package io.odradek.tools.recovery.plan;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.odradek.common.id.KafkaUuid;
+import io.odradek.common.objectstore.BackupAdvice;
 import io.odradek.tools.transfer.plan.MetadataRecordFactory;
 import io.odradek.tools.transfer.plan.TransferFindings;
 import io.odradek.wire.control.metadata.ConfigRecord;
 import io.odradek.wire.control.metadata.MetadataRecord;
 import io.odradek.wire.control.metadata.Uuid;
+import io.odradek.wire.control.tiering.BackupPinRecord;
 import io.odradek.wire.control.tiering.RemoteLogHeadRecord;
 import java.util.Base64;
 import java.util.HashMap;
@@ -28,6 +30,7 @@ final class RecoveredRemoteLogs {
 
     private static final String TOPIC_PREFIX = "tiered-storage/topic/";
     private static final String UNTIERED_START_PREFIX = "tiered-storage/untiered-start/";
+    private static final String CLUSTER = "tiered-storage/cluster";
     private static final String SUPPORT = "tiered-storage/support";
     private static final String ENABLE = "remote.storage.enable";
 
@@ -115,6 +118,25 @@ final class RecoveredRemoteLogs {
                                 .formatted(topic.name(), topic.idText()));
             }
         }
+    }
+
+    /** Names the backup; empty if the cluster has none. Outdated metadata may not know of it. */
+    static Optional<String> backupAdvice(SurveyedCluster cluster, BaseMetadata base) {
+        for (MetadataRecord record : base.records()) {
+            ConfigRecord config = record.getConfig();
+            if (config.getResourceName().equals(CLUSTER) && config.getKey().equals("backup")) {
+                try {
+                    return Optional.of(BackupAdvice.of(
+                            BackupPinRecord.parseFrom(Base64.getDecoder().decode(config.getValue()))
+                                    .getTimeMs()));
+                } catch (InvalidProtocolBufferException | IllegalArgumentException _) {
+                    return Optional.of(BackupAdvice.POSSIBLE);
+                }
+            }
+        }
+        return Optional.of(BackupAdvice.POSSIBLE)
+                .filter(_ ->
+                        !base.isCurrent() && cluster.settings(SYSTEM_ENABLE).anyMatch(Boolean::parseBoolean));
     }
 
     /** Whether a partition without a head has deleted local records. */

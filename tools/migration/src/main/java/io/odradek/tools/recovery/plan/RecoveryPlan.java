@@ -21,6 +21,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeSet;
@@ -222,6 +223,11 @@ public final class RecoveryPlan {
 
     public OfflineQuorum.Snapshot snapshot() {
         return snapshot;
+    }
+
+    /** Names the cluster's backup; empty if it has none. */
+    public Optional<String> backupAdvice() {
+        return RecoveredRemoteLogs.backupAdvice(cluster, base);
     }
 
     /** {@link TransferFindings#skipped} is what is not recovered. */

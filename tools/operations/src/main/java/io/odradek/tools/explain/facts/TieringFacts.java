@@ -1,6 +1,7 @@
 package io.odradek.tools.explain.facts;
 
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -57,6 +58,20 @@ public record TieringFacts(
 
     public Stream<TieringProblem> problems() {
         return brokers.values().stream().flatMap(broker -> broker.problems().stream());
+    }
+
+    /** Why some broker cannot use the store. An idle broker notices an outage only minutes after the others. */
+    public Optional<TieringProblem> storeFailure() {
+        return brokers.values().stream()
+                .flatMap(broker -> broker.storeFailure().stream())
+                .findFirst();
+    }
+
+    /** The broker that knows the newest backup; empty if there is none. */
+    public Optional<TieringStatus> newestBackup() {
+        return brokers.values().stream()
+                .filter(broker -> broker.backupAgeMs() >= 0)
+                .min(Comparator.comparingLong(TieringStatus::backupAgeMs));
     }
 
     /** The problems of this partition on its leader, beginning with that of the leader's store. */
