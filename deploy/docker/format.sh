@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
-# format.sh CONFIG: formats the directories of a new node. One that has data stays in its cluster, whatever CLUSTER_ID says.
+# format.sh CONFIG: formats the directories of a new node, or restores them if ODRADEK_RESTORE has options for that.
+# One that has data stays in its cluster, whatever CLUSTER_ID says.
 set -euo pipefail
 
 config=$1
@@ -17,15 +18,18 @@ while IFS= read -r line; do
   esac
 done < "$config"
 directories=$(tr ',' '\n' <<< "$data${metadata:+,$metadata}")
-formatted=yes cluster=''
+formatted=yes cluster='' interrupted=''
 while read -r directory; do
+  if [ -e "$directory/.restore-unfinished" ]; then interrupted=yes; fi
   if [ -r "$directory/meta.properties" ]; then
     cluster=$(sed -n 's/^cluster\.id=//p' "$directory/meta.properties")
   else
     formatted=no
   fi
 done <<< "$directories"
-if [ -n "$cluster" ]; then
+restore=''
+if [[ -z $cluster || -n $interrupted ]]; then restore=${ODRADEK_RESTORE:-}; fi
+if [[ -n $cluster && -z $restore ]]; then
   if [ -n "$asked" ] && [ "$asked" != "$cluster" ]; then
     echo "The data is of cluster $cluster, not of $asked: the node stays in its cluster." >&2
   fi
@@ -36,9 +40,19 @@ users=()
 if [ -r "$config.users" ]; then
   while IFS= read -r line; do users+=(--add-scram "$line"); done < "$config.users"
 fi
+cluster=${cluster:-${asked:-5L6g3nShT-eMCtK--X86sw}}
+if [ -n "$restore" ]; then
+  read -rd '' -a options <<< "$restore" || true
+  "$bin/kafka-storage.sh" restore -t "$cluster" -c "$config" "${users[@]}" "${options[@]}"
+  # As after --list or --dry-run. An empty cluster must not start in the place of the restored one.
+  read -r directory <<< "$directories"
+  if [ -r "$directory/meta.properties" ]; then exit; fi
+  echo "Nothing was restored, so the node does not start: change ODRADEK_RESTORE." >&2
+  exit 1
+fi
 # The arguments are words.
 # shellcheck disable=SC2086
-"$bin/kafka-storage.sh" format --new-node -t "${cluster:-${asked:-5L6g3nShT-eMCtK--X86sw}}" -c "$config" "${users[@]}" \
+"$bin/kafka-storage.sh" format --new-node -t "$cluster" -c "$config" "${users[@]}" \
   ${KAFKA_INITIAL_CONTROLLERS:+--initial-controllers "$KAFKA_INITIAL_CONTROLLERS"} ${STORAGE_FORMAT_ARGS:-} && exit
 while read -r directory; do
   while [ -n "$directory" ] && ! [ -e "$directory" ]; do directory=${directory%/*}; done

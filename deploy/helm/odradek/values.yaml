@@ -69,6 +69,13 @@ tieredStorage:
   # A Secret with a static access key. Without a name, the pods use the role of their service account.
   credentials: {secretName: "", accessKeyIdKey: AWS_ACCESS_KEY_ID, secretAccessKeyKey: AWS_SECRET_ACCESS_KEY}
 
+# New volumes are restored from a backup in the bucket instead of being formatted. Remove it once all pods are ready.
+restore:
+  # The backup's id. With `options: [--list]` and no id, the pods print the ids and exit.
+  backup: ""
+  # Further options of kafka-storage.sh restore, such as [--take-over].
+  options: []
+
 serviceAccount:
   # Such as `eks.amazonaws.com/role-arn`, which gives the pods an IAM role.
   annotations: {}

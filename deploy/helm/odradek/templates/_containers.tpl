@@ -36,6 +36,14 @@ env:
     valueFrom: {secretKeyRef: {name: {{ quote .secretName }}, key: {{ quote .secretAccessKeyKey }}}}
   {{- end }}
   {{- end }}
+  {{- with .Values.restore }}
+  {{- if or .backup .options }}
+  {{- /* Each pod starts as soon as it is restored, so any may be late. */}}
+  {{- $options := list (print "--brokers=" (until (int $.Values.brokers) | join ",")) "--join" }}
+  {{- with .backup }}{{ $options = append $options (print "--backup=" (include "odradek.text" .)) }}{{ end }}
+  - {name: ODRADEK_RESTORE, value: {{ concat $options (.options | default list) | join " " | quote }}}
+  {{- end }}
+  {{- end }}
   {{- range $key, $secret := .Values.secretConfig }}
   - name: KAFKA_CFG_{{ $key | replace "_" "__" | replace "-" "___" | replace "." "_" | upper }}
     valueFrom: {secretKeyRef: {{ toJson $secret }}}

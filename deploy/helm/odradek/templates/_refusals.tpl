@@ -22,6 +22,14 @@
   {{- end }}
 {{- end }}
 
+{{- with .Values.restore }}
+  {{- if and (or .backup .options) (not ($.Values.tieredStorage).url) }}
+    {{- fail "A restore needs the bucket: set tieredStorage.url as in the old cluster." }}
+  {{- else if and .options (not .backup) (not (has "--list" .options)) }}
+    {{- fail "All pods must restore the same backup: set restore.backup. With restore.options={--list}, they print the ids." }}
+  {{- end }}
+{{- end }}
+
 {{- $owned := list "node.id" "broker.id" "process.roles" "controller.quorum.voters" "controller.quorum.bootstrap.servers" "listeners" "advertised.listeners"
   "listener.security.protocol.map" "inter.broker.listener.name" "controller.listener.names" "metrics.listener" "log.dir" "log.dirs" "metadata.log.dir" }}
 {{- range keys (.Values.config | default dict) (.Values.secretConfig | default dict) }}
