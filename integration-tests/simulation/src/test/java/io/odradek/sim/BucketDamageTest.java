@@ -110,6 +110,7 @@ final class BucketDamageTest {
                 LongStream.range(object.baseOffset(), object.endOffset()).forEach(offset -> topic.fetch(offset, false));
                 script.await("the loss is reported", () -> reports(Kind.RECORDS_LOST));
                 topic.configure(ACCEPT_LOSS);
+                topic.moveLeaderTo(2); // Broker 1 has cached the object's intact blocks.
                 expected.removeAll(valuesAt(object.baseOffset(), object.endOffset()));
             }
             script.await("no loss is reported", () -> !reports(Kind.RECORDS_LOST));
@@ -247,6 +248,7 @@ final class BucketDamageTest {
         topic.deleteRecords(10);
         script.run(10_000);
         assertEquals(keys, script.bucket.keys(""));
+        assertTrue(reports(Kind.UPLOAD_BLOCKED));
 
         keys.forEach(key ->
                 script.store.otherBucket().write(key, script.bucket.read(key).orElseThrow()));

@@ -438,7 +438,7 @@ final class RestoreTest {
         // A file in the place of the copies' directory.
         put("new-" + fingerprint + "/topics", ByteBuffer.allocate(1));
         var _ = restore(1, "topics", "--copy", "--take-over");
-        store.delete(List.of(OLD.marker())).join();
+        store.delete(List.of(OLD.marker(), "new-" + fingerprint + "/topics")).join();
         assertRefused("another cluster has taken these objects over", "--copy", "--take-over");
     }
 

@@ -20,9 +20,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.AlterConfigOp;
@@ -48,6 +50,33 @@ final class TieredRecoveryIT {
     TieredRecoveryIT(@TempDir Path root) {
         this.root = root;
         this.bucket = root.resolve("bucket");
+    }
+
+    @Test
+    void theBackupsFromBeforeARecoveryAreHeld() throws Exception {
+        try (var cluster = ProcessCluster.start(ClusterSpec.combined("held-backups", 1)
+                .with("metadata.log.dir", "{dir}/meta")
+                .with("remote.log.storage.system.enable", "true")
+                .with("remote.log.storage.url", bucket.toString())
+                .with("remote.log.backup.interval.ms", "200"))) {
+            NodeProcess node = cluster.node(1);
+            cluster.createTopic(KEPT, 1, 1, Map.of("remote.storage.enable", "true"));
+            Await.until("there are backups", TIMEOUT, () -> objects("complete").size() >= 2);
+            node.stop(TIMEOUT);
+            List<Path> before = objects("complete");
+
+            TransferSteps.delete(node.config().dir().resolve("meta"));
+            storage(0, "recover", "--config=" + node.config().file(), "--nodes=1", "--accept-loss");
+            TransferSteps.start(cluster);
+            Set<Path> seen = new HashSet<>();
+            Await.until("four more backups are taken", TIMEOUT, () -> {
+                seen.addAll(objects("complete"));
+                return seen.size() >= before.size() + 4;
+            });
+            node.stop(TIMEOUT);
+            assertTrue(objects("complete").containsAll(before));
+            node.awaitLog("Backups from before a data loss are kept");
+        }
     }
 
     @Test

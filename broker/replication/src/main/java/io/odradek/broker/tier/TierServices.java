@@ -74,7 +74,16 @@ public final class TierServices implements MetadataListener {
                 context.control(),
                 nanos ->
                         counters.fetchThrottle().record(nanos, context.control().nanoTime()));
+        applySettings();
+    }
+
+    private void applySettings() {
         cache.configure(settings.cacheBytes(), settings.fetchBytesPerSecond());
+        if (settings.readOnly()) {
+            problems.report(TieringProblem.Kind.UPLOAD_BLOCKED, "remote.log.read.only is set");
+        } else {
+            problems.resolve(TieringProblem.Kind.UPLOAD_BLOCKED);
+        }
     }
 
     public int brokerId() {
@@ -153,7 +162,7 @@ public final class TierServices implements MetadataListener {
             BrokerTierSettings updated = BrokerTierSettings.of(context.configs(), image, context.heapBytes());
             if (!updated.equals(settings)) {
                 settings = updated;
-                cache.configure(updated.cacheBytes(), updated.fetchBytesPerSecond());
+                applySettings();
                 settingsListeners.forEach(listener -> listener.accept(updated));
             }
         }

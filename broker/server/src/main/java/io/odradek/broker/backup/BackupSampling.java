@@ -195,9 +195,9 @@ final class BackupSampling {
     }
 
     private CompletableFuture<String> store(ClusterImage image) {
-        if (!services.isStoreVerified()) {
+        if (!services.isStoreWritable()) {
             return CompletableFuture.completedFuture(
-                    "broker " + services.brokerId() + " has not verified the object store");
+                    "broker " + services.brokerId() + " has not verified the object store, or may not write to it");
         }
         String key = BackupKey.part(BucketLayout.of(image).backups(), id, services.brokerId())
                 .toString();

@@ -107,6 +107,7 @@ final class MetricsReference {
             odradek_tiered_problems | problems | Above 0: `kafka-explain.sh` and the log give the cause. A kind counts at most 256 partitions. This section's metrics need `remote.log.storage.system.enable=true`.
             odradek_tiered_store_verified | 0 or 1 | 0 while topics are tiered: this broker uploads nothing, and local retention deletes nothing on it.
             odradek_tiered_backup_age_seconds | s | Far above `remote.log.backup.interval.ms`: a restore would lose more, and no object is deleted meanwhile.
+            odradek_tiered_repairs_total | repairs | Rising: something other than the brokers changes the bucket, or it loses data.
             odradek_tiered_purge_tasks | directories | Above 0 for longer than `remote.log.delete.grace.ms` and a backup interval: backups or deletions fail.
             kafka_server_brokertopicmetrics_remotecopybytes_total | bytes | Stays below `bytesin` of the tiered topics: uploads fall behind. The series without `topic` is the total; each tiered topic has one too. The same holds for the next 15 metrics.
             kafka_server_brokertopicmetrics_remotecopyrequests_total | objects | Many for few bytes: raise `remote.copy.max.age.ms`, `segment.bytes` or `segment.ms` to pay for fewer requests.

@@ -54,7 +54,7 @@ public final class StoreIdProposer {
         if (!FeatureLevels.hasTieredStorage(image) || !image.tiering().storeId().isEmpty()) {
             hasTurn = false;
             discardCandidate(image);
-        } else if (services.isRegisteredIn(image)) {
+        } else if (services.isRegisteredIn(image) && !services.settings().readOnly()) {
             if (hasTurn) {
                 writeMarker(image);
             } else {
