@@ -110,10 +110,11 @@ final class BucketDamageTest {
                 LongStream.range(object.baseOffset(), object.endOffset()).forEach(offset -> topic.fetch(offset, false));
                 script.await("the loss is reported", () -> reports(Kind.RECORDS_LOST));
                 topic.configure(ACCEPT_LOSS);
+                script.await("no loss is reported", () -> !reports(Kind.RECORDS_LOST));
                 topic.moveLeaderTo(2); // Broker 1 has cached the object's intact blocks.
                 expected.removeAll(valuesAt(object.baseOffset(), object.endOffset()));
             }
-            script.await("no loss is reported", () -> !reports(Kind.RECORDS_LOST));
+            assertFalse(reports(Kind.RECORDS_LOST));
             assertEquals(expected, topic.values(false), node.key());
         }
         assertEquals(Set.of(".data", ".page", ".root"), kinds);
