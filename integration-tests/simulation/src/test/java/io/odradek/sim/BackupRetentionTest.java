@@ -54,7 +54,7 @@ final class BackupRetentionTest {
         long oldestMs = new RestoredBackup(script.bucket, listed().getFirst().toString())
                 .index()
                 .getTimeMs();
-        assertEquals(10_000, script.nowMs() - oldestMs, 1_500);
+        assertEquals(10_000, (double) (script.nowMs() - oldestMs), 1_500);
     }
 
     @Test

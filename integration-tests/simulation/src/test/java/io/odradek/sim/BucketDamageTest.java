@@ -129,7 +129,7 @@ final class BucketDamageTest {
                 topic.produce("key" + i % 4, round + "-" + i);
                 script.run(20);
             }
-            long end = 40 * (round + 1);
+            long end = 40L * (round + 1);
             script.await("it is compacted", () -> topic.head().cleanedTo() == end);
             script.bucket.remove(topic.head().manifest().key());
             topic.moveLeaderTo(2 + round);
@@ -176,7 +176,7 @@ final class BucketDamageTest {
         script.run(1_000);
         long before = requests.getAsLong();
         script.run(10_000);
-        assertEquals(20, requests.getAsLong() - before, 4);
+        assertEquals(20, (double) (requests.getAsLong() - before), 4);
     }
 
     @Test

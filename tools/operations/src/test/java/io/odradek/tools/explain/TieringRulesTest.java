@@ -164,6 +164,17 @@ final class TieringRulesTest {
     }
 
     @Test
+    void whatAnAuditHasFoundIsNamedOnceAndAHeldBackupIsAWarning() {
+        problem(1, Kind.BACKUP_HELD, null, 60_000);
+        assertEquals("backup-held", alarms(rules().cluster()));
+        problems.clear();
+        problem(1, Kind.RECORDS_LOST, partition, 0);
+        assertEquals("remote-records-lost!", alarms(rules().cluster()));
+        problem(1, Kind.OBJECT_MISSING, partition, 0);
+        assertEquals("object-missing!", alarms(rules().cluster()));
+    }
+
+    @Test
     void aMissingMarkerIsAWrongBucketOrAnUnsharedDirectory() {
         rejections.put(2, "it lacks the marker");
         problem(1, Kind.REPLICA_UNVERIFIED, partition, 60_000);
