@@ -1,6 +1,7 @@
 package io.odradek.sim.check;
 
 import io.odradek.broker.app.BrokerCore;
+import io.odradek.common.objectstore.ObjectStore;
 import io.odradek.controller.ControllerCore;
 import io.odradek.sim.client.RecordId;
 import io.odradek.sim.client.ShareEvent;
@@ -30,6 +31,7 @@ import java.util.function.ToLongFunction;
  *   <li>metadata log entries and changes in memory: the length of the log; their bytes have a budget
  *   <li>fetch sessions, which outlive their connections: the configured maximum
  *   <li>the cache for remote records: what fits into its budget
+ *   <li>what a sweep, an audit or a repair works on: one page of a listing, which holds any remote log of a run
  *   <li>handlers and their versions: one per API
  *   <li>offset ranges of a share partition: one per record of the largest backlog; none at the end of the run
  *   <li>open files: 4 per segment; files: 6 per segment and 8 per partition
@@ -53,6 +55,13 @@ public final class NoUnboundedGrowth implements ClusterChecker {
             Map.entry("JournalBacklog.index", _ -> 1024),
             Map.entry("CachePool.entries", _ -> CACHE_ENTRIES),
             Map.entry("CachePool.evictable", _ -> CACHE_ENTRIES),
+            Map.entry("a lambda of Sweep", _ -> ObjectStore.MAX_KEYS),
+            Map.entry("a lambda of RemoteLogAudit$Scope", _ -> ObjectStore.MAX_KEYS),
+            Map.entry("KeyListing.page", _ -> ObjectStore.MAX_KEYS),
+            Map.entry("RemoteLogCheck.pending", _ -> ObjectStore.MAX_KEYS),
+            Map.entry("SubstituteSearch.listed", _ -> ObjectStore.MAX_KEYS),
+            Map.entry("SubstituteSearch.pieces", _ -> ObjectStore.MAX_KEYS),
+            Map.entry("RemoteLogSalvage.objects", _ -> ObjectStore.MAX_KEYS),
             Map.entry("FetchSessionCache.byId", _ -> FETCH_SESSIONS),
             Map.entry("HandlerRegistry.all", _ -> ApiKey.values().length),
             Map.entry("ApiVersionsHandler.served", _ -> ApiKey.values().length),

@@ -3,6 +3,8 @@ package io.odradek.sim.tier;
 import io.odradek.controller.image.BackupPin;
 import io.odradek.controller.image.BucketLayout;
 import io.odradek.controller.image.ClusterImage;
+import io.odradek.controller.image.RemoteLogHead;
+import io.odradek.controller.image.TieringImage;
 import io.odradek.controller.image.Uuids;
 import io.odradek.log.batch.BatchBuilder;
 import io.odradek.log.batch.LogRecord;
@@ -20,6 +22,7 @@ import io.odradek.sim.mixed.model.FetchedRecords;
 import io.odradek.sim.node.SimEnvironment;
 import io.odradek.sim.node.SimHost;
 import io.odradek.wire.codec.ByteRecords;
+import io.odradek.wire.control.backup.BackupPartition;
 import io.odradek.wire.message.FetchResponse;
 import io.odradek.wire.message.ProduceRequest;
 import io.odradek.wire.message.ProduceRequest.PartitionProduceData;
@@ -62,7 +65,7 @@ public final class FragileTopics {
         this.client = client;
         this.bucket = world.store().bucket();
         this.image = image;
-        this.damage = new BucketDamage(world, hosts, client.random().split(), this::ownsKey, this::checkBackup);
+        this.damage = new BucketDamage(world, hosts, client.random().split(), this::ownsKey, this::checkRestores);
     }
 
     public static boolean ownsTopic(String name) {
@@ -137,23 +140,38 @@ public final class FragileTopics {
         return topics.stream().allMatch(topic -> topic.done);
     }
 
-    private void checkBackup() {
-        @Nullable BackupPin pin = image.get().tiering().backup();
-        if (pin == null) {
+    /** Restores the pinned backup, and one that would be taken now. */
+    private void checkRestores() {
+        Topic plain = topics.getFirst();
+        if (image.get().topic(PLAIN).isEmpty()) {
             return;
         }
-        var backup = new RestoredBackup(bucket, pin.key());
-        Topic plain = topics.getFirst();
-        backup.partition(plain.at).ifPresent(entry -> {
-            BitSet expected = damage.inObjects(plain.id()).get(0, (int) entry.getEndOffset());
-            backup.salvagedRecords(entry).forEach(record -> {
-                plain.compare(record);
-                expected.clear((int) record.offset());
-            });
-            if (!expected.isEmpty()) {
-                throw plain.violation("a restore of %s lacks %s, which intact objects have".formatted(pin, expected));
-            }
+        TieringImage tiering = image.get().tiering();
+        @Nullable BackupPin pin = tiering.backup();
+        if (pin != null) {
+            new RestoredBackup(bucket, pin.key()).partition(plain.at).ifPresent(entry -> checkRestore(plain, entry));
+        }
+        @Nullable RemoteLogHead head = tiering.head(plain.id().topicId(), 0);
+        if (head != null) {
+            checkRestore(
+                    plain,
+                    BackupPartition.newBuilder()
+                            .setTopicId(Uuids.toProto(plain.id().topicId()))
+                            .setHead(head.toProto())
+                            .setEndOffset(head.endOffset())
+                            .build());
+        }
+    }
+
+    private void checkRestore(Topic plain, BackupPartition entry) {
+        BitSet expected = damage.inObjects(plain.id()).get(0, (int) entry.getEndOffset());
+        RestoredBackup.salvagedRecords(bucket, entry).forEach(record -> {
+            plain.compare(record);
+            expected.clear((int) record.offset());
         });
+        if (!expected.isEmpty()) {
+            throw plain.violation("a restore lacks %s, which intact objects have".formatted(expected));
+        }
     }
 
     private final class Topic {

@@ -101,17 +101,18 @@ public final class RestoredBackup {
 
     /** What a {@code read_committed} consumer of the restored partition receives, one object for each fetch. */
     public List<LogRecord> committedRecords(BackupPartition entry) {
-        return restore(entry, keys(entry), false);
+        return restore(bucket, entry, keys(entry), false);
     }
 
     /** The same, from whatever the partition's directory has. */
-    List<LogRecord> salvagedRecords(BackupPartition entry) {
-        return restore(entry, bucket.keys(entry.getHead().getDirectory()), true);
+    static List<LogRecord> salvagedRecords(SimBucket bucket, BackupPartition entry) {
+        return restore(bucket, entry, bucket.keys(entry.getHead().getDirectory()), true);
     }
 
-    private List<LogRecord> restore(BackupPartition entry, List<String> keys, boolean readsAll) {
+    private static List<LogRecord> restore(
+            SimBucket bucket, BackupPartition entry, List<String> keys, boolean readsAll) {
         var store = new SimObjectStore();
-        keys.forEach(key -> store.bucket().write(key, read(key)));
+        keys.forEach(key -> store.bucket().write(key, bucket.read(key).orElseThrow()));
         RemoteLogHead head = RemoteLogHead.fromProto(entry.getHead());
         var partition = new RemotePartition(Uuids.fromProto(entry.getTopicId()), entry.getPartition());
         var restore = new RemoteLogRestore(
