@@ -12,6 +12,7 @@ import io.odradek.log.remote.ManifestNode;
 import io.odradek.log.remote.ObjectEntry;
 import io.odradek.sim.node.SimHost;
 import io.odradek.testing.VirtualTime;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -195,6 +196,27 @@ final class BucketDamageTest {
         script.start(3);
         topic.awaitOffloaded();
         assertEquals(valuesAt(0, 40), topic.values(false));
+    }
+
+    @Test
+    void aCorruptLocalBatchKeepsNoOtherFromBeingUploadedAgain() throws IOException {
+        ScriptedPartition topic =
+                script.createTopic("t", List.of(List.of(1)), KEEP_LOCAL).getFirst();
+        topic.fill(8);
+        topic.awaitUploaded();
+        script.awaitNoOrphans();
+        topic.objects().forEach(object -> script.bucket.remove(object.key()));
+        // The third batch.
+        script.host(1)
+                .disk()
+                .flipBit(topic.replica(1).log().directory().resolve("0".repeat(20) + ".log"), 440 * Byte.SIZE);
+
+        topic.configure(OFFLOAD);
+        script.await("the loss is reported", () -> reports(Kind.RECORDS_LOST));
+        topic.configure(ACCEPT_LOSS);
+        topic.awaitOffloaded();
+        assertEquals(
+                Stream.concat(valuesAt(0, 2).stream(), valuesAt(3, 8).stream()).toList(), topic.values(false));
     }
 
     @Test

@@ -4,7 +4,7 @@ package io.odradek.log.remote;
 public final class InvalidBatchException extends RuntimeException {
     private final long offset;
 
-    public InvalidBatchException(long offset) {
+    InvalidBatchException(long offset) {
         super("The batch at or after offset " + offset + " is corrupt or out of order");
         this.offset = offset;
     }

@@ -6,6 +6,7 @@ import io.odradek.broker.tier.StoreCalls;
 import io.odradek.broker.tier.upload.LeaderLogReader;
 import io.odradek.common.objectstore.ObjectStore;
 import io.odradek.common.objectstore.ObjectStoreException;
+import io.odradek.log.partition.LogException;
 import io.odradek.log.partition.PartitionLog;
 import io.odradek.log.remote.EncodedObject;
 import io.odradek.log.remote.InvalidBatchException;
@@ -35,6 +36,9 @@ final class LocalCopies {
     private long to;
     private long objectsLeft;
 
+    /** How far the next corrupt batch is skipped. It doubles, because the batch's size is unknown. */
+    private long skip = 1;
+
     LocalCopies(LeaderLogReader reader, ObjectStore store, RemoteLog remote, KeyAllocator keys) {
         this.reader = reader;
         this.tier = reader.tier();
@@ -43,7 +47,10 @@ final class LocalCopies {
         this.keys = keys;
     }
 
-    /** Call it once. It copies only records that are known to be committed, and never completes if the leader epoch ends. */
+    /**
+     * Call it once. It copies only intact records that are known to be committed, and never completes if the leader epoch
+     * ends. The result is false if it has stopped at {@code objectsMax}.
+     */
     CompletableFuture<Boolean> store(RangeSummary lost, long objectsMax) {
         to = lost.endOffset();
         objectsLeft = objectsMax;
@@ -54,56 +61,75 @@ final class LocalCopies {
         if (from >= to || mayDiverge) {
             return CompletableFuture.completedFuture(true);
         }
-        await(RemoteLogCheck.producersAt(store, remote, from), before -> next(from, before));
+        await(RemoteLogCheck.producersAt(store, remote, from), before -> next(from, to, before));
         return result;
     }
 
-    private void next(long from, RemoteProducers before) {
+    private void next(long start, long limit, RemoteProducers before) {
+        long from = Math.max(start, tier.log().integrity().endOfHolesBelow(to));
         reader.read(
-                () -> collect(from),
-                range -> range.ifPresentOrElse(found -> put(found, before), () -> result.complete(true)),
-                this::fail);
+                () -> collect(from, limit),
+                range -> range.ifPresentOrElse(
+                        found -> put(found, limit, from == start ? before : RemoteProducers.NONE),
+                        () -> result.complete(objectsLeft > 0)),
+                failure -> onUnreadable(failure, from, limit, before));
     }
 
-    private Optional<LogRange> collect(long from) throws IOException {
+    private Optional<LogRange> collect(long from, long limit) throws IOException {
         PartitionLog log = tier.log();
         if (objectsLeft == 0 || from < log.logStartOffset()) {
             return Optional.empty();
         }
-        if (log.integrity().endOfHolesBelow(to) > from) {
-            throw new InvalidBatchException(from);
-        }
         reader.hosted().touchFiles();
-        long limit = Math.min(to, tier.replica().highWatermark());
-        return LogRange.collect(log, from, limit, tier.services().settings().objectBytes());
+        return LogRange.collect(
+                log,
+                from,
+                Math.min(limit, tier.replica().highWatermark()),
+                tier.services().settings().objectBytes());
     }
 
-    private void put(LogRange range, RemoteProducers before) {
-        objectsLeft--;
+    private void put(LogRange range, long limit, RemoteProducers before) {
         var options = new ObjectWriter.Options(tier.services().settings().blockBytes(), true);
         long nowMs = tier.loop().wallClockMs();
         long expirationMs = tier.log().config().producerIdExpirationMs();
         tier.services().io().execute(() -> {
             try (range) {
                 EncodedObject object = range.encode(remote.partition(), keys, options, before, nowMs, expirationMs);
-                await(object.put(store), entry -> next(entry.endOffset(), object.producers()));
+                await(object.put(store), entry -> {
+                    objectsLeft--;
+                    skip = 1;
+                    next(entry.endOffset(), to, object.producers());
+                });
             } catch (IOException | RuntimeException e) {
                 tier.loop().execute(() -> {
                     if (!tier.isClosed()) {
                         reader.report(e);
+                        onUnreadable(e, range.baseOffset(), limit, before);
                     }
-                    fail(e);
                 });
             }
         });
     }
 
-    private <T> void await(CompletableFuture<T> request, Consumer<T> next) {
-        StoreCalls.await(request, tier.loop(), next, result::completeExceptionally);
+    /** Copies up to a corrupt batch, and then goes on behind it. */
+    private void onUnreadable(Exception cause, long from, long limit, RemoteProducers before) {
+        long corrupt = cause instanceof InvalidBatchException invalid ? invalid.offset() : from;
+        if (!(cause instanceof InvalidBatchException
+                || (cause instanceof IOException io && LogException.categoryOf(io) == LogException.Category.CORRUPT))) {
+            result.completeExceptionally(new ObjectStoreException(
+                    ObjectStoreException.Kind.UNAVAILABLE,
+                    "Failed to read the local copy: " + cause.getMessage(),
+                    cause));
+        } else if (corrupt > from && corrupt < limit) {
+            next(from, corrupt, before);
+        } else {
+            long behind = Math.max(from + 1, Math.min(from + skip, tier.log().segmentEnd(from)));
+            skip = Math.min(2 * skip, Integer.MAX_VALUE);
+            next(behind, to, RemoteProducers.NONE);
+        }
     }
 
-    private void fail(Exception cause) {
-        result.completeExceptionally(new ObjectStoreException(
-                ObjectStoreException.Kind.UNAVAILABLE, "Failed to read the local copy: " + cause.getMessage(), cause));
+    private <T> void await(CompletableFuture<T> request, Consumer<T> next) {
+        StoreCalls.await(request, tier.loop(), next, result::completeExceptionally);
     }
 }

@@ -90,16 +90,16 @@ final class RepairJob implements ManifestJob {
                     run,
                     new LocalCopies(reader, store, log, keys)
                             .store(damage.node().summary(), copies),
-                    _ -> salvage(run, log, damage, keys));
+                    copiedAll -> salvage(
+                            run, log, damage, keys, copiedAll && tier.settings().acceptLoss()));
         });
     }
 
-    private void salvage(ManifestJobRun run, RemoteLog log, RemoteLogCheck.Result damage, KeyAllocator keys) {
+    private void salvage(
+            ManifestJobRun run, RemoteLog log, RemoteLogCheck.Result damage, KeyAllocator keys, boolean mayAccept) {
         ManifestNode lost = damage.node();
         var loss = lossOf(run.head(), lost);
-        // Only what this replica lacks too is given up, and it may take several jobs to copy what it has.
-        long localStart = tier.log().logStartOffset();
-        boolean accepts = tier.settings().acceptLoss() && lost instanceof ObjectEntry && loss.to() <= localStart;
+        boolean accepts = mayAccept && lost instanceof ObjectEntry;
         await(run, new RemoteLogSalvage(store, log, loss, keys, accepts).run(), found -> {
             if (lost instanceof ObjectEntry
                     && !accepts
