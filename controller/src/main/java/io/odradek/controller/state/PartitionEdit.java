@@ -381,6 +381,10 @@ final class PartitionEdit {
             return List.of();
         }
         List<Integer> known = old.leader() == NO_LEADER ? old.lastKnownElr() : List.of(old.leader());
+        if (!known.isEmpty() && retainReplicas(known).isEmpty()) {
+            // A reassignment has removed it. The eligible replicas have every committed record too.
+            known = old.eligibleLeaderReplicas();
+        }
         return retainReplicas(known).stream()
                 .filter(id -> !staleDisk.contains(id))
                 .toList();

@@ -119,6 +119,18 @@ final class ReassignmentTest {
     }
 
     @Test
+    void aCancellationThatRemovesTheLastLeaderPutsTheEligibleReplicasInItsPlace() {
+        harness.createWith("t", Map.of("min.insync.replicas", "2"), 1, 2);
+        harness.reassign("t", 4, 5);
+        harness.alterIsr("t", 1, 4);
+        harness.die(1);
+        harness.die(4);
+        assertEquals(List.of(4), partition().lastKnownElr());
+        assertEquals(ErrorCode.NONE, harness.reassign("t"));
+        assertEquals(List.of(1), partition().lastKnownElr());
+    }
+
+    @Test
     void cancellationMayLoseRecordsIfUncleanElectionsAreAllowed() {
         harness.createWith("t", Map.of("unclean.leader.election.enable", "true"), 1, 2);
         harness.reassign("t", 4, 5);
