@@ -3,14 +3,14 @@ package io.odradek.log.remote;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.odradek.common.objectstore.ObjectStore;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Gatherers;
@@ -19,11 +19,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Finds the objects in the bucket that have the records of a lost page or object: those that the page listed, replaced
  * ones that are not swept yet, and copies that replicas have stored. It lists each directory up to the end of the range,
- * and reads the footer of every object in the range. Used once.
+ * and reads the footer of every object there that the manifest does not list below the range. Used once.
  */
 final class SubstituteSearch {
     private static final int PARALLEL_READS = 8;
-    private static final int STRADDLING_MAX = 8;
 
     /** Offsets that {@code source} has. */
     record Piece(long from, long to, ObjectEntry source) {
@@ -36,6 +35,7 @@ final class SubstituteSearch {
 
     private final ConfirmedReads reads;
     private final RemoteLogSalvage.Loss loss;
+    private final Set<String> below = new HashSet<>();
     private final List<Listed> listed = new ArrayList<>();
     private final NavigableMap<Long, Piece> pieces = new TreeMap<>();
 
@@ -46,7 +46,8 @@ final class SubstituteSearch {
 
     /** In offset order, without overlaps. */
     CompletableFuture<List<Piece>> run() {
-        return AsyncLoop.forEach(loss.directories(), this::list)
+        return findObjectsBelow()
+                .thenCompose(_ -> AsyncLoop.forEach(loss.directories(), this::list))
                 .thenCompose(_ -> {
                     listed.sort(preference());
                     return AsyncLoop.forEach(
@@ -66,29 +67,26 @@ final class SubstituteSearch {
                 .thenComparing(Listed::key, RemoteKey.BY_COMMIT.reversed());
     }
 
+    /** These end where the range begins at the latest. Any other object with a lower offset may reach into it. */
+    private CompletableFuture<?> findObjectsBelow() {
+        var check =
+                new RemoteLogCheck(reads.store(), reads.log(), range -> range.baseOffset() < loss.from(), _ -> false);
+        return AsyncLoop.untilPresent(() -> check.next().thenApply(found -> {
+            found.ifPresent(one -> below.add(one.node().key()));
+            return found.isPresent() ? Optional.empty() : Optional.of(true);
+        }));
+    }
+
     private CompletableFuture<?> list(String directory) {
         var listing = new KeyListing(reads.store(), directory, 0);
-        // An object below the range can reach into it if it is the last there, or later than all that follow it.
-        Deque<Listed> below = new ArrayDeque<>();
         return AsyncLoop.untilPresent(() -> listing.next().thenApply(entry -> {
             @Nullable
             RemoteKey key = entry.flatMap(one -> RemoteKey.parse(one.key())).orElse(null);
             if (entry.isEmpty() || (key != null && key.offset() >= loss.to())) {
-                listed.addAll(below);
                 return Optional.of(true);
             }
             if (key != null && key.directory().equals(directory) && isCandidate(key)) {
-                var one = new Listed(key, entry.get());
-                if (key.offset() >= loss.from()) {
-                    listed.add(one);
-                } else {
-                    below.removeIf(earlier ->
-                            earlier.key.offset() < key.offset() && RemoteKey.BY_COMMIT.compare(earlier.key, key) <= 0);
-                    below.add(one);
-                    if (below.size() > STRADDLING_MAX) {
-                        below.remove();
-                    }
-                }
+                listed.add(new Listed(key, entry.get()));
             }
             return Optional.empty();
         }));
@@ -97,6 +95,7 @@ final class SubstituteSearch {
     private boolean isCandidate(RemoteKey key) {
         return key.kind() == RemoteKey.Kind.DATA
                 && key.leaderEpoch() >= loss.leaderEpochMin()
+                && !below.contains(key.toString())
                 && !key.toString().equals(loss.node().key());
     }
 

@@ -59,6 +59,7 @@ public final class NoUnboundedGrowth implements ClusterChecker {
             Map.entry("a lambda of RemoteLogAudit$Scope", _ -> ObjectStore.MAX_KEYS),
             Map.entry("KeyListing.page", _ -> ObjectStore.MAX_KEYS),
             Map.entry("RemoteLogCheck.pending", _ -> ObjectStore.MAX_KEYS),
+            Map.entry("SubstituteSearch.below", _ -> ObjectStore.MAX_KEYS),
             Map.entry("SubstituteSearch.listed", _ -> ObjectStore.MAX_KEYS),
             Map.entry("SubstituteSearch.pieces", _ -> ObjectStore.MAX_KEYS),
             Map.entry("RemoteLogSalvage.objects", _ -> ObjectStore.MAX_KEYS),
