@@ -32,7 +32,7 @@ record ObjectStoreRules(ClusterFacts facts, SuggestedCommands commands) {
         List<TieringProblem> others = tiering()
                 .problems()
                 .filter(one -> one.partition() == null ? clusterWide : wanted.test(one.partition()))
-                .filter(one -> one.isDamage() ? !isRepeated(one) : isOwnCause(one))
+                .filter(one -> one.isDamage() ? tiering().problems().noneMatch(one::repeats) : isOwnCause(one))
                 .toList();
         List<Finding> findings = new ArrayList<>();
         grouped(stores.stream(), this::cause).forEach(same -> findings.add(store(same, wanted)));
@@ -47,15 +47,6 @@ record ObjectStoreRules(ClusterFacts facts, SuggestedCommands commands) {
 
     private TieringFacts tiering() {
         return facts.tiering();
-    }
-
-    /** What an audit has found needs no finding of its own if a read has found it too. */
-    private boolean isRepeated(TieringProblem damage) {
-        return damage.kind() == Kind.RECORDS_LOST
-                && tiering()
-                        .problems()
-                        .anyMatch(one -> (one.kind() == Kind.OBJECT_MISSING || one.kind() == Kind.OBJECT_CORRUPT)
-                                && Objects.equals(one.partition(), damage.partition()));
     }
 
     /** A single failed request is normal for an object store, and is retried. */

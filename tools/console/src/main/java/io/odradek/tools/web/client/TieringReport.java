@@ -64,6 +64,7 @@ public final class TieringReport {
         Optional<TieringProblem> store = broker.storeFailure();
         return Stream.concat(
                         store.stream(), broker.problems().stream().filter(one -> store.isEmpty() || one.isDamage()))
+                .filter(one -> broker.problems().stream().noneMatch(one::repeats))
                 .map(Fault::of);
     }
 

@@ -1,5 +1,6 @@
 package io.odradek.tools.explain.facts;
 
+import java.util.Objects;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
@@ -62,5 +63,12 @@ public record TieringProblem(
 
     public boolean concerns(TopicPartition other) {
         return partition == null || partition.equals(other);
+    }
+
+    /** Whether this is what an audit has found, and {@code other} is the same damage as a read has found it. */
+    public boolean repeats(TieringProblem other) {
+        return kind == Kind.RECORDS_LOST
+                && (other.kind == Kind.OBJECT_MISSING || other.kind == Kind.OBJECT_CORRUPT)
+                && Objects.equals(partition, other.partition);
     }
 }
