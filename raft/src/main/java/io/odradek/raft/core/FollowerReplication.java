@@ -56,12 +56,7 @@ final class FollowerReplication {
             return;
         }
         long from = entries.get(firstNew).index();
-        if (from <= log.lastIndex() && state.has(Flaw.SKIPS_TRUNCATION)) {
-            firstNew += (int) (log.lastIndex() + 1 - from);
-            if (firstNew >= entries.size()) {
-                return;
-            }
-        } else if (from <= log.lastIndex()) {
+        if (from <= log.lastIndex()) {
             state.truncateFrom(from);
         }
         state.append(List.copyOf(entries.subList(firstNew, entries.size())));

@@ -206,8 +206,7 @@ final class LeaderElection {
         boolean lacksData = expected.equals(Voter.KEPT_DIRECTORY) && (state.isBlank() || state.diskReplaced);
         // Two blank nodes must not start a new log together if the quorum is known to have an earlier one.
         boolean bothBlank = state.diskReplaced && request.lastIndex() == 0;
-        return (Voter.sameDirectory(expected, state.directory) && !lacksData && !bothBlank)
-                || state.has(Flaw.VOTES_WITH_ANY_DIRECTORY);
+        return Voter.sameDirectory(expected, state.directory) && !lacksData && !bothBlank;
     }
 
     /**

@@ -255,18 +255,11 @@ final class LeaderReplication {
             return;
         }
         long own = state.durability.voteDurable() ? state.durableIndex() : 0;
-        long replicated = countedVoters(leadership)
-                .reachedByMajority(voter -> state.isSelf(voter) ? own : match(leadership, voter));
-        if (replicated > state.commitIndex
-                && (state.log.termAt(replicated) == state.term || state.has(Flaw.COMMITS_OLDER_TERMS_BY_COUNTING))) {
+        long replicated = state.voters.reachedByMajority(voter -> state.isSelf(voter) ? own : match(leadership, voter));
+        if (replicated > state.commitIndex && state.log.termAt(replicated) == state.term) {
             state.commit(replicated);
             leadership.committed(replicated);
         }
-    }
-
-    private VoterSet countedVoters(LeaderState leadership) {
-        boolean flawed = !state.isVoter() && state.has(Flaw.REMOVED_LEADER_COUNTS_ITSELF);
-        return flawed ? state.voters.with(new Voter(state.self, state.directory, "", leadership.term)) : state.voters;
     }
 
     private static long match(LeaderState leadership, Voter voter) {

@@ -64,7 +64,7 @@ public final class RaftCore {
 
     /**
      * @param bootstrap see {@link io.odradek.raft.RaftTransport#bootstrap}
-     * @param flaws empty, except in tests of the simulator
+     * @param flaws must be empty
      */
     public RaftCore(
             RaftConfig config,
@@ -73,7 +73,10 @@ public final class RaftCore {
             Set<Integer> bootstrap,
             Set<Flaw> flaws,
             long nowNanos) {
-        this.state = new RaftState(config, recovered, random, flaws);
+        if (!flaws.isEmpty()) {
+            throw new IllegalArgumentException("The Raft core has no planted bugs: " + flaws);
+        }
+        this.state = new RaftState(config, recovered, random);
         this.followers = new FollowerTracker(state);
         this.sending = new SnapshotSender(state);
         this.receiving = new SnapshotReceiver(state);
@@ -226,8 +229,7 @@ public final class RaftCore {
     }
 
     private boolean fromLeader(int from, RaftMessage message, long round) {
-        boolean stale = state.has(Flaw.ACCEPTS_STALE_TERM) && state.leadership == null;
-        if (!inTerm(message) && !stale) {
+        if (!inTerm(message)) {
             // Tells a stale leader about the newer term.
             state.send(from, new AppendResponse(state.term, false, 0, 0, round, state.directory));
             return false;

@@ -36,7 +36,6 @@ final class RaftState {
     VoterSet voters;
 
     final VoterHistory history;
-    private final Set<Flaw> flaws;
 
     /** The voters from a leader hint, which may not be in this node's set. */
     private VoterSet hinted = VoterSet.NONE;
@@ -86,14 +85,14 @@ final class RaftState {
 
     private Output.Sink sink = output -> {};
 
-    RaftState(RaftConfig config, RaftCore.Recovered recovered, RandomGenerator random, Set<Flaw> flaws) {
+    RaftState(RaftConfig config, RaftCore.Recovered recovered, RandomGenerator random) {
         this.config = config;
         this.self = config.nodeId();
         this.directory = config.directoryId();
         this.history = recovered.voters();
         this.voters = history.latest();
         this.reachable = voters.voters();
-        this.flaws = flaws;
+
         this.random = random;
         this.log = recovered.log();
         this.term = recovered.term();
@@ -187,9 +186,7 @@ final class RaftState {
 
     /** Whether the log records the directory ids of static voters; see {@link VoterDirectoryBinding}. */
     boolean bindsVoterDirectories() {
-        return config.quorum() == RaftConfig.Quorum.STATIC
-                && !directory.equals(Voter.NO_DIRECTORY)
-                && !has(Flaw.KNOWS_FIXED_VOTERS_BY_ID);
+        return config.quorum() == RaftConfig.Quorum.STATIC && !directory.equals(Voter.NO_DIRECTORY);
     }
 
     /**
@@ -248,10 +245,6 @@ final class RaftState {
             reachable = all.voters();
             emit(new Output.Reach(reachable));
         }
-    }
-
-    boolean has(Flaw flaw) {
-        return flaws.contains(flaw);
     }
 
     // ---- term and role
@@ -354,7 +347,7 @@ final class RaftState {
         durability.wroteLog(index);
         emit(new Output.TruncateSuffix(index));
         history.truncateFrom(index);
-        if (!history.latest().equals(voters) && !has(Flaw.KEEPS_TRUNCATED_VOTERS)) {
+        if (!history.latest().equals(voters)) {
             votersChanged();
         }
     }
@@ -386,9 +379,8 @@ final class RaftState {
     }
 
     boolean isUpToDate(RaftMessage.VoteRequest request) {
-        return has(Flaw.VOTES_FOR_ANY_LOG)
-                || (request.lastIndex() >= leaderCommitIndex
-                        && lostLogEnd.isReachedBy(request.lastTerm(), request.lastIndex())
-                        && Quorums.upToDate(request.lastTerm(), request.lastIndex(), log.lastTerm(), log.lastIndex()));
+        return request.lastIndex() >= leaderCommitIndex
+                && lostLogEnd.isReachedBy(request.lastTerm(), request.lastIndex())
+                && Quorums.upToDate(request.lastTerm(), request.lastIndex(), log.lastTerm(), log.lastIndex());
     }
 }

@@ -74,14 +74,14 @@ final class VoterReconfiguration {
                                     .formatted(state.self));
         }
         boolean uncommitted = state.history.latestIndex() > state.commitIndex;
-        if ((leadership.change != null || uncommitted) && !state.has(Flaw.CHANGES_TWO_AT_ONCE)) {
+        if (leadership.change != null || uncommitted) {
             return reject(Reason.IN_PROGRESS, "Another voter change is in progress: retry when it has completed.");
         }
         return Optional.empty();
     }
 
     private boolean tooEarly(LeaderState leadership) {
-        return state.commitIndex < leadership.noOpIndex && !state.has(Flaw.CHANGES_BEFORE_OWN_TERM_COMMIT);
+        return state.commitIndex < leadership.noOpIndex;
     }
 
     private static Optional<Outcome.Refused> reject(Reason reason, String message) {

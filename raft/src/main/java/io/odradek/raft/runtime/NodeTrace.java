@@ -13,7 +13,7 @@ public interface NodeTrace {
     /** {@code core} produced {@code outputs} from {@code input}; none of them has been performed yet. */
     void stepped(RaftCore core, Input input, List<Output> outputs, long nowNanos);
 
-    /** The bugs to inject into the core, for testing the simulator's checkers. */
+    /** Must be empty; see {@link Flaw}. */
     default Set<Flaw> flaws() {
         return Set.of();
     }

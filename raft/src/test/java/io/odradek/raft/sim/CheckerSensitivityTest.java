@@ -3,7 +3,6 @@ package io.odradek.raft.sim;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.odradek.raft.core.Flaw;
 import io.odradek.testing.VirtualTime;
 import java.util.Set;
 import java.util.SplittableRandom;
@@ -58,28 +57,5 @@ final class CheckerSensitivityTest {
     void acknowledgingFutureRoundsIsFoundAsStaleReads() {
         assertFound(
                 "ReadsAreLinearizable", 14, PlantedBugs.acknowledgesFutureRounds(), RaftSwarmOptions::withOnlyPauses);
-    }
-
-    @Test
-    void changingTwoVotersAtOnceIsFound() {
-        assertFound(
-                "VotersChangeOneByOne",
-                1,
-                PlantedBugs.flaw(Flaw.CHANGES_TWO_AT_ONCE),
-                RaftSwarmOptions::withManyChanges);
-    }
-
-    @Test
-    void keepingATruncatedVoterSetIsFound() {
-        assertFound("VotersAgree", 3, PlantedBugs.flaw(Flaw.KEEPS_TRUNCATED_VOTERS), RaftSwarmOptions::withManyChanges);
-    }
-
-    @Test
-    void aRemovedLeaderCountingItselfIsFound() {
-        assertFound(
-                "CommitsByMajority",
-                1,
-                PlantedBugs.flaw(Flaw.REMOVED_LEADER_COUNTS_ITSELF),
-                RaftSwarmOptions::withManyChanges);
     }
 }

@@ -1,7 +1,6 @@
 package io.odradek.raft.sim;
 
 import io.odradek.raft.RaftStatus.Voter;
-import io.odradek.raft.core.Flaw;
 import io.odradek.raft.core.Input;
 import io.odradek.raft.core.Output;
 import io.odradek.raft.core.RaftCore;
@@ -72,12 +71,7 @@ final class DiskFaultGuard implements Checker {
                 && latest != null
                 && latest.getValue().byId(id).stream()
                         .anyMatch(v -> v.directoryId().equals(core.directoryId()));
-        return !behind.containsKey(id) && (bound || (core != null && ignoresDirectoryIds()));
-    }
-
-    /** The injected bug that identifies voters by node id only. */
-    private boolean ignoresDirectoryIds() {
-        return simulation.bugs().flaws().contains(Flaw.KNOWS_FIXED_VOTERS_BY_ID);
+        return !behind.containsKey(id) && bound;
     }
 
     /** Whether a node of a static quorum may lose its disk. */
@@ -106,10 +100,8 @@ final class DiskFaultGuard implements Checker {
             return false;
         }
         long durableCommitIndex = Math.min(core.commitIndex(), core.durableIndex());
-        return ignoresDirectoryIds()
-                ? durableCommitIndex > 20
-                : core.votersAt(durableCommitIndex).byId(voter).stream()
-                        .anyMatch(v -> !Voter.standsForAny(v.directoryId()));
+        return core.votersAt(durableCommitIndex).byId(voter).stream()
+                .anyMatch(v -> !Voter.standsForAny(v.directoryId()));
     }
 
     /** Whether a majority of the voters stays intact without it. */

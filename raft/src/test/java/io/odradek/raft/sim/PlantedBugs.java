@@ -8,7 +8,6 @@ import io.odradek.raft.RaftMessage;
 import io.odradek.raft.RaftStatus;
 import io.odradek.raft.RaftStatus.Voter;
 import io.odradek.raft.RaftTransport;
-import io.odradek.raft.core.Flaw;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -30,16 +29,6 @@ final class PlantedBugs {
             @Override
             public Disk disk(Disk real) {
                 return new NoFsyncDisk(real);
-            }
-        };
-    }
-
-    /** A rule of the core is disabled. */
-    static SimNode.Bugs flaw(Flaw flaw) {
-        return new SimNode.Bugs() {
-            @Override
-            public Set<Flaw> flaws() {
-                return Set.of(flaw);
             }
         };
     }

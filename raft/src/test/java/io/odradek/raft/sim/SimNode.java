@@ -9,7 +9,6 @@ import io.odradek.raft.RaftConfig;
 import io.odradek.raft.RaftMessage;
 import io.odradek.raft.RaftStatus.Voter;
 import io.odradek.raft.RaftTransport;
-import io.odradek.raft.core.Flaw;
 import io.odradek.raft.core.Input;
 import io.odradek.raft.core.Output;
 import io.odradek.raft.core.RaftCore;
@@ -332,11 +331,6 @@ final class SimNode {
         public void stepped(RaftCore core, Input input, List<Output> outputs, long nowNanos) {
             simulation.stepped(id, core, input, outputs);
         }
-
-        @Override
-        public Set<Flaw> flaws() {
-            return simulation.bugs().flaws();
-        }
     }
 
     /**
@@ -412,10 +406,6 @@ final class SimNode {
 
         default RaftTransport transport(RaftTransport real) {
             return real;
-        }
-
-        default Set<Flaw> flaws() {
-            return Set.of();
         }
 
         Bugs NONE = new Bugs() {};

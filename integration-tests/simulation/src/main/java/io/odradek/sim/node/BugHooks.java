@@ -4,11 +4,10 @@ import io.odradek.broker.app.BrokerCore;
 import io.odradek.common.objectstore.ObjectStore;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.log.io.Disk;
-import io.odradek.raft.core.Flaw;
+import io.odradek.raft.RaftMessage;
 import io.odradek.wire.codec.Request;
 import io.odradek.wire.codec.Response;
 import io.odradek.wire.control.AlterTieringRequest;
-import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -64,8 +63,8 @@ public interface BugHooks {
         return false;
     }
 
-    /** The bugs planted in the controllers' Raft core. */
-    default Set<Flaw> flaws() {
-        return Set.of();
+    /** Rewrites a controller's message to another. */
+    default RaftMessage onRaftMessage(RaftMessage message) {
+        return message;
     }
 }

@@ -26,7 +26,6 @@ import io.odradek.log.io.SimulatedCrash;
 import io.odradek.log.shard.Shard;
 import io.odradek.raft.RaftMessage;
 import io.odradek.raft.RaftTransport;
-import io.odradek.raft.core.Flaw;
 import io.odradek.raft.core.Input;
 import io.odradek.raft.core.Output;
 import io.odradek.raft.core.RaftCore;
@@ -565,16 +564,11 @@ public final class SimHost {
             });
         }
 
-        /** Reports Raft steps to the {@link SimEnvironment}, and supplies the planted Raft bugs. */
+        /** Reports Raft steps to the {@link SimEnvironment}. */
         private final class RaftTrace implements NodeTrace {
             @Override
             public void stepped(RaftCore core, Input input, List<Output> outputs, long nowNanos) {
                 world.onRaftStep(id(), core, input, outputs);
-            }
-
-            @Override
-            public Set<Flaw> flaws() {
-                return world.bugs().flaws();
             }
         }
 
@@ -594,7 +588,7 @@ public final class SimHost {
             @Override
             public void send(int to, RaftMessage message) {
                 if (!disk.isDown()) {
-                    world.raftNetwork().send(id(), to, message);
+                    world.raftNetwork().send(id(), to, world.bugs().onRaftMessage(message));
                 }
             }
         }

@@ -6,7 +6,8 @@ import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.Uuids;
 import io.odradek.log.io.Disk;
 import io.odradek.log.journal.Journal;
-import io.odradek.raft.core.Flaw;
+import io.odradek.raft.RaftMessage;
+import io.odradek.raft.RaftStatus.Voter;
 import io.odradek.sim.node.BugHooks;
 import io.odradek.sim.node.Drives;
 import io.odradek.wire.codec.Request;
@@ -38,7 +39,6 @@ import io.odradek.wire.message.WriteTxnMarkersResponse.WritableTxnMarkerResult;
 import io.odradek.wire.message.WriteTxnMarkersResponse.WritableTxnMarkerTopicResult;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -176,10 +176,19 @@ public enum PlantedBug implements BugHooks {
             return registered(message, Register.Builder::clearServed);
         }
     },
-    VOTERS_KNOWN_BY_ID("controllers identify voters by node id alone, ignoring directory ids") {
+    VOTERS_KNOWN_BY_ID("controllers ask for votes by node id alone, so a replaced disk votes") {
         @Override
-        public Set<Flaw> flaws() {
-            return Set.of(Flaw.KNOWS_FIXED_VOTERS_BY_ID, Flaw.VOTES_WITH_ANY_DIRECTORY);
+        public RaftMessage onRaftMessage(RaftMessage message) {
+            return message instanceof RaftMessage.VoteRequest vote
+                    ? new RaftMessage.VoteRequest(
+                            vote.term(),
+                            vote.preVote(),
+                            vote.lastIndex(),
+                            vote.lastTerm(),
+                            vote.transfer(),
+                            vote.candidateDirectory(),
+                            Voter.NO_DIRECTORY)
+                    : message;
         }
     },
     TRANSACTIONS_NOT_ASKED_FOR("a leader accepts transactional records that the coordinator has not verified") {
