@@ -56,6 +56,9 @@
       <!-- The tests log through the node's logger. -->
       <exclusions><exclusion><groupId>org.slf4j</groupId><artifactId>slf4j-simple</artifactId></exclusion></exclusions>
     </dependency>
+    <dependency><groupId>io.odradek</groupId><artifactId>odradek-http-server</artifactId><scope>test</scope>
+      <exclusions><exclusion><groupId>io.odradek</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
     <dependency><groupId>io.odradek</groupId><artifactId>odradek-broker-plugins</artifactId><scope>test</scope>
       <!-- The tests log through the node's logger. -->
       <exclusions><exclusion><groupId>org.slf4j</groupId><artifactId>slf4j-simple</artifactId></exclusion></exclusions>

@@ -6,6 +6,13 @@
   <name>Odradek :: http :: console</name>
   <dependencies>
     <dependency><groupId>io.odradek</groupId><artifactId>odradek-tools-operations</artifactId></dependency>
+    <!-- A node loads it from libs/schemas. -->
+    <dependency><groupId>io.odradek</groupId><artifactId>odradek-http-server</artifactId><scope>provided</scope>
+      <exclusions>
+        <exclusion><groupId>io.odradek</groupId><artifactId>odradek-schemas-formats</artifactId></exclusion>
+        <exclusion><groupId>io.odradek</groupId><artifactId>odradek-schemas-registry</artifactId></exclusion>
+      </exclusions>
+    </dependency>
     <!-- Validates the ID tokens of OIDC sign-in. Nodes have it for OAUTHBEARER. -->
     <dependency><groupId>com.nimbusds</groupId><artifactId>nimbus-jose-jwt</artifactId></dependency>
     <!-- The web console's browser libraries, in libs/console: rendering, templates without a build step, controls and plots. -->

@@ -13,8 +13,6 @@
   </properties>
   <dependencies>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
-    <!-- Avro brings an older one, which Maven would prefer to that of jackson-databind in a module that uses this one. -->
-    <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-core</artifactId><version>${jackson.version}</version></dependency>
     <dependency>
       <groupId>org.apache.avro</groupId><artifactId>avro</artifactId><version>${avro.version}</version>
       <exclusions>

@@ -11,11 +11,8 @@
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
     <!-- Validates regular expressions with the parser that brokers use for subscriptions. -->
     <dependency><groupId>com.google.re2j</groupId><artifactId>re2j</artifactId></dependency>
-    <!-- JSON input and output. The annotations come with gRPC, whose version the distribution ships. -->
-    <dependency>
-      <groupId>com.google.code.gson</groupId><artifactId>gson</artifactId>
-      <exclusions><exclusion><groupId>com.google.errorprone</groupId><artifactId>error_prone_annotations</artifactId></exclusion></exclusions>
-    </dependency>
+    <!-- JSON input and output. The distribution has it once, in libs/schemas. -->
+    <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <!-- The latency percentiles of the performance tests. -->
     <dependency><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>

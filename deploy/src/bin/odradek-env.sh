@@ -85,9 +85,9 @@ server_class_path() {
 # The jars of the commands: few, because a command lives for a second.
 tools_class_path() {
   local LC_ALL=C jar path=
-  for jar in "$ODRADEK_HOME"/libs/*.jar; do
+  for jar in "$ODRADEK_HOME"/libs/*.jar "$ODRADEK_HOME"/libs/schemas/jackson-{annotations,core,databind}-*.jar; do
     case ${jar##*/} in
-      odradek-tools-*|odradek-client-*|odradek-common-*|odradek-log-storage-*|odradek-wire-*|kafka-clients-*|picocli-*|re2j-*|gson-*|HdrHistogram-*|slf4j-api-*|slf4j-simple-*|zstd-jni-*|lz4-java-*|snappy-java-*)
+      odradek-tools-*|odradek-client-*|odradek-common-*|odradek-log-storage-*|odradek-wire-*|kafka-clients-*|picocli-*|re2j-*|jackson-*|HdrHistogram-*|slf4j-api-*|slf4j-simple-*|zstd-jni-*|lz4-java-*|snappy-java-*)
         path=$path:$jar ;;
     esac
   done
@@ -258,7 +258,7 @@ run_tool() {
 }
 
 # Names, sizes and times of the jars: odradek-train-aot.sh notes what it made its caches from. Call it in a subshell.
-jar_marks() { cd "$ODRADEK_HOME/libs" && file_status '%n %s %Y' '%N %z %m' *.jar; }
+jar_marks() { cd "$ODRADEK_HOME/libs" && file_status '%n %s %Y' '%N %z %m' *.jar schemas/jackson-*.jar; }
 # What tells our jars from those of another build. The same.
 jar_sums() { cd "$ODRADEK_HOME/libs" && exec cksum odradek-*.jar; }
 

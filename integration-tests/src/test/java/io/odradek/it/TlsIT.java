@@ -10,7 +10,7 @@ import io.odradek.broker.sasl.config.ConsoleOidcConfigurer;
 import io.odradek.config.node.BrokerConfig;
 import io.odradek.http.console.access.OidcAuthenticator;
 import io.odradek.http.console.access.OidcSettings;
-import io.odradek.http.console.http.ConsoleException;
+import io.odradek.http.server.HttpError;
 import io.odradek.it.cluster.Await;
 import io.odradek.it.cluster.ClusterSpec;
 import io.odradek.it.cluster.Command;
@@ -353,8 +353,8 @@ final class TlsIT {
                     OidcSettings.of(ConsoleOidcConfigurer.options(config, new NioDisk())),
                     "1",
                     () -> 0);
-            String failure = assertThrows(ConsoleException.class, () -> provider.start(null))
-                    .toString();
+            String failure =
+                    assertThrows(HttpError.class, () -> provider.start(null)).toString();
             assertTrue(failure.contains(outcome), failure);
         });
     }

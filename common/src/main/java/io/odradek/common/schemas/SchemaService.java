@@ -1,6 +1,7 @@
 package io.odradek.common.schemas;
 
-import io.odradek.common.schemas.access.ClientIdentities;
+import io.odradek.common.http.ClientIdentities;
+import io.odradek.common.http.HttpListenerSettings;
 import io.odradek.common.schemas.validation.RecordValidator;
 import java.io.IOException;
 

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
+import picocli.CommandLine;
 
 /** The entry point of {@code integration-tests/client-matrix/run}. Must be started in the repository root. */
 public final class ClientMatrix {
@@ -26,19 +27,21 @@ public final class ClientMatrix {
      * Exits with 0 if every client passed everything that it supports, 1 if some failed, and 2 for an invalid option.
      */
     public static void main(String[] args) throws Exception {
-        MatrixOptions options;
+        var options = new MatrixOptions();
+        var command = new CommandLine(options);
         ClientMatrix matrix;
         try {
-            options = MatrixOptions.parse(args);
+            command.parseArgs(args);
+            options.validate();
             matrix = new ClientMatrix(options);
-        } catch (IllegalArgumentException e) {
-            System.err.println(e.getMessage() + "\n" + MatrixOptions.HELP);
+        } catch (IllegalArgumentException | CommandLine.ParameterException e) {
+            System.err.println(e.getMessage() + "\n" + command.getUsageMessage());
             System.exit(2);
             return;
         }
-        if (options.help()) {
-            System.out.println(MatrixOptions.HELP);
-        } else if (options.list()) {
+        if (options.help) {
+            System.out.println(command.getUsageMessage());
+        } else if (options.list) {
             ClientCatalog.clients().forEach(c -> System.out.printf("%-22s %s %s%n", c.name(), c.title(), c.version()));
         } else {
             System.exit(matrix.run() ? 0 : 1);
@@ -49,14 +52,14 @@ public final class ClientMatrix {
         Path logs = HOME.resolve("target/logs");
         List<MatrixClient> ready = ready();
         boolean complete = ready.size() == clients.size();
-        if (options.installOnly()) {
-            return complete || options.skipMissing();
+        if (options.installOnly) {
+            return complete || options.skipMissing;
         }
         var results = new ArrayList<ClientResult>();
         ready.forEach(client -> results.add(new ClientResult(client)));
-        try (var cluster = ProcessCluster.start(spec(), new Distribution(options.dist()))) {
+        try (var cluster = ProcessCluster.start(spec(), new Distribution(options.dist))) {
             var launcher = new ClientLauncher(HOME.resolve("clients"), logs, cluster.bootstrap(), Map.of());
-            if (options.secure()) {
+            if (options.secure) {
                 secureListeners().createUser(cluster);
                 launcher = new ClientLauncher(
                         launcher.clients(),
@@ -64,16 +67,16 @@ public final class ClientMatrix {
                         SecureListeners.bootstrap(cluster),
                         secureListeners().environment());
             }
-            if (options.rounds()) {
+            if (!options.crossOnly) {
                 rounds(cluster, launcher, results);
-                if (options.again()) {
+                if (options.again) {
                     rounds(
                             cluster,
                             launcher,
                             results.stream().filter(ClientResult::startRetry).toList());
                 }
             }
-            if (options.cross()) {
+            if (!options.noCross) {
                 MatrixReport.log("cross-reading");
                 new CrossClientCheck(cluster, launcher).run(ready, results);
             }
@@ -81,13 +84,13 @@ public final class ClientMatrix {
         MatrixReport.faults(results, logs);
         String table = MatrixReport.table(results);
         System.out.println("\n" + table);
-        if (options.writeReadme() && complete) {
+        if (options.writeReadme && complete) {
             MatrixReport.write(Path.of("docs/clients.md"), table);
-        } else if (options.writeReadme()) {
+        } else if (options.writeReadme) {
             MatrixReport.log("docs/clients.md was not updated, because this table lacks the clients that could not"
                     + " be installed");
         }
-        return results.stream().allMatch(ClientResult::allPassed) && (complete || options.skipMissing());
+        return results.stream().allMatch(ClientResult::allPassed) && (complete || options.skipMissing);
     }
 
     private static SecureListeners secureListeners() {
@@ -96,7 +99,7 @@ public final class ClientMatrix {
 
     private ClusterSpec spec() {
         ClusterSpec spec = ClusterSpec.combined("matrix", 3);
-        if (options.secure()) {
+        if (options.secure) {
             for (Map.Entry<String, String> setting :
                     secureListeners().settings().entrySet()) {
                 spec = spec.with(setting.getKey(), setting.getValue());
@@ -107,8 +110,8 @@ public final class ClientMatrix {
 
     private void rounds(ProcessCluster cluster, ClientLauncher launcher, List<ClientResult> results)
             throws InterruptedException, ExecutionException {
-        for (int i = 0; i < results.size(); i += options.atOnce()) {
-            var some = results.subList(i, Math.min(results.size(), i + options.atOnce()));
+        for (int i = 0; i < results.size(); i += options.atOnce) {
+            var some = results.subList(i, Math.min(results.size(), i + options.atOnce));
             MatrixReport.log("starting a round with "
                     + some.stream().map(r -> r.client().name()).toList());
             new MatrixRound(cluster, launcher).run(some);
@@ -117,7 +120,7 @@ public final class ClientMatrix {
 
     private List<MatrixClient> ready() {
         var installer = new ClientInstaller(HOME.resolve("clients"));
-        Map<String, String> failures = options.install() ? installer.install(clients) : Map.of();
+        Map<String, String> failures = !options.noInstall ? installer.install(clients) : Map.of();
         failures.forEach((directory, reason) -> MatrixReport.log("*** WITHOUT " + directory + ": " + reason + " ***"));
         return clients.stream()
                 .filter(c -> !failures.containsKey(c.directory()))

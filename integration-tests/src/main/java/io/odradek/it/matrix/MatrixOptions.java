@@ -1,122 +1,76 @@
 package io.odradek.it.matrix;
 
 import java.nio.file.Path;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
-/**
- * The command-line options of the client matrix.
- *
- * @param only the names of the clients to run; all if empty
- * @param dist the distribution to test
- * @param atOnce how many clients share a round and its node kill
- * @param install whether to install missing clients
- * @param installOnly whether to stop after the installation
- * @param secure whether to use SCRAM over TLS, with only the clients that support it
- * @param rounds whether to run each client's own steps, including the node kill
- * @param cross whether every client reads the topics written by other clients
- * @param again whether a client that does not complete a step gets a second attempt
- * @param skipMissing whether the run may pass although some clients could not be installed
- */
-record MatrixOptions(
-        List<String> only,
-        Path dist,
-        int atOnce,
-        boolean install,
-        boolean installOnly,
-        boolean again,
-        boolean skipMissing,
-        boolean secure,
-        boolean rounds,
-        boolean cross,
-        boolean writeReadme,
-        boolean list,
-        boolean help) {
-    static final String HELP = """
-            integration-tests/client-matrix/run: tests every Kafka client against a cluster that loses a leader
-              --only NAME       run only this client (repeatable)
-              --list            list the client names
-              --dist FOLDER     test another distribution than deploy/target/odradek
-              --at-once N       number of clients that share a round and its node kill (default 8)
-              --no-cross        skip reading the topics written by other clients
-              --cross-only      only read the topics written by other clients
-              --install-only    install the clients without running them
-              --no-install      use the clients that are already installed
-              --no-build        use the existing distribution without rebuilding it
-              --again           retry a client once if it does not complete a step, and note that in the table;
-                                a lost, duplicated or reordered record is always a failure
-              --secure          use SCRAM, TLS and ACLs, with only the clients that support them
-              --skip-missing    do not fail if a client cannot be installed
-              --write-readme    write the table into docs/clients.md
-            """;
+/** The command-line options of the client matrix. */
+@Command(
+        name = "integration-tests/client-matrix/run",
+        description = "Tests every Kafka client against a cluster that loses a leader.",
+        footer = "--no-build uses the existing distribution without rebuilding it.",
+        sortOptions = false)
+final class MatrixOptions {
+    @Option(
+            names = {"-h", "--help"},
+            usageHelp = true,
+            description = "Show this help.")
+    boolean help;
 
-    static MatrixOptions parse(String[] args) {
-        var remaining = new ArrayDeque<>(List.of(args));
-        var only = new ArrayList<String>();
-        Path dist = Path.of("deploy/target/odradek");
-        int atOnce = 8;
-        boolean install = true;
-        boolean installOnly = false;
-        boolean again = false;
-        boolean skipMissing = false;
-        boolean secure = false;
-        boolean rounds = true;
-        boolean cross = true;
-        boolean writeReadme = false;
-        boolean list = false;
-        boolean help = false;
-        while (!remaining.isEmpty()) {
-            String arg = remaining.remove();
-            switch (arg) {
-                case "--only" -> only.add(value(arg, remaining));
-                case "--dist" -> dist = Path.of(value(arg, remaining));
-                case "--at-once" -> atOnce = Integer.parseInt(value(arg, remaining));
-                case "--install-only" -> installOnly = true;
-                case "--no-install" -> install = false;
-                case "--again" -> again = true;
-                case "--skip-missing" -> skipMissing = true;
-                case "--secure" -> secure = true;
-                case "--no-cross" -> cross = false;
-                case "--cross-only" -> rounds = false;
-                case "--write-readme" -> writeReadme = true;
-                case "--list" -> list = true;
-                case "--help", "-h" -> help = true;
-                default -> throw new IllegalArgumentException("unknown option " + arg);
-            }
-        }
-        if (!rounds && !cross) {
+    @Option(names = "--only", paramLabel = "NAME", description = "Run only this client; repeatable.")
+    List<String> only = List.of();
+
+    @Option(names = "--list", description = "List the client names.")
+    boolean list;
+
+    @Option(names = "--dist", paramLabel = "FOLDER", description = "Another distribution to test.")
+    Path dist = Path.of("deploy/target/odradek");
+
+    @Option(
+            names = "--at-once",
+            paramLabel = "N",
+            description = "Clients that share a round and its node kill; default ${DEFAULT-VALUE}.")
+    int atOnce = 8;
+
+    @Option(names = "--no-cross", description = "Skip reading the topics written by other clients.")
+    boolean noCross;
+
+    @Option(names = "--cross-only", description = "Only read the topics written by other clients.")
+    boolean crossOnly;
+
+    @Option(names = "--install-only", description = "Install the clients without running them.")
+    boolean installOnly;
+
+    @Option(names = "--no-install", description = "Use the clients that are already installed.")
+    boolean noInstall;
+
+    @Option(
+            names = "--again",
+            description = "Retry a client once if it does not complete a step, and note that in the table."
+                    + " A lost, duplicated or reordered record is always a failure.")
+    boolean again;
+
+    @Option(names = "--secure", description = "Use SCRAM, TLS and ACLs, with only the clients that support them.")
+    boolean secure;
+
+    @Option(names = "--skip-missing", description = "Do not fail if a client cannot be installed.")
+    boolean skipMissing;
+
+    @Option(names = "--write-readme", description = "Write the table into docs/clients.md.")
+    boolean writeReadme;
+
+    void validate() {
+        if (crossOnly && noCross) {
             throw new IllegalArgumentException("--cross-only and --no-cross leave nothing to run");
         }
-        if (installOnly && !install) {
+        if (installOnly && noInstall) {
             throw new IllegalArgumentException("--install-only and --no-install leave nothing to do");
         }
-        if (writeReadme && !(only.isEmpty() && rounds && cross && !installOnly && !again && !secure)) {
+        if (writeReadme && (!only.isEmpty() || crossOnly || noCross || installOnly || again || secure)) {
             throw new IllegalArgumentException(
                     "--write-readme needs the complete table: omit --only, --again and similar options");
         }
-        return new MatrixOptions(
-                only,
-                dist,
-                atOnce,
-                install,
-                installOnly,
-                again,
-                skipMissing,
-                secure,
-                rounds,
-                cross,
-                writeReadme,
-                list,
-                help);
-    }
-
-    private static String value(String option, ArrayDeque<String> remaining) {
-        String value = remaining.poll();
-        if (value == null) {
-            throw new IllegalArgumentException(option + " needs a value");
-        }
-        return value;
     }
 
     /** The clients named by {@code --only}. */

@@ -130,21 +130,22 @@ final class ArchitectureTest {
         assertEquals(Set.of("log/partition"), sizes.keySet());
     }
 
-    /** The exceptions: two ids of Apache's tools, the secret one by which a broker identifies itself, and those of release 3. */
+    /** The exceptions: two ids of Apache's tools, and the compatibility packages. */
     @Test
     void aClientIdSelectsNoBehaviour() throws IOException {
         var comparison = Pattern.compile(
-                "[cC]lientId(\\(\\))?\\s*\\.(equals|startsWith|endsWith|matches|contains)|(equals|switch )\\([\\w.()]*[cC]lientId");
+                "[cC]lientId(\\(\\))?\\s*\\.(equals|startsWith|endsWith|matches|contains)|(equals|switch |contains|matcher)\\([\\w.(), ]*[cC]lientId");
         Set<String> comparing = new TreeSet<>();
         for (String source : sources()) {
-            if (source.matches("(broker|controller)/.*")
+            if (source.matches("(broker|controller|wire|common|config|raft|log-storage)/.*")
+                    && !source.contains("/compat/")
                     && comparison
                             .matcher(Files.readString(Path.of("..", source)))
                             .find()) {
                 comparing.add(source.replaceAll(".*/|\\.java", ""));
             }
         }
-        assertEquals(Set.of("OffsetEvents", "ProduceHandler", "BrokerClientIds", "EarlierReleases"), comparing);
+        assertEquals(Set.of("OffsetEvents", "ProduceHandler"), comparing);
     }
 
     private static List<Check> checks() {

@@ -10,13 +10,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
-import com.sun.net.httpserver.HttpServer;
-import io.odradek.http.console.WebConsole;
+import io.odradek.common.http.LoginThrottle;
 import io.odradek.it.LogTails;
 import io.odradek.it.SideBySide;
 import io.odradek.it.cluster.Await;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -336,17 +333,14 @@ final class ConsoleIT {
     @Test
     void sessionEndsWithItsPasswordAndFailedLoginsAreRateLimited() throws Exception {
         var nowMs = new AtomicLong();
-        var server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        try (var console = new WebConsole(
+        try (var console = LocalConsole.start(
                 Map.of("bootstrap.servers", cluster.sasl(), "security.protocol", "SASL_PLAINTEXT"),
-                Map.of("sasl.mechanisms", "SCRAM-SHA-256"),
+                "SCRAM-SHA-256",
+                Map.of(),
                 nowMs::get)) {
-            server.createContext("/", console);
-            server.start();
-            var gregor = new ConsoleHttpClient(
-                    "http://127.0.0.1:" + server.getAddress().getPort() + "/");
+            var gregor = new ConsoleHttpClient(console.url());
             setPassword("gregor", "right", false);
-            for (int i = 0; i < 5; i++) {
+            for (int i = 0; i < LoginThrottle.PER_USER.burst(); i++) {
                 assertEquals(401, gregor.signIn("gregor", "wrong").statusCode());
             }
             assertEquals(429, gregor.signIn("gregor", "right").statusCode());
@@ -357,8 +351,6 @@ final class ConsoleIT {
             setPassword("gregor", "", true);
             nowMs.addAndGet(60_000);
             assertEquals(401, gregor.status("GET topics"));
-        } finally {
-            server.stop(0);
         }
     }
 }

@@ -256,6 +256,23 @@ final class ConsoleSchemasIT {
     }
 
     @Test
+    @Order(2)
+    void failedLoginsAtTheRegistryAndTheConsoleShareOneLimit() throws Exception {
+        // A guess is allowed again every 3 s, so the console may get one or two, but not a burst of its own.
+        var guessing = registry.basic("guessed", "wrong");
+        Await.until(
+                "the registry's limit",
+                DEADLINE,
+                () -> guessing.get("/subjects").status() == 503);
+        var browser = new ConsoleHttpClient(cluster.url());
+        List<Integer> statuses = new ArrayList<>();
+        for (int i = 0; i < 5; i++) {
+            statuses.add(browser.signIn("guessed", "wrong").statusCode());
+        }
+        assertTrue(statuses.contains(429), statuses::toString);
+    }
+
+    @Test
     @Order(3)
     void pagesBrowseCompareAndProduce() throws Exception {
         try (var chromium = new Chromium()) {

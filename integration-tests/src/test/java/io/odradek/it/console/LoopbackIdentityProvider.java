@@ -27,6 +27,7 @@ import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
@@ -91,7 +92,7 @@ final class LoopbackIdentityProvider implements AutoCloseable {
     private void serve(HttpExchange exchange) throws IOException, GeneralSecurityException, JOSEException {
         var params = new RequestParams(
                 exchange.getRequestMethod().equals("GET")
-                        ? exchange.getRequestURI().getRawQuery()
+                        ? Objects.toString(exchange.getRequestURI().getRawQuery(), "")
                         : new String(exchange.getRequestBody().readAllBytes(), UTF_8));
         switch (available ? exchange.getRequestURI().getPath().substring("/realm/".length()) : "") {
             case ".well-known/openid-configuration" ->

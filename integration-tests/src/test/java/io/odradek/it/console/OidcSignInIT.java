@@ -12,8 +12,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
 import com.nimbusds.jose.util.Base64URL;
-import com.sun.net.httpserver.HttpServer;
-import io.odradek.http.console.WebConsole;
 import io.odradek.http.console.http.RequestParams;
 import io.odradek.it.LogTails;
 import io.odradek.it.SideBySide;
@@ -22,8 +20,6 @@ import io.odradek.it.cluster.ClusterSpec;
 import io.odradek.it.cluster.Distribution;
 import io.odradek.it.cluster.ProcessCluster;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -262,7 +258,7 @@ final class OidcSignInIT {
                 "oidc.redirect.url",
                 "https://kafka.example.test/"));
         options.putAll(overrides);
-        var console = new WebConsole(
+        var console = LocalConsole.start(
                 Map.of(
                         "bootstrap.servers",
                         cluster.sasl(),
@@ -270,14 +266,11 @@ final class OidcSignInIT {
                         "SASL_PLAINTEXT",
                         USER_CLAIM,
                         "preferred_username"),
+                "OAUTHBEARER",
                 options,
                 nowMs::get);
-        var server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        server.createContext("/", console);
-        server.start();
-        opened.add(() -> server.stop(0));
         opened.add(console);
-        return new ConsoleHttpClient("http://127.0.0.1:" + server.getAddress().getPort() + "/");
+        return new ConsoleHttpClient(console.url());
     }
 
     @Test

@@ -31,7 +31,7 @@ public final class IncarnationIds {
     }
 
     /** Whether the broker has the guessable client id of releases 1 and 2. */
-    public static boolean hasPlainClientId(UUID incarnation) {
+    static boolean hasPlainClientId(UUID incarnation) {
         return incarnation.version() != VERSION;
     }
 }

@@ -9,6 +9,7 @@ import io.odradek.wire.codec.WireWriter;
 import io.odradek.wire.message.RequestHeader;
 import io.odradek.wire.message.ResponseHeader;
 import java.nio.ByteBuffer;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,10 +38,21 @@ public final class OutFrame {
         return new OutFrame(new ResponseHeader(correlationId), key.responseHeaderVersion(version), body, version);
     }
 
+    /** @param brokerToken zero for a client */
+    public record Identity(@Nullable String clientId, UUID brokerToken) {
+        public Identity(@Nullable String clientId) {
+            this(clientId, new UUID(0, 0));
+        }
+    }
+
     public static OutFrame request(int correlationId, @Nullable String clientId, Request body, short version) {
+        return request(new Identity(clientId), correlationId, body, version);
+    }
+
+    public static OutFrame request(Identity identity, int correlationId, Request body, short version) {
         ApiKey key = body.apiKey();
         return new OutFrame(
-                new RequestHeader(key.id(), version, correlationId, clientId),
+                new RequestHeader(key.id(), version, correlationId, identity.clientId, identity.brokerToken),
                 key.requestHeaderVersion(version),
                 body,
                 version);

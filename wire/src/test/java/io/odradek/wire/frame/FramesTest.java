@@ -14,6 +14,8 @@ import io.odradek.wire.codec.Response;
 import io.odradek.wire.codec.UnsupportedVersionException;
 import io.odradek.wire.codec.WireReader;
 import io.odradek.wire.codec.WireWriter;
+import io.odradek.wire.compat.BrokerTokens;
+import io.odradek.wire.compat.IncarnationIds;
 import io.odradek.wire.message.ApiVersionsResponse;
 import io.odradek.wire.message.FetchRequest;
 import io.odradek.wire.message.FetchResponse;
@@ -25,6 +27,7 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
+import java.util.UUID;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.protocol.ByteBufferAccessor;
 import org.apache.kafka.common.protocol.ObjectSerializationCache;
@@ -257,5 +260,22 @@ final class FramesTest {
     private static WireReader unprefixed(ByteBuffer frame) {
         assertEquals(frame.remaining() - 4, frame.getInt(0), "the length prefix");
         return new WireReader(frame.slice(4, frame.remaining() - 4));
+    }
+
+    @Test
+    void aBrokersTokenTravelsInTheHeaderOrInTheClientIdOfAnEarlierRelease() {
+        UUID token = BrokerTokens.of(2, IncarnationIds.of(new UUID(7, 9)));
+        assertEquals(token, received(new OutFrame.Identity("any", token)));
+        assertEquals(token, received(new OutFrame.Identity("broker-incarnation-2-" + token)));
+        assertEquals(BrokerTokens.of(2, UUID.randomUUID()), received(new OutFrame.Identity("broker-2-fetcher")));
+        for (String client : List.of("", "broker-2", "broker-incarnation-2-x", "broker-99999999999999999999-fetcher")) {
+            assertNull(received(new OutFrame.Identity(client)), client);
+        }
+    }
+
+    private static @Nullable UUID received(OutFrame.Identity identity) {
+        ByteBuffer frame = OutFrame.request(identity, 1, FetchRequest.builder().build(), (short) 17)
+                .toBuffer();
+        return BrokerTokens.of(Frames.readRequestHeader(new WireReader(frame.position(Integer.BYTES))));
     }
 }

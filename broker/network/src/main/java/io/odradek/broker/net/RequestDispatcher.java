@@ -14,6 +14,7 @@ import io.odradek.wire.codec.Request;
 import io.odradek.wire.codec.Response;
 import io.odradek.wire.codec.UnsupportedVersionException;
 import io.odradek.wire.codec.WireReader;
+import io.odradek.wire.compat.BrokerTokens;
 import io.odradek.wire.frame.Frames;
 import io.odradek.wire.message.ApiVersionsRequest;
 import io.odradek.wire.message.FetchRequest;
@@ -155,7 +156,8 @@ final class RequestDispatcher {
                 connection.software(),
                 null,
                 TopicPermissions.ALL,
-                connection.authenticator().pluginPrincipal());
+                connection.authenticator().pluginPrincipal(),
+                BrokerTokens.of(header));
     }
 
     @SuppressWarnings({"unchecked", "CatchingUnchecked"

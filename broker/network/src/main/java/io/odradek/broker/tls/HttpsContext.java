@@ -1,5 +1,6 @@
 package io.odradek.broker.tls;
 
+import io.odradek.common.http.HttpListenerSettings;
 import io.odradek.log.io.Disk;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
@@ -50,6 +51,10 @@ public final class HttpsContext {
             built = last;
         }
         return last.context;
+    }
+
+    public HttpListenerSettings.Tls settings() {
+        return new HttpListenerSettings.Tls(this::context, parameters());
     }
 
     /** A certificate is never required in the handshake, so that a client without one gets a response that says so. */

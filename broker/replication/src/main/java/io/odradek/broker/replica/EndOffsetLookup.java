@@ -3,6 +3,7 @@ package io.odradek.broker.replica;
 import io.odradek.broker.net.peer.InterBrokerRequestSender;
 import io.odradek.broker.replica.partition.PartitionAccess;
 import io.odradek.broker.replica.rules.PartitionKey;
+import io.odradek.common.concurrent.Futures;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.PartitionImage;
 import io.odradek.wire.codec.Response;
@@ -53,12 +54,10 @@ public final class EndOffsetLookup {
         parts.add(replicas.gather(shardReplicas -> localEnds(image, requested, shardReplicas))
                 .thenApply(all -> all.stream().flatMap(List::stream).toList()));
         groupRemoteByLeader(image, requested).forEach((leader, topics) -> parts.add(listOffsets(leader, topics)));
-        return CompletableFuture.allOf(parts.toArray(CompletableFuture[]::new)).thenApply(_ -> {
+        return Futures.all(parts).thenApply(found -> {
             Map<String, Map<Integer, Long>> ends = new HashMap<>();
-            parts.forEach(shardReplicas -> shardReplicas
-                    .join()
-                    .forEach(end -> ends.computeIfAbsent(end.topic, _ -> new HashMap<>())
-                            .put(end.partition, end.offset)));
+            found.forEach(part -> part.forEach(
+                    end -> ends.computeIfAbsent(end.topic, _ -> new HashMap<>()).put(end.partition, end.offset)));
             return ends;
         });
     }

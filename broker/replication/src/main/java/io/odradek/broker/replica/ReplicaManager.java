@@ -33,6 +33,7 @@ import io.odradek.broker.replica.store.ServedOffsetWriter;
 import io.odradek.broker.replica.store.StartupRecovery;
 import io.odradek.broker.replica.throttle.ReplicationQuotas;
 import io.odradek.broker.validation.SchemaValidation;
+import io.odradek.common.concurrent.Futures;
 import io.odradek.common.history.HistorySink;
 import io.odradek.config.LogKeys;
 import io.odradek.config.ReplicationKeys;
@@ -515,8 +516,7 @@ public final class ReplicaManager implements MetadataListener {
             ShardReplicas shardReplicas = replicas.get(i);
             results.add(CompletableFuture.supplyAsync(() -> query.apply(shardReplicas), shards.shard(i)::execute));
         }
-        return CompletableFuture.allOf(results.toArray(CompletableFuture[]::new))
-                .thenApply(_ -> results.stream().map(CompletableFuture::join).toList());
+        return Futures.all(results);
     }
 
     private <T> CompletableFuture<List<T>> gatherProducers(Function<List<ProducerEvictor.Producers>, T> query) {

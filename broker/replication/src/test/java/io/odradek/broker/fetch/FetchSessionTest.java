@@ -201,7 +201,9 @@ final class FetchSessionTest {
                     new ManualShard(),
                     ClientSoftware.UNKNOWN,
                     acls,
-                    TopicPermissions.ALL);
+                    TopicPermissions.ALL,
+                    null,
+                    null);
             return new PendingFetch(context, request.build(), responder, follower, bytesMax, first, 7);
         }
 

@@ -39,7 +39,6 @@ import io.odradek.broker.net.handler.ApiHandler;
 import io.odradek.broker.net.handler.HandlerRegistry;
 import io.odradek.broker.net.handler.RequestContext;
 import io.odradek.broker.net.peer.PeerTransport;
-import io.odradek.broker.quota.BrokerClientIds;
 import io.odradek.broker.remote.TierServices;
 import io.odradek.broker.replica.EndOffsetLookup;
 import io.odradek.broker.replica.HostLimits;
@@ -75,8 +74,10 @@ import io.odradek.controller.image.CoordinatorTopics;
 import io.odradek.controller.image.config.TopicConfigs;
 import io.odradek.log.io.Disk;
 import io.odradek.log.shard.Shard;
+import io.odradek.wire.compat.BrokerTokens;
 import io.odradek.wire.compat.IncarnationIds;
 import io.odradek.wire.coordinator.CoordinatorRecord;
+import io.odradek.wire.frame.OutFrame;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -170,7 +171,8 @@ public final class BrokerCore {
         this.identity = identity;
         this.env = env;
         this.incarnationId = IncarnationIds.of(KafkaUuid.random(env.random()));
-        this.peers = env.peers().withClientId(BrokerClientIds.of(plan.nodeId(), incarnationId));
+        UUID token = BrokerTokens.of(plan.nodeId(), incarnationId);
+        this.peers = env.peers().as(new OutFrame.Identity(BrokerTokens.clientId(plan.nodeId(), token), token));
         this.metadataFollower = new MetadataFollower(
                 env.control(),
                 env.transport(),

@@ -38,6 +38,7 @@ import io.odradek.broker.tls.ListenerTls;
 import io.odradek.broker.validation.SchemaValidation;
 import io.odradek.broker.validation.ValidationLimits;
 import io.odradek.common.history.HistorySink;
+import io.odradek.common.http.LoginThrottle;
 import io.odradek.common.objectstore.ObjectStore;
 import io.odradek.config.AddressLimit;
 import io.odradek.config.HostPort;
@@ -126,6 +127,7 @@ final class BrokerRole implements AutoCloseable {
     private final CompletableFuture<Void> caughtUp;
     private final SchemaModules schemas;
     private final SchemaListeners schemaListeners;
+    private final LoginThrottle loginThrottle = new LoginThrottle(System::nanoTime);
 
     /**
      * Opens the log directories and the listeners, and starts registering with the controller.
@@ -415,7 +417,12 @@ final class BrokerRole implements AutoCloseable {
                 port,
                 this::access,
                 caughtUp::isDone,
+                loginThrottle,
                 disk);
+    }
+
+    LoginThrottle loginThrottle() {
+        return loginThrottle;
     }
 
     /** The heartbeats of the event loops. */

@@ -3,7 +3,7 @@ package io.odradek.broker.app;
 import io.odradek.broker.net.NetworkInterceptor;
 import io.odradek.broker.schemas.runtime.SchemaClassLoader;
 import io.odradek.broker.schemas.runtime.SchemaModules;
-import io.odradek.common.schemas.access.Authenticator;
+import io.odradek.common.http.Authenticator;
 import io.odradek.log.io.Disk;
 import io.odradek.wire.runtime.InProcessControl;
 import java.util.function.UnaryOperator;

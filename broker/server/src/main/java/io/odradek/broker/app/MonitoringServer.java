@@ -47,7 +47,6 @@ final class MonitoringServer implements AutoCloseable {
         try {
             HttpListener port = HttpListener.open(
                     HostPort.parse(address),
-                    null,
                     Thread.ofVirtual().name("odradek-http-", 0).factory(),
                     endpoints);
             LOG.info("Serving metrics and health checks on port {}.", port.port());

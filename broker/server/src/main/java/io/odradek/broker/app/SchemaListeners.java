@@ -8,8 +8,8 @@ import io.odradek.broker.schemas.security.BrokerSecurity;
 import io.odradek.broker.schemas.security.HttpSecurity;
 import io.odradek.broker.schemas.security.HttpService;
 import io.odradek.broker.tls.HttpsContext;
-import io.odradek.common.schemas.HttpListenerSettings;
-import io.odradek.common.schemas.access.Authenticator;
+import io.odradek.common.http.Authenticator;
+import io.odradek.common.http.HttpListenerSettings;
 import io.odradek.config.HostPort;
 import io.odradek.config.HttpAddress;
 import io.odradek.config.SchemaKeys;
@@ -109,7 +109,7 @@ final class SchemaListeners {
         hostNames.add(address.getHostString());
         return new HttpListenerSettings(
                 address,
-                tls == null ? null : new HttpListenerSettings.Tls(tls::context, tls.parameters()),
+                tls == null ? null : tls.settings(),
                 Set.copyOf(hostNames),
                 Set.copyOf(config.get(keys.trustedOrigins())),
                 interceptor.apply(security.authenticator()),

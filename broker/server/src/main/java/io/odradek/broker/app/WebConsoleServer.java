@@ -1,19 +1,17 @@
 package io.odradek.broker.app;
 
-import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpHandler;
 import io.odradek.broker.app.hosted.ConsoleRegistryConfigurer;
 import io.odradek.broker.app.hosted.ControllerConsoleClientSource;
 import io.odradek.broker.app.hosted.HostedTools;
-import io.odradek.broker.app.hosted.LazyWebConsole;
 import io.odradek.broker.app.security.NodeTls;
 import io.odradek.broker.app.startup.StartupException;
-import io.odradek.broker.http.HttpListener;
 import io.odradek.broker.sasl.config.ConsoleOidcConfigurer;
 import io.odradek.broker.sasl.config.InternalClientConfig;
 import io.odradek.broker.tls.HttpsContext;
-import io.odradek.broker.tls.HttpsServerTls;
+import io.odradek.broker.tls.KeyStoreReloader;
 import io.odradek.broker.tls.TlsConfigurer;
+import io.odradek.common.http.ConsoleHost;
+import io.odradek.common.http.LoginThrottle;
 import io.odradek.config.HostPort;
 import io.odradek.config.HttpAddress;
 import io.odradek.config.OperationKeys;
@@ -24,35 +22,37 @@ import io.odradek.controller.ControllerNode;
 import io.odradek.log.io.Disk;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.channels.SelectionKey;
+import java.nio.channels.Selector;
+import java.nio.channels.ServerSocketChannel;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The HTTP server of {@code console.listener}. Checks that the address is safe to expose, and loads the web console on
- * the first request. Thread-safe.
+/** The port of {@code console.listener}. Checks that the address is safe to expose, and loads the web console and its server at
+ * the first connection, so that a node starts without them. Thread-safe.
  */
 final class WebConsoleServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(WebConsoleServer.class);
 
-    private final LazyWebConsole lazyConsole;
-    private final Runnable certificateUpdater;
-    private final HttpListener port;
+    private final ConsoleHost host;
+    private final Thread loader;
     private final Thread certificateReloader;
+    private volatile @Nullable AutoCloseable console;
 
-    private WebConsoleServer(
-            LazyWebConsole lazyConsole, Runnable certificateUpdater, HostPort address, @Nullable HttpsServerTls tls)
-            throws IOException {
-        this.lazyConsole = lazyConsole;
-        this.certificateUpdater = certificateUpdater;
-        this.port = HttpListener.open(
-                address, tls, Thread.ofVirtual().name("odradek-console-", 0).factory(), this::serve);
-        this.certificateReloader = NodeTls.startReloader(tls == null ? List.of() : List.of(tls.keys()));
+    private WebConsoleServer(ConsoleHost host, HostedTools tools, List<KeyStoreReloader<?>> keys) {
+        this.host = host;
+        this.certificateReloader = NodeTls.startReloader(keys);
+        this.loader = Thread.ofPlatform().name("odradek-console").daemon().start(() -> load(tools));
     }
 
     /**
@@ -80,16 +80,18 @@ final class WebConsoleServer implements AutoCloseable {
             HostPort configured = address.hostPort();
             // Resolved once, so that the address that is checked is the one that is bound.
             InetAddress host = InetAddress.getByName(configured.host().isEmpty() ? "0.0.0.0" : configured.host());
-            LazyWebConsole.ClientSource clientSource;
+            Supplier<Optional<InternalClientConfig>> clientSource;
             if (broker == null) {
                 clientSource = new ControllerConsoleClientSource(config, Objects.requireNonNull(controller));
             } else {
                 InternalClientConfig client = broker.internalClient(OperationKeys.CONSOLE_CLIENT, true);
-                LazyWebConsole.requireAuthenticationOrLoopback(host.isLoopbackAddress(), client);
+                requireAuthenticationOrLoopback(host, client);
                 clientSource = () -> Optional.of(client);
             }
-            HttpsServerTls tls =
-                    address.https() ? HttpsServerTls.open(new TlsConfigurer(config, plan).console(), disk) : null;
+            List<KeyStoreReloader<?>> keys = address.https()
+                    ? List.of(HttpsContext.load(new TlsConfigurer(config, plan).console(), disk))
+                    : List.of();
+            HttpsContext tls = address.https() ? new HttpsContext(keys.getFirst(), null) : null;
             if (tls == null && !host.isLoopbackAddress() && oidc.isEmpty()) {
                 LOG.warn(
                         "The web console receives passwords unencrypted. Set console.listener=https://{},"
@@ -101,13 +103,17 @@ final class WebConsoleServer implements AutoCloseable {
             Map<String, String> options = new ConcurrentHashMap<>(oidc);
             options.putAll(registry.options());
             options.put("node.id", String.valueOf(plan.nodeId()));
-            var opened = new WebConsoleServer(
-                    new LazyWebConsole(clientSource, host.isLoopbackAddress(), loader(tools, options, !oidc.isEmpty())),
-                    () -> registry.updateCertificate(options),
-                    new HostPort(host.getHostAddress(), configured.port()),
-                    tls);
-            LOG.info("The console is at {}/", address.localUrl(opened.port.port()));
-            return Optional.of(opened);
+            ConsoleHost.Cluster cluster = () -> {
+                registry.updateCertificate(options);
+                return listener(clientSource.get(), host, !oidc.isEmpty());
+            };
+            LoginThrottle throttle = broker == null ? new LoginThrottle(System::nanoTime) : broker.loginThrottle();
+            ServerSocketChannel port = bind(new InetSocketAddress(host, configured.port()));
+            LOG.info("The console is at {}/", address.localUrl(port.socket().getLocalPort()));
+            return Optional.of(new WebConsoleServer(
+                    new ConsoleHost(port, tls == null ? null : tls.settings(), throttle, options, cluster),
+                    tools,
+                    keys));
         } catch (IOException | StartupException | ConfigException | IllegalArgumentException e) {
             LOG.warn("Failed to start the web console at console.listener={}: {}", listener, e.getMessage());
             return Optional.empty();
@@ -133,34 +139,72 @@ final class WebConsoleServer implements AutoCloseable {
         }
     }
 
-    private void serve(HttpExchange exchange) throws IOException {
-        certificateUpdater.run();
-        HttpHandler console;
-        try {
-            console = lazyConsole.console();
-        } catch (IOException | ConfigException e) {
-            HttpListener.respond(exchange, 503, "The console cannot start: " + e.getMessage() + "\n");
-            return;
+    /** Checked for every request: brokers may restart with different listeners while a controller keeps running. */
+    static ConsoleHost.Listener listener(Optional<InternalClientConfig> known, InetAddress host, boolean usesOidc)
+            throws IOException {
+        InternalClientConfig client = known.orElseThrow(
+                () -> new IOException(
+                        "no broker is registered with this controller yet. Start a broker and a majority of the controllers, then reload."));
+        requireAuthenticationOrLoopback(host, client);
+        if (usesOidc) {
+            try {
+                ConsoleOidcConfigurer.requireTokenListener(client);
+            } catch (ConfigException e) {
+                throw new IOException(e.getMessage(), e);
+            }
         }
-        console.handle(exchange);
+        return new ConsoleHost.Listener(client.settings(), client.requiresSignIn() ? client.mechanisms() : List.of());
     }
 
-    private static LazyWebConsole.Loader loader(HostedTools tools, Map<String, String> options, boolean usesOidc) {
-        return (client, settings) -> {
-            if (usesOidc) {
-                // A controller learns the brokers' listeners only after it has started.
-                ConsoleOidcConfigurer.requireTokenListener(client);
+    private static void requireAuthenticationOrLoopback(InetAddress host, InternalClientConfig client)
+            throws IOException {
+        if (!host.isLoopbackAddress() && !client.requiresSignIn()) {
+            throw new IOException("it would be open to unauthenticated users. Use a loopback address, or require"
+                    + " sign-in: provide a SCRAM or PLAIN listener, or an OAUTHBEARER listener with"
+                    + " console.oidc.issuer.url, and omit sasl.jaas.config from"
+                    + " console.client.config.");
+        }
+    }
+
+    private static ServerSocketChannel bind(InetSocketAddress address) throws IOException {
+        ServerSocketChannel port = ServerSocketChannel.open();
+        try {
+            return port.bind(address, 128);
+        } catch (IOException e) {
+            port.close();
+            throw new IOException("the port cannot be opened (%s): choose another.".formatted(e.getMessage()), e);
+        }
+    }
+
+    private void load(HostedTools tools) {
+        try {
+            try (Selector selector = Selector.open()) {
+                host.port().configureBlocking(false).register(selector, SelectionKey.OP_ACCEPT);
+                while (selector.select() == 0) {
+                    if (Thread.currentThread().isInterrupted()) {
+                        return;
+                    }
+                }
             }
-            options.put("sign.in", String.valueOf(client.requiresSignIn()));
-            options.put("sasl.mechanisms", String.join(",", client.mechanisms()));
-            return tools.create("http.console.WebConsole", HttpHandler.class, settings, options);
-        };
+            host.port().configureBlocking(true);
+            LongSupplier clockMs = () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+            console = tools.create("http.console.WebConsole", AutoCloseable.class, host, clockMs);
+        } catch (IOException e) {
+            LOG.warn("Failed to start the web console: {}", e.getMessage());
+            HostedTools.close(host.port());
+        }
     }
 
     @Override
     public void close() {
         certificateReloader.interrupt();
-        port.close();
-        lazyConsole.close();
+        loader.interrupt();
+        try {
+            loader.join();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        HostedTools.close(console);
+        HostedTools.close(host.port());
     }
 }

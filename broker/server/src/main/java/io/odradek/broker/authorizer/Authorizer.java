@@ -5,10 +5,10 @@ import io.odradek.broker.authorizer.acl.AclIndexCache;
 import io.odradek.broker.authorizer.acl.AclOperation;
 import io.odradek.broker.metadata.MetadataView;
 import io.odradek.broker.net.handler.RequestContext;
-import io.odradek.broker.quota.BrokerClientIds;
-import io.odradek.broker.quota.RegisteredClientIds;
+import io.odradek.broker.quota.RegisteredBrokers;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.SecurityLevel;
+import io.odradek.wire.compat.BrokerTokens;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -46,7 +46,7 @@ public final class Authorizer {
     private final Supplier<ClusterImage> metadata;
     private final @Nullable PluginAuthorizer plugin;
     private final AclIndexCache indexes = new AclIndexCache();
-    private final RegisteredClientIds brokerIds = new RegisteredClientIds();
+    private final RegisteredBrokers brokerIds = new RegisteredBrokers();
 
     /** Enforces the ACLs of the metadata. */
     public Authorizer(Policy policy, MetadataView metadata) {
@@ -99,11 +99,11 @@ public final class Authorizer {
 
     /**
      * Whether another broker sent the request. The principal alone does not show that: on a plaintext listener everyone is
-     * ANONYMOUS, and a client may share the brokers' user. Only a registered broker knows its client id.
+     * ANONYMOUS, and a client may share the brokers' user. Only a registered broker knows its token.
      */
     boolean isBroker(RequestContext context, ClusterImage image) {
         return context.listener().equals(policy.interBrokerListener())
-                && brokerIds.contains(image, context.clientId())
+                && brokerIds.contains(image, context.brokerToken())
                 && (policy.isBrokerPrincipal().test(context.principal()) || hasClusterAction(context, image));
     }
 
@@ -121,7 +121,7 @@ public final class Authorizer {
     /** Whether the sender may be a restarted broker whose registration has not reached this node yet. */
     boolean mayBeRestartedBroker(RequestContext context) {
         return context.listener().equals(policy.interBrokerListener())
-                && BrokerClientIds.isReserved(context.clientId())
-                && !brokerIds.contains(metadata.get(), context.clientId());
+                && BrokerTokens.isSecret(context.brokerToken())
+                && !brokerIds.contains(metadata.get(), context.brokerToken());
     }
 }

@@ -11,6 +11,7 @@ import io.odradek.broker.fetch.FetchTrace;
 import io.odradek.broker.metadata.MetadataView;
 import io.odradek.broker.share.SharePartitionManager;
 import io.odradek.broker.share.SharePartitionStatus;
+import io.odradek.common.concurrent.Futures;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.log.shard.Shard;
 import io.odradek.wire.api.ApiKey;
@@ -54,11 +55,11 @@ public record ActivityReporter(
     }
 
     private CompletableFuture<DescribeClientActivityResponse> collect() {
-        var traces = ReportLimit.all(
+        var traces = Futures.all(
                 fetchSessions.stream().map(FetchSessionCache::renewTrace).toList());
-        var shares = ReportLimit.all(sharePartitions.status());
-        var commits = ReportLimit.all(groups.status(group -> group.commitTimes(MAX_COMMITS_PER_COORDINATOR)));
-        var producers = ReportLimit.all(transactions.status(TransactionCoordinator::unfinishedProducerIds));
+        var shares = Futures.all(sharePartitions.status());
+        var commits = Futures.all(groups.status(group -> group.commitTimes(MAX_COMMITS_PER_COORDINATOR)));
+        var producers = Futures.all(transactions.status(TransactionCoordinator::unfinishedProducerIds));
         return CompletableFuture.allOf(traces, shares, commits, producers)
                 .thenApplyAsync(
                         _ -> report(traces.join(), shares.join(), loaded(commits.join()), loaded(producers.join())),

@@ -3,7 +3,6 @@ package io.odradek.broker.diagnostics;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 /** Bounds the size of one report. Confined to one thread. */
@@ -33,11 +32,5 @@ final class ReportLimit {
 
     boolean isTruncated() {
         return truncated;
-    }
-
-    /** The parts that the event loops collect, as one list. */
-    static <T> CompletableFuture<List<T>> all(List<CompletableFuture<T>> parts) {
-        return CompletableFuture.allOf(parts.toArray(CompletableFuture<?>[]::new))
-                .thenApply(_ -> parts.stream().map(CompletableFuture::join).toList());
     }
 }

@@ -11,6 +11,7 @@ import io.odradek.broker.replica.ReplicaDamage;
 import io.odradek.broker.replica.ReplicaManager;
 import io.odradek.broker.replica.ShardReplicas;
 import io.odradek.broker.replica.integrity.IntegrityIncidents;
+import io.odradek.common.concurrent.Futures;
 import io.odradek.common.schemas.SchemaServiceStatus;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.log.shard.Shard;
@@ -128,7 +129,7 @@ public record StatusReporter(
 
     /** The topic of each coordinator that failed to load. */
     private CompletableFuture<List<String>> failedCoordinators() {
-        return ReportLimit.all(coordinators.entrySet().stream()
+        return Futures.all(coordinators.entrySet().stream()
                         .flatMap(kind -> kind.getValue().status(_ -> true).stream()
                                 .map(part -> part.thenApply(all -> all.stream()
                                         .filter(one -> one.state() == CoordinatorStatus.State.FAILED)

@@ -3,14 +3,11 @@ package io.odradek.broker.http;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
-import com.sun.net.httpserver.HttpsConfigurator;
-import com.sun.net.httpserver.HttpsServer;
 import io.odradek.config.HostPort;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.ThreadFactory;
-import org.jspecify.annotations.Nullable;
 
 /** An HTTP server on which slow or stalled clients cannot block other clients. Thread-safe. */
 public final class HttpListener implements AutoCloseable {
@@ -35,19 +32,16 @@ public final class HttpListener implements AutoCloseable {
     }
 
     /**
-     * @param tls null for plain HTTP
      * @param threads creates one thread per request; the number of concurrent requests is bounded
      * @throws IOException if the address cannot be bound; the message is meant to be appended to the caller's
      */
-    public static HttpListener open(
-            HostPort hostPort, @Nullable HttpsConfigurator tls, ThreadFactory threads, HttpHandler handler)
-            throws IOException {
+    public static HttpListener open(HostPort hostPort, ThreadFactory threads, HttpHandler handler) throws IOException {
         var address = hostPort.host().isEmpty()
                 ? new InetSocketAddress(hostPort.port())
                 : new InetSocketAddress(hostPort.host(), hostPort.port());
         HttpServer server;
         try {
-            server = tls == null ? HttpServer.create(address, BACKLOG) : createHttpsServer(address, tls);
+            server = HttpServer.create(address, BACKLOG);
         } catch (IOException e) {
             throw new IOException(
                     "%s cannot be opened (%s): choose another port.".formatted(hostPort, e.getMessage()), e);
@@ -62,18 +56,12 @@ public final class HttpListener implements AutoCloseable {
         return new HttpListener(server, executor);
     }
 
-    private static HttpServer createHttpsServer(InetSocketAddress address, HttpsConfigurator tls) throws IOException {
-        HttpsServer server = HttpsServer.create(address, BACKLOG);
-        server.setHttpsConfigurator(tls);
-        return server;
-    }
-
     public int port() {
         return server.getAddress().getPort();
     }
 
     /** Completes an exchange with a plain-text response. */
-    public static void respond(HttpExchange exchange, int status, String text) throws IOException {
+    static void respond(HttpExchange exchange, int status, String text) throws IOException {
         respond(exchange, status, "text/plain; charset=utf-8", text);
     }
 

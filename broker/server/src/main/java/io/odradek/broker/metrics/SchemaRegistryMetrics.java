@@ -1,7 +1,7 @@
 package io.odradek.broker.metrics;
 
 import io.odradek.broker.schemas.runtime.SchemaModules;
-import io.odradek.common.schemas.HttpResponseCounts;
+import io.odradek.common.http.HttpResponseCounts;
 import io.odradek.common.schemas.SchemaServiceStatus;
 import io.prometheus.metrics.model.registry.MultiCollector;
 import io.prometheus.metrics.model.snapshots.Labels;

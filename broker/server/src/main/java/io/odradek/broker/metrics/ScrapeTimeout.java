@@ -1,5 +1,6 @@
 package io.odradek.broker.metrics;
 
+import io.odradek.common.concurrent.Futures;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -22,11 +23,7 @@ final class ScrapeTimeout {
 
     /** Returns all results or none, because a partial sum would be mistaken for the total. */
     static <T> Optional<List<T>> awaitAll(List<CompletableFuture<T>> futures) {
-        return await(
-                CompletableFuture.allOf(futures.toArray(CompletableFuture[]::new))
-                        .thenApply(_ -> Optional.of(
-                                futures.stream().map(CompletableFuture::join).toList())),
-                Optional.empty());
+        return await(Futures.all(futures).thenApply(Optional::of), Optional.empty());
     }
 
     static <T> T await(CompletableFuture<T> future, long timeoutMs, T fallback) {

@@ -5,6 +5,7 @@ import io.odradek.controller.image.AccessImage.QuotaEntity;
 import io.odradek.controller.image.quota.ClientQuotaLimits;
 import io.odradek.controller.image.quota.QuotaTrackers;
 import io.odradek.controller.image.quota.QuotaType;
+import java.util.UUID;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.PMap;
@@ -17,7 +18,7 @@ public final class ClientQuotaManager {
     private final ThrottleTimes throttled = new ThrottleTimes();
     private volatile @Nullable CachedLimits cached;
 
-    private final RegisteredClientIds brokerIds = new RegisteredClientIds();
+    private final RegisteredBrokers brokerIds = new RegisteredBrokers();
 
     private record CachedLimits(PMap<QuotaEntity, PMap<String, Double>> from, ClientQuotaLimits clientQuotaLimits) {}
 
@@ -52,9 +53,8 @@ public final class ClientQuotaManager {
         return last.clientQuotaLimits;
     }
 
-    /** Whether {@code clientId} is that of a registered broker. */
-    boolean isBroker(String clientId) {
-        return brokerIds.contains(metadata.current(), clientId);
+    boolean isBroker(@Nullable UUID token) {
+        return brokerIds.contains(metadata.current(), token);
     }
 
     /** Returns the burst that an idle client may use at once. */

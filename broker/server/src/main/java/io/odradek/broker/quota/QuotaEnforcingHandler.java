@@ -10,6 +10,7 @@ import io.odradek.controller.image.quota.ClientQuotaLimits;
 import io.odradek.controller.image.quota.QuotaType;
 import io.odradek.wire.codec.Request;
 import io.odradek.wire.codec.Response;
+import io.odradek.wire.compat.BrokerTokens;
 import io.odradek.wire.message.FetchRequest;
 import io.odradek.wire.message.FetchResponse;
 import io.odradek.wire.message.ProduceRequest;
@@ -52,16 +53,16 @@ public final class QuotaEnforcingHandler<Q extends Request> implements Delegatin
     @Override
     public void handle(RequestContext context, Q request, Responder responder) {
         ClientQuotaLimits clientQuotaLimits = quotas.clientQuotaLimits();
-        if (clientQuotaLimits.isEmpty() || quotas.isBroker(context.clientId())) {
+        if (clientQuotaLimits.isEmpty() || quotas.isBroker(context.brokerToken())) {
             handler.handle(context, request, responder);
             return;
         }
         QuotaResponder metered = new QuotaResponder(context, clientQuotaLimits, request, responder);
         if ((metered.requestQuota != null || metered.byteQuota != null)
-                && BrokerClientIds.isReserved(context.clientId())) {
+                && BrokerTokens.isSecret(context.brokerToken())) {
             // Closing makes a restarted broker, whose registration has not arrived here yet, reconnect; throttling
             // could mute it for a long time.
-            responder.close("the client id is reserved for brokers and matches no registered broker");
+            responder.close("its broker token matches no registered broker");
             return;
         }
         if (metered.requestQuota == null) {

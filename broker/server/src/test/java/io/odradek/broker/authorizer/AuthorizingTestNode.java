@@ -1,9 +1,10 @@
 package io.odradek.broker.authorizer;
 
 import io.odradek.broker.net.handler.ApiHandler;
+import io.odradek.broker.net.handler.ClientSoftware;
 import io.odradek.broker.net.handler.RequestContext;
 import io.odradek.broker.net.handler.Responder;
-import io.odradek.broker.quota.BrokerClientIds;
+import io.odradek.broker.net.handler.TopicPermissions;
 import io.odradek.broker.support.ManualShard;
 import io.odradek.config.TopicKeys;
 import io.odradek.controller.image.AccessImage.Acl;
@@ -18,9 +19,11 @@ import io.odradek.wire.api.ApiKey;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.codec.Request;
 import io.odradek.wire.codec.Response;
+import io.odradek.wire.compat.BrokerTokens;
 import io.odradek.wire.control.metadata.ClusterRecord;
 import io.odradek.wire.control.metadata.MetadataRecord;
 import io.odradek.wire.message.ProduceRequest;
+import io.odradek.wire.message.RequestHeader;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -79,13 +82,25 @@ public final class AuthorizingTestNode {
     public String register(int id, UUID incarnation) {
         var endpoint = new BrokerImage.Endpoint(INTERNAL, "host", 9092, "PLAINTEXT");
         apply(ImageRecords.broker(new BrokerImage(id, 1, incarnation, List.of(endpoint), "", false, false, List.of())));
-        return BrokerClientIds.of(id, incarnation);
+        return BrokerTokens.clientId(id, BrokerTokens.of(id, incarnation));
     }
 
     /** Returns whether the handler has received a request by now. */
     public boolean send(String principal, String listener, String clientId, Request request) {
         int before = handled.size();
-        var context = new RequestContext((short) 9, clientId, "10.0.0.1", principal, listener, shard);
+        var context = new RequestContext(
+                (short) 9,
+                clientId,
+                "10.0.0.1",
+                principal,
+                false,
+                listener,
+                shard,
+                ClientSoftware.UNKNOWN,
+                null,
+                TopicPermissions.ALL,
+                null,
+                BrokerTokens.of(new RequestHeader((short) 0, (short) 9, 0, clientId)));
         guards.around(new Recorder(request.apiKey())).handle(context, request, new Responder() {
             @Override
             public void reply(Response response) {

@@ -31,7 +31,6 @@ final class HttpEndpointsTest {
         Counter.builder("spools").register(registry).increment(7);
         endpoints = HttpListener.open(
                 new HostPort("127.0.0.1", 0),
-                null,
                 Thread.ofVirtual().factory(),
                 new HttpEndpoints(
                         () -> registry, probe -> probe == HealthCheck.LIVE ? List.of() : List.of("It sleeps.")));

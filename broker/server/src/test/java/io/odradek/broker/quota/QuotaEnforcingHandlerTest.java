@@ -4,9 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.odradek.broker.metadata.MetadataView;
 import io.odradek.broker.net.handler.ApiHandler;
+import io.odradek.broker.net.handler.ClientSoftware;
 import io.odradek.broker.net.handler.HandlerRegistry;
 import io.odradek.broker.net.handler.RequestContext;
 import io.odradek.broker.net.handler.Responder;
+import io.odradek.broker.net.handler.TopicPermissions;
 import io.odradek.broker.support.ManualShard;
 import io.odradek.controller.image.AccessImage.QuotaEntity;
 import io.odradek.controller.image.AccessRecords;
@@ -17,9 +19,11 @@ import io.odradek.controller.image.ImageRecords;
 import io.odradek.controller.image.quota.QuotaTrackers;
 import io.odradek.wire.api.ApiKey;
 import io.odradek.wire.codec.Response;
+import io.odradek.wire.compat.BrokerTokens;
 import io.odradek.wire.compat.IncarnationIds;
 import io.odradek.wire.message.FetchRequest;
 import io.odradek.wire.message.FetchResponse;
+import io.odradek.wire.message.RequestHeader;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -101,8 +105,14 @@ final class QuotaEnforcingHandlerTest {
                 client,
                 "10.0.0.1",
                 client.equals("other") ? "User:other" : "User:anna",
+                false,
                 "OUT",
-                new ManualShard());
+                new ManualShard(),
+                ClientSoftware.UNKNOWN,
+                null,
+                TopicPermissions.ALL,
+                null,
+                BrokerTokens.of(new RequestHeader((short) 1, VERSION, 0, client)));
         metered.handle(
                 context,
                 FetchRequest.builder().replicaId(replica).maxBytes(1_000).build(),
@@ -148,7 +158,7 @@ final class QuotaEnforcingHandlerTest {
     @Test
     void anUnregisteredIncarnationIsNeitherServedNorThrottled() {
         set("consumer_byte_rate", 1);
-        send(BrokerClientIds.of(2, IncarnationIds.of(RANDOM)), 2);
+        send(BrokerTokens.clientId(2, BrokerTokens.of(2, IncarnationIds.of(RANDOM))), 2);
         assertEquals(List.of("closed"), events);
     }
 
@@ -157,7 +167,7 @@ final class QuotaEnforcingHandlerTest {
         var broker = new BrokerImage(2, before.offset() + 1, incarnation, List.of(), "", false, false, List.of());
         metadata.publish(
                 ImageDelta.between(before, before.apply(before.offset() + 1, 1, List.of(ImageRecords.broker(broker)))));
-        return BrokerClientIds.of(2, incarnation);
+        return BrokerTokens.clientId(2, BrokerTokens.of(2, incarnation));
     }
 
     /** Three seconds of request time exceed the burst allowance of a 10 % quota. */

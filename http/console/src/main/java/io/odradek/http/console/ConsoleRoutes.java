@@ -2,8 +2,6 @@ package io.odradek.http.console;
 
 import io.odradek.http.console.client.RegistryConnector;
 import io.odradek.http.console.client.UserContext;
-import io.odradek.http.console.download.RecordDownload;
-import io.odradek.http.console.http.ConsoleException;
 import io.odradek.http.console.http.RequestParams;
 import io.odradek.http.console.messages.MessageBrowser;
 import io.odradek.http.console.pages.AclPages;
@@ -28,16 +26,17 @@ import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import org.jspecify.annotations.Nullable;
 
-/** The routing table of the web console's JSON API. No GET request changes anything. */
+/** The pages of the web console's JSON API, by method and path. No GET request changes anything. */
 final class ConsoleRoutes {
-    interface Route {
+    interface Page {
         Object handle(UserContext context, RequestParams params) throws ExecutionException, InterruptedException;
     }
 
-    private final Map<String, Route> routes = new HashMap<>();
+    private ConsoleRoutes() {}
 
     /** @param registry null if the console has no schema registry */
-    ConsoleRoutes(@Nullable RegistryConnector registry) {
+    static Map<String, Page> of(@Nullable RegistryConnector registry) {
+        Map<String, Page> routes = new HashMap<>();
         var messageBrowser = new MessageBrowser(registry);
         routes.put("GET /api/cluster", (context, _) -> ClusterPages.overview(context));
         routes.put("GET /api/health", (context, _) -> ClusterPages.health(context));
@@ -62,7 +61,6 @@ final class ConsoleRoutes {
         routes.put("POST /api/reassignment/unthrottle", ReassignmentPages::removeThrottle);
         routes.put("POST /api/messages", messageBrowser::search);
         routes.put("GET /api/message", messageBrowser::open);
-        routes.put("GET /api/message/download", new RecordDownload()::handle);
         routes.put("POST /api/produce", messageBrowser::produce);
         routes.put("GET /api/groups", GroupPages::list);
         routes.put("GET /api/group", GroupPages::describe);
@@ -88,13 +86,6 @@ final class ConsoleRoutes {
             routes.put("GET /api/subject", schemas::subject);
             routes.put("GET /api/subject/version", schemas::version);
         }
-    }
-
-    Route find(String methodAndPath) {
-        Route route = routes.get(methodAndPath);
-        if (route == null) {
-            throw new ConsoleException(404, "Unknown console API request: reload the page.");
-        }
-        return route;
+        return routes;
     }
 }

@@ -2,143 +2,147 @@ package io.odradek.http.console;
 
 import static io.odradek.tools.cli.Json.object;
 
-import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpHandler;
+import io.odradek.common.http.ConsoleHost;
 import io.odradek.common.version.BuildInfo;
-import io.odradek.http.console.access.ConsoleAuthenticator;
+import io.odradek.http.console.access.ConsoleAccess;
 import io.odradek.http.console.access.OidcAuthenticator;
-import io.odradek.http.console.access.OidcSettings;
 import io.odradek.http.console.access.SessionAuthenticator;
 import io.odradek.http.console.client.RegistryConnector;
 import io.odradek.http.console.client.UserContext;
 import io.odradek.http.console.client.UserContextCache;
-import io.odradek.http.console.http.ConsoleException;
-import io.odradek.http.console.http.CrossSiteGuard;
-import io.odradek.http.console.http.HttpExchanges;
+import io.odradek.http.console.download.RecordDownload;
+import io.odradek.http.console.http.ConsoleErrors;
+import io.odradek.http.console.http.RequestParams;
 import io.odradek.http.console.http.StaticAssets;
-import io.odradek.http.console.http.StreamedResponse;
+import io.odradek.http.server.Access;
+import io.odradek.http.server.Exchange;
+import io.odradek.http.server.HttpLimits;
+import io.odradek.http.server.JettyServer;
+import io.odradek.http.server.ListenerConfig;
+import io.odradek.http.server.Reply;
+import io.odradek.http.server.Route;
+import io.odradek.http.server.Router;
+import io.odradek.tools.cli.Json;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The HTTP entry point of the web console. A node loads it by class name in a separate class loader, so its API uses
- * only JDK types. Thread-safe.
- */
-public final class WebConsole implements HttpHandler, AutoCloseable {
-    private static final int MAX_BODY_BYTES = 512 << 10;
-    private static final int MAX_SIGN_IN_BYTES = 8 << 10;
+/** Serves the web console on the port that a node has bound. The node loads this class by its name. Thread-safe. */
+public final class WebConsole implements AutoCloseable {
+    /** Downloads are the streams. */
+    private static final HttpLimits LIMITS =
+            HttpLimits.DEFAULT.withBodyBytes(512 << 10, 8 << 20).withConcurrency(1024, 512, 2);
 
-    private final Map<String, String> client;
+    /** Trusted types without a policy: no script can turn a string into markup. */
+    private static final String POLICY =
+            "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data:; "
+                    + "connect-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'; "
+                    + "require-trusted-types-for 'script'";
+
+    private interface Action {
+        Reply run(Exchange exchange, ConsoleAccess.Current access)
+                throws IOException, ExecutionException, InterruptedException;
+    }
+
     private final String node;
-    private final @Nullable SessionAuthenticator authenticator;
-    private final StaticAssets assets = new StaticAssets();
+    private final ConsoleAccess access;
     private final @Nullable RegistryConnector registry;
-    private final ConsoleRoutes routes;
     private final UserContextCache contexts = new UserContextCache(Duration.ofMinutes(1));
     private final Semaphore requestPermits = new Semaphore(UserContextCache.MAX_OPEN, true);
+    private final JettyServer server;
 
-    /**
-     * @param client the Kafka client configuration for this cluster; read for each request, because a controller
-     *     keeps {@code bootstrap.servers} up to date in it
-     * @param options {@code node.id}; {@code sign.in}, which only {@code false} disables;
-     *     {@code sasl.mechanisms}, comma-separated; {@code oidc.*}, which replace both of these;
-     *     {@code schema.registry.*}, which {@link RegistryConnector} describes
-     */
-    public WebConsole(Map<String, String> client, Map<String, String> options) {
-        this(client, options, () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
-    }
-
-    /**
-     * @param clockMs the clock for the expiry of sessions and failed sign-ins
-     */
-    public WebConsole(Map<String, String> client, Map<String, String> options, LongSupplier clockMs) {
-        this.client = client;
-        this.node = options.getOrDefault("node.id", "");
-        var oidc = OidcSettings.of(options);
-        if (oidc.isEnabled()) {
-            this.authenticator = new OidcAuthenticator(client, oidc, node, clockMs);
-        } else if ("false".equals(options.get("sign.in"))) {
-            this.authenticator = null;
-        } else {
-            this.authenticator =
-                    new ConsoleAuthenticator(client, options.getOrDefault("sasl.mechanisms", ""), node, clockMs);
-        }
-        this.registry = options.containsKey(RegistryConnector.URL)
-                ? new RegistryConnector(options, authenticator != null)
+    /** @param clockMs the clock for the expiry of sessions */
+    public WebConsole(ConsoleHost host, LongSupplier clockMs) throws IOException {
+        node = host.options().getOrDefault("node.id", "");
+        access = new ConsoleAccess(host, clockMs);
+        registry = host.options().containsKey(RegistryConnector.URL)
+                ? new RegistryConnector(host.options(), access::signsIn)
                 : null;
-        this.routes = new ConsoleRoutes(registry);
+        var address = (InetSocketAddress) host.port().getLocalAddress();
+        server = JettyServer.startPages(
+                new ListenerConfig("console", address, host.tls(), LIMITS, Set.of(), Set.of()),
+                new Router(routes(), "application/json"),
+                host.port());
     }
 
-    @Override
-    public void handle(HttpExchange exchange) throws IOException {
-        // Kafka clients and JAAS load classes through the context class loader.
-        Thread thread = Thread.currentThread();
-        ClassLoader previousLoader = thread.getContextClassLoader();
-        thread.setContextClassLoader(WebConsole.class.getClassLoader());
-        try {
-            serve(exchange);
-        } catch (InterruptedException _) {
-            thread.interrupt();
-        } catch (ExecutionException | RuntimeException e) {
-            ConsoleException error = HttpErrorMapper.of(e);
-            if (exchange.getResponseCode() > 0) {
-                throw new IOException("Failed to complete a response: " + error.getMessage(), e);
+    private List<Route> routes() {
+        List<Route> routes = new ArrayList<>();
+        routes.add(route(api("GET /api/session"), (exchange, now) -> json(session(exchange, now.sessions()))));
+        routes.add(route(
+                api("POST /api/sign-in-start"),
+                (exchange, now) -> json(object("location", now.requireSessions().start(exchange)))));
+        routes.add(route(api("POST /api/sign-in"), (exchange, now) -> {
+            now.requireSessions().signIn(exchange, new RequestParams(exchange.form()));
+            return json(object());
+        }));
+        routes.add(route(
+                api("POST /api/sign-out"),
+                (exchange, now) -> json(now.requireSessions()
+                        .signOut(exchange)
+                        .map(url -> object("location", url))
+                        .orElse(object()))));
+        ConsoleRoutes.of(registry)
+                .forEach((request, page) -> routes.add(route(
+                        api(request),
+                        (exchange, now) ->
+                                json(page.handle(context(exchange, now), new RequestParams(exchange.form()))))));
+        routes.add(route(
+                api("GET /api/message/download")
+                        .produces(List.of("application/octet-stream"))
+                        .streaming(),
+                this::download));
+        var assets = new StaticAssets();
+        for (String path : List.of("/", "/{a}", "/{a}/{b}", "/{a}/{b}/{c}")) {
+            var file = Route.of("file", "GET", path, new Access.Page(false)).produces(StaticAssets.MEDIA_TYPES);
+            routes.add(route(file, (exchange, _) -> assets.serve(exchange)));
+        }
+        return routes;
+    }
+
+    private static Route.Builder api(String methodAndPath) {
+        String[] words = methodAndPath.split(" ", 2);
+        return Route.of(methodAndPath, words[0], words[1], new Access.Page(true));
+    }
+
+    private Route route(Route.Builder route, Action action) {
+        return route.to(exchange -> {
+            // Kafka clients and JAAS load classes through the context class loader. Each request has its own thread.
+            Thread.currentThread().setContextClassLoader(WebConsole.class.getClassLoader());
+            exchange.setHeader("Content-Security-Policy", POLICY);
+            exchange.setHeader("Referrer-Policy", "no-referrer");
+            exchange.setHeader("Cross-Origin-Resource-Policy", "same-origin");
+            try {
+                ConsoleAccess.Current now = access.current();
+                if (now.sessions() == null) {
+                    exchange.requireFixedHost();
+                }
+                return action.run(exchange, now);
+            } catch (ExecutionException | RuntimeException e) {
+                throw ConsoleErrors.of(e);
             }
-            HttpExchanges.json(exchange, error.status(), object("error", error.getMessage()));
-        } finally {
-            thread.setContextClassLoader(previousLoader);
-            exchange.close();
-        }
+        });
     }
 
-    private void serve(HttpExchange exchange) throws IOException, ExecutionException, InterruptedException {
-        if (authenticator == null) {
-            CrossSiteGuard.requireLoopbackHost(exchange.getRequestHeaders());
-        }
-        String path = exchange.getRequestURI().getRawPath();
-        if (!path.startsWith("/api/")) {
-            assets.serve(exchange, path);
-            return;
-        }
-        CrossSiteGuard.requireSameOrigin(exchange.getRequestHeaders());
-        String request = exchange.getRequestMethod() + " " + path;
-        if (request.equals("GET /api/session")) {
-            HttpExchanges.json(exchange, 200, session(exchange));
-        } else if (authenticator instanceof OidcAuthenticator oidc && request.equals("POST /api/sign-in-start")) {
-            HttpExchanges.json(exchange, 200, Map.of("location", oidc.start(exchange)));
-        } else if (authenticator != null && request.equals("POST /api/sign-in")) {
-            authenticator.signIn(exchange, HttpExchanges.params(exchange, MAX_SIGN_IN_BYTES));
-            HttpExchanges.json(exchange, 200, Map.of());
-        } else if (authenticator != null && request.equals("POST /api/sign-out")) {
-            HttpExchanges.json(
-                    exchange,
-                    200,
-                    authenticator
-                            .signOut(exchange)
-                            .map(url -> Map.of("location", url))
-                            .orElse(Map.of()));
-        } else {
-            dispatch(
-                    exchange,
-                    authenticator == null ? Map.copyOf(client) : authenticator.client(exchange),
-                    routes.find(request));
-        }
+    private static Reply json(Object value) {
+        return Reply.text(Json.write(value));
     }
 
-    private Object session(HttpExchange exchange) {
-        String user =
-                authenticator == null ? null : authenticator.user(exchange).orElse(null);
-        var session = object("node", node, "signIn", authenticator != null, "user", user);
-        if (authenticator == null || user != null) {
+    private Object session(Exchange exchange, @Nullable SessionAuthenticator sessions) {
+        String user = sessions == null ? null : sessions.user(exchange).orElse(null);
+        var session = object("node", node, "signIn", sessions != null, "user", user);
+        if (sessions == null || user != null) {
             session.put("build", BuildInfo.CURRENT.toString());
         }
-        if (authenticator instanceof OidcAuthenticator oidc) {
+        if (sessions instanceof OidcAuthenticator oidc) {
             session.put("oidc", oidc.consoleUrl());
         }
         if (registry != null) {
@@ -147,29 +151,33 @@ public final class WebConsole implements HttpHandler, AutoCloseable {
         return session;
     }
 
-    /**
-     * A permit is held from the first byte of the request body to the last byte of the response, because both use
-     * memory.
-     */
-    private void dispatch(HttpExchange exchange, Map<String, String> clientConfig, ConsoleRoutes.Route route)
-            throws IOException, ExecutionException, InterruptedException {
-        if (!requestPermits.tryAcquire(UserContext.TIMEOUT_MS, TimeUnit.MILLISECONDS)) {
-            throw ConsoleException.busy();
-        }
-        try (var lease = contexts.lease(clientConfig)) {
-            Object result = route.handle(lease.context(), HttpExchanges.params(exchange, MAX_BODY_BYTES));
-            if (result instanceof StreamedResponse streamed) {
-                streamed.send(exchange);
-            } else {
-                HttpExchanges.json(exchange, 200, result);
+    private Reply download(Exchange exchange, ConsoleAccess.Current now) throws IOException, InterruptedException {
+        UserContext context = context(exchange, now);
+        var params = new RequestParams(exchange.form());
+        return new Reply(200, out -> {
+            try {
+                RecordDownload.send(context, params, exchange, out);
+            } catch (RuntimeException e) {
+                throw ConsoleErrors.of(e);
             }
-        } finally {
-            requestPermits.release();
+        });
+    }
+
+    /** A permit is held from the first byte of the request body to the last byte of the response, because both use memory. */
+    private UserContext context(Exchange exchange, ConsoleAccess.Current now) throws InterruptedException {
+        Map<String, String> client = now.client(exchange);
+        if (!requestPermits.tryAcquire(UserContext.TIMEOUT_MS, TimeUnit.MILLISECONDS)) {
+            throw ConsoleErrors.busy();
         }
+        exchange.onCompletion(requestPermits::release);
+        UserContextCache.Lease lease = contexts.lease(client);
+        exchange.onCompletion(lease::close);
+        return lease.context();
     }
 
     @Override
     public void close() {
+        server.close();
         contexts.close();
     }
 }

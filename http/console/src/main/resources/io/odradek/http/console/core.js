@@ -43,7 +43,7 @@ async function request(path, options) {
     throw new Error("This node does not answer: see whether it runs, or use another node's console.");
   }
   if (response.status === 401 && path !== 'sign-in') announce('session');
-  if (!response.ok) throw Object.assign(new Error(answer.error), { status: response.status });
+  if (!response.ok) throw Object.assign(new Error(answer.message), { status: response.status });
   return answer;
 }
 

@@ -4,14 +4,19 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.sun.net.httpserver.HttpServer;
+import io.odradek.common.http.ConsoleHost;
+import io.odradek.common.http.LoginThrottle;
 import io.odradek.common.version.BuildInfo;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.nio.channels.ServerSocketChannel;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Tests a console with requests that need no cluster. */
@@ -19,29 +24,62 @@ final class WebConsoleTest {
     private static final String CONSOLE_HEADER = "X-Odradek-Console: 1";
     private static final String HOST = "Host: localhost:8080";
 
-    private static int status(String request, String... headers) throws IOException {
-        return Integer.parseInt(response(false, request, headers).split(" ", 3)[1]);
+    private final ServerSocketChannel port =
+            ServerSocketChannel.open().bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+    private volatile ConsoleHost.@Nullable Listener listener = listener("a:1");
+    private final WebConsole console = new WebConsole(
+            new ConsoleHost(
+                    port,
+                    null,
+                    new LoginThrottle(() -> 0),
+                    Map.of(),
+                    () -> Optional.ofNullable(listener).orElseThrow(() -> new IOException("no broker"))),
+            () -> 0);
+
+    WebConsoleTest() throws IOException {}
+
+    @AfterEach
+    void close() {
+        console.close();
     }
 
-    private static String response(boolean signIn, String request, String... headers) throws IOException {
-        var server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        var client = Map.of("security.protocol", signIn ? "SASL_PLAINTEXT" : "PLAINTEXT");
-        var options = Map.of("sign.in", String.valueOf(signIn), "sasl.mechanisms", "PLAIN");
-        try (var console = new WebConsole(client, options);
-                var socket = new Socket()) {
-            server.createContext("/", console);
-            server.start();
-            socket.connect(server.getAddress());
+    private static ConsoleHost.Listener listener(String servers, String... signIn) {
+        return new ConsoleHost.Listener(
+                Map.of(
+                        "bootstrap.servers",
+                        servers,
+                        "security.protocol",
+                        signIn.length > 0 ? "SASL_PLAINTEXT" : "PLAINTEXT"),
+                List.of(signIn));
+    }
+
+    private int status(String request, String... headers) throws IOException {
+        return Integer.parseInt(response(request, headers).split(" ", 3)[1]);
+    }
+
+    private String response(String request, String... headers) throws IOException {
+        try (var socket = new Socket()) {
+            socket.connect(port.getLocalAddress());
             socket.setSoTimeout(60_000);
             socket.getOutputStream()
                     .write((request + " HTTP/1.1\r\nConnection: close\r\n" + String.join("\r\n", headers) + "\r\n\r\n")
                             .getBytes(UTF_8));
             String response = new String(socket.getInputStream().readAllBytes(), UTF_8);
-            assertTrue(response.contains("default-src 'none'"), response);
+            assertTrue(response.contains("nosniff"), response);
+            assertTrue(response.contains("default-src 'none'") || response.contains("{\"error_code\":"), response);
             return response;
-        } finally {
-            server.stop(0);
         }
+    }
+
+    @Test
+    void theGuardsFollowTheClustersListener() throws IOException {
+        assertEquals(403, status("GET /", "Host: kafka.test"));
+        listener = null;
+        assertTrue(response("GET /", HOST)
+                .contains("{\"error_code\":503,\"message\":\"The console cannot start: no broker"));
+        listener = listener("a:1", "PLAIN");
+        assertEquals(200, status("GET /", "Host: kafka.test", "Authorization: Negotiate of-a-proxy"));
+        assertEquals(401, status("GET /api/topics", HOST, CONSOLE_HEADER));
     }
 
     @Test
@@ -49,7 +87,7 @@ final class WebConsoleTest {
         for (String host : List.of("LOCALHOST", "127.0.0.1:9000", "[::1]:9000")) {
             assertEquals(200, status("GET /api/session", CONSOLE_HEADER, "Host: " + host), host);
         }
-        for (String host : List.of("other.test", "localhost.other.test", "127.0.0.1.other.test:80", "")) {
+        for (String host : List.of("other.test", "localhost.other.test", "127.0.0.1.other.test:80")) {
             assertEquals(403, status("GET /api/session", CONSOLE_HEADER, "Host: " + host), host);
         }
     }
@@ -57,16 +95,18 @@ final class WebConsoleTest {
     @Test
     void theVersionIsHiddenUntilSignIn() throws IOException {
         String build = "\"build\":\"" + BuildInfo.CURRENT + "\"";
-        String open = response(false, "GET /api/session", CONSOLE_HEADER, HOST);
+        String open = response("GET /api/session", CONSOLE_HEADER, HOST);
         assertTrue(open.contains(build), open);
-        String closed = response(true, "GET /api/session", CONSOLE_HEADER, HOST);
+        listener = listener("a:1", "PLAIN");
+        String closed = response("GET /api/session", CONSOLE_HEADER, HOST);
         assertTrue(closed.contains("\"signIn\":true") && !closed.contains(build), closed);
     }
 
     @Test
     void crossSiteRequestsAreRejected() throws IOException {
         assertEquals(403, status("POST /api/topics", HOST));
-        assertEquals(403, status("OPTIONS /api/topics", HOST));
+        assertEquals(403, status("POST /%61pi/topics", HOST));
+        assertEquals(403, status("OPTIONS /api/topics", HOST, "Origin: https://other.test"));
         assertEquals(403, status("POST /api/topics", HOST, CONSOLE_HEADER, "Sec-Fetch-Site: same-site"));
         assertEquals(404, status("GET /api/topic/delete?topic=a&confirm=a", HOST, CONSOLE_HEADER));
     }
@@ -84,7 +124,7 @@ final class WebConsoleTest {
                 "lib/bootstrap.css")) {
             assertEquals(200, status("GET /" + path, HOST), path);
         }
-        for (String path : List.of("WebConsole.class", "pages/../app.js", "%2e%2e/web/app.js", "pages/", "none.js")) {
+        for (String path : List.of("WebConsole.class", "pages/../app.js", "a/%2e%2e/app.js", "pages/", "none.js")) {
             assertEquals(404, status("GET /" + path, HOST), path);
         }
     }

@@ -1,6 +1,6 @@
 package io.odradek.http.proxy;
 
-import io.odradek.common.schemas.access.ClientIdentities;
+import io.odradek.common.http.ClientIdentities;
 import io.odradek.http.proxy.client.KafkaClients;
 import io.odradek.http.proxy.client.TopicDirectory;
 import io.odradek.http.proxy.codec.Codecs;

@@ -75,6 +75,7 @@ final class OpenApiDocumentTest {
             case Access.Required required -> required.operation().name();
             case Access.Filtered filtered -> "filtered by " + filtered.operation();
             case Access.Authenticated _ -> "authenticated";
+            case Access.Page _ -> "none";
         };
         List<String> pathParameters = Pattern.compile("\\{(\\w+)}")
                 .matcher(route.path())

@@ -1,6 +1,6 @@
 package io.odradek.http.registry;
 
-import static io.odradek.common.schemas.access.Operation.READ;
+import static io.odradek.common.http.Operation.READ;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.odradek.http.server.Exchange;

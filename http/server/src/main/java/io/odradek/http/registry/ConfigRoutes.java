@@ -1,13 +1,13 @@
 package io.odradek.http.registry;
 
-import static io.odradek.common.schemas.access.Operation.ALTER_CONFIGS;
-import static io.odradek.common.schemas.access.Operation.DESCRIBE_CONFIGS;
-import static io.odradek.common.schemas.access.Operation.WRITE;
+import static io.odradek.common.http.Operation.ALTER_CONFIGS;
+import static io.odradek.common.http.Operation.DESCRIBE_CONFIGS;
+import static io.odradek.common.http.Operation.WRITE;
 import static io.odradek.http.registry.RegistryAccess.requires;
 import static io.odradek.http.registry.RegistryRoute.route;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.odradek.common.schemas.access.Permission;
+import io.odradek.common.http.Permission;
 import io.odradek.http.server.Exchange;
 import io.odradek.http.server.Reply;
 import io.odradek.http.server.Route;

@@ -1,7 +1,7 @@
 package io.odradek.http.registry;
 
-import static io.odradek.common.schemas.access.Operation.DELETE;
-import static io.odradek.common.schemas.access.Operation.DESCRIBE;
+import static io.odradek.common.http.Operation.DELETE;
+import static io.odradek.common.http.Operation.DESCRIBE;
 import static io.odradek.http.registry.RegistryAccess.filteredBy;
 import static io.odradek.http.registry.RegistryAccess.requires;
 import static io.odradek.http.registry.RegistryRoute.route;

@@ -1,7 +1,7 @@
 package io.odradek.http.registry;
 
-import static io.odradek.common.schemas.access.Operation.ALTER_CONFIGS;
-import static io.odradek.common.schemas.access.Operation.DESCRIBE_CONFIGS;
+import static io.odradek.common.http.Operation.ALTER_CONFIGS;
+import static io.odradek.common.http.Operation.DESCRIBE_CONFIGS;
 import static io.odradek.http.registry.RegistryAccess.requires;
 import static io.odradek.http.registry.RegistryRoute.route;
 

@@ -1,9 +1,9 @@
 package io.odradek.http.registry;
 
-import static io.odradek.common.schemas.access.Operation.READ;
+import static io.odradek.common.http.Operation.READ;
 
-import io.odradek.common.schemas.access.Permission;
-import io.odradek.common.schemas.access.ResourceType;
+import io.odradek.common.http.Permission;
+import io.odradek.common.http.ResourceType;
 import io.odradek.http.server.Access;
 import io.odradek.http.server.Exchange;
 import io.odradek.http.server.HttpError;

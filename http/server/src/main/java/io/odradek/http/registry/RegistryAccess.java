@@ -1,8 +1,8 @@
 package io.odradek.http.registry;
 
-import io.odradek.common.schemas.access.Operation;
-import io.odradek.common.schemas.access.Permission;
-import io.odradek.common.schemas.access.ResourceType;
+import io.odradek.common.http.Operation;
+import io.odradek.common.http.Permission;
+import io.odradek.common.http.ResourceType;
 import io.odradek.http.server.Access;
 import io.odradek.http.server.Exchange;
 import io.odradek.schemas.registry.model.QualifiedSubject;

@@ -1,7 +1,7 @@
 package io.odradek.http.registry;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.odradek.common.schemas.access.Operation;
+import io.odradek.common.http.Operation;
 import io.odradek.http.server.Access;
 import io.odradek.http.server.Exchange;
 import io.odradek.http.server.HttpError;

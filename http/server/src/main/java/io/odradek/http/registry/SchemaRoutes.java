@@ -1,14 +1,14 @@
 package io.odradek.http.registry;
 
-import static io.odradek.common.schemas.access.Operation.DESCRIBE;
-import static io.odradek.common.schemas.access.Operation.READ;
+import static io.odradek.common.http.Operation.DESCRIBE;
+import static io.odradek.common.http.Operation.READ;
 import static io.odradek.http.registry.RegistryAccess.AUTHENTICATED;
 import static io.odradek.http.registry.RegistryAccess.filteredBy;
 import static io.odradek.http.registry.RegistryRoute.route;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
-import io.odradek.common.schemas.access.Permission;
+import io.odradek.common.http.Permission;
 import io.odradek.http.server.Exchange;
 import io.odradek.http.server.HttpError;
 import io.odradek.http.server.Json;

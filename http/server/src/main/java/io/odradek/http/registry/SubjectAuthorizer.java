@@ -1,8 +1,8 @@
 package io.odradek.http.registry;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.odradek.common.schemas.access.Operation;
-import io.odradek.common.schemas.access.Permission;
+import io.odradek.common.http.Operation;
+import io.odradek.common.http.Permission;
 import io.odradek.http.server.Access;
 import io.odradek.http.server.Exchange;
 import io.odradek.http.server.HttpError;

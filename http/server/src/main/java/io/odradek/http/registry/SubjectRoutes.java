@@ -1,8 +1,8 @@
 package io.odradek.http.registry;
 
-import static io.odradek.common.schemas.access.Operation.DELETE;
-import static io.odradek.common.schemas.access.Operation.DESCRIBE;
-import static io.odradek.common.schemas.access.Operation.READ;
+import static io.odradek.common.http.Operation.DELETE;
+import static io.odradek.common.http.Operation.DESCRIBE;
+import static io.odradek.common.http.Operation.READ;
 import static io.odradek.http.registry.RegistryAccess.filteredBy;
 import static io.odradek.http.registry.RegistryRoute.route;
 

@@ -1,9 +1,9 @@
 package io.odradek.http.registry;
 
-import static io.odradek.common.schemas.access.Operation.DELETE;
-import static io.odradek.common.schemas.access.Operation.DESCRIBE;
-import static io.odradek.common.schemas.access.Operation.READ;
-import static io.odradek.common.schemas.access.Operation.WRITE;
+import static io.odradek.common.http.Operation.DELETE;
+import static io.odradek.common.http.Operation.DESCRIBE;
+import static io.odradek.common.http.Operation.READ;
+import static io.odradek.common.http.Operation.WRITE;
 
 import com.fasterxml.jackson.databind.node.IntNode;
 import io.odradek.http.server.Access;

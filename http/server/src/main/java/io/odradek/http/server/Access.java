@@ -1,8 +1,8 @@
 package io.odradek.http.server;
 
-import io.odradek.common.schemas.access.Operation;
-import io.odradek.common.schemas.access.Permission;
-import io.odradek.common.schemas.access.ResourceType;
+import io.odradek.common.http.Operation;
+import io.odradek.common.http.Permission;
+import io.odradek.common.http.ResourceType;
 import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -43,6 +43,13 @@ public sealed interface Access {
 
     /** Any authenticated caller: the reply reveals nothing that the server stores, and the request changes nothing. */
     record Authenticated() implements Access {}
+
+    /**
+     * A route of the console. Its handler checks the session, and the cluster the permissions.
+     *
+     * @param isApi whether only the scripts of this server's own pages may call it; otherwise it is a public file
+     */
+    record Page(boolean isApi) implements Access {}
 
     /** What a {@link Required} operation applies to. */
     record Resource(ResourceType type, String name) {

@@ -1,7 +1,7 @@
 package io.odradek.http.server;
 
-import io.odradek.common.schemas.access.AuthenticationException;
-import io.odradek.common.schemas.access.Credentials;
+import io.odradek.common.http.AuthenticationException;
+import io.odradek.common.http.Credentials;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;

@@ -7,9 +7,7 @@ import java.util.stream.Collectors;
 import org.eclipse.jetty.http.HttpFields;
 
 /**
- * Keeps web pages from using a visitor's network position, cached password or client certificate. The server has no
- * pages of its own, so every {@code Origin} is foreign, even one that equals {@code Host}: that is what DNS rebinding
- * produces. Browsers send the header with every method but GET and HEAD. Immutable.
+ * Keeps web pages from using a visitor's network position, cached password or client certificate. Immutable.
  */
 final class BrowserGuard {
     /** Names that a DNS server cannot rebind. */
@@ -18,29 +16,50 @@ final class BrowserGuard {
 
     private static final Pattern PORT = Pattern.compile("\\.?(:\\d*)?$");
 
-    private final boolean checksHost;
+    /** A browser sends this across origins only after a preflight, which is never granted. */
+    private static final String OWN_PAGE = "X-Odradek-Console";
+
+    private final boolean loopback;
     private final Set<String> hostNames;
     private final Set<String> trustedOrigins;
 
-    BrowserGuard(ListenerConfig config, boolean acceptsAnonymous) {
-        checksHost = acceptsAnonymous && config.address().getAddress().isLoopbackAddress();
+    BrowserGuard(ListenerConfig config) {
+        loopback = config.address().getAddress().isLoopbackAddress();
         hostNames = config.hostNames().stream().map(BrowserGuard::hostName).collect(Collectors.toUnmodifiableSet());
         trustedOrigins =
                 config.trustedOrigins().stream().map(BrowserGuard::origin).collect(Collectors.toUnmodifiableSet());
     }
 
-    void check(HttpFields headers) {
+    /** For a server without authentication. An attacker's name that resolves to loopback still appears in {@code Host}. */
+    void requireFixedHost(HttpFields headers) {
         String host = headers.get("Host");
-        if (checksHost && host != null) {
+        if (loopback && host != null) {
             String name = hostName(host);
             if (!hostNames.contains(name) && !FIXED_HOST.matcher(name).matches()) {
                 throw new HttpError(
                         403,
                         "Host " + HttpError.quote(host) + " is refused, to prevent DNS rebinding: a loopback server"
-                                + " without authentication must be called as localhost or by its IP address,"
-                                + " unless the name is in schema.registry.host.names or rest.proxy.host.names.");
+                                + " without authentication must be called as localhost or by its IP address"
+                                + (hostNames.isEmpty()
+                                        ? "."
+                                        : ", unless the name is in schema.registry.host.names or rest.proxy.host.names."));
             }
         }
+    }
+
+    static void requireOwnPage(HttpFields headers) {
+        String site = headers.get("Sec-Fetch-Site");
+        if (!headers.contains(OWN_PAGE) || (site != null && !site.equals("same-origin"))) {
+            throw new HttpError(
+                    403, "Only the console's own pages may call this API: they send the header " + OWN_PAGE + ".");
+        }
+    }
+
+    /**
+     * For a server without pages, where every {@code Origin} is foreign, even one that equals {@code Host}: that is what DNS
+     * rebinding produces. Browsers send the header with every method but GET and HEAD.
+     */
+    void refusePages(HttpFields headers) {
         String origin = headers.get("Origin");
         if (origin != null ? !trustedOrigins.contains(origin(origin)) : isEmbeddedByAnotherSite(headers)) {
             throw new HttpError(

@@ -1,6 +1,6 @@
 package io.odradek.http.server;
 
-import io.odradek.common.schemas.access.AccessControl;
+import io.odradek.common.http.AccessControl;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.Map;

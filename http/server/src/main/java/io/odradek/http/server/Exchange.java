@@ -1,14 +1,16 @@
 package io.odradek.http.server;
 
-import io.odradek.common.schemas.access.AccessControl;
-import io.odradek.common.schemas.access.Caller;
-import io.odradek.common.schemas.access.Permission;
+import io.odradek.common.http.AccessControl;
+import io.odradek.common.http.Caller;
+import io.odradek.common.http.Permission;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -16,6 +18,7 @@ import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.eclipse.jetty.server.Request;
+import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.BufferUtil;
 
 /** An authenticated request, as its route's handler sees it. Confined to the request's thread. */
@@ -26,6 +29,8 @@ public final class Exchange {
     private static final int UNCHARGED_RESPONSE_BYTES = 64 << 10;
 
     private final Request request;
+    private final Response response;
+    private final BrowserGuard browserGuard;
     private final Route route;
     private final Map<String, String> pathParameters;
     private final QueryParameters query;
@@ -39,13 +44,15 @@ public final class Exchange {
     private boolean pipelinedByteLost;
 
     Exchange(
-            Request request,
+            JettyServer.Context server,
+            Response response,
             Router.Match match,
             RequestBody body,
             Admission.Ticket ticket,
-            Caller caller,
-            AccessControl accessControl) {
-        this.request = request;
+            Caller caller) {
+        this.request = response.getRequest();
+        this.response = response;
+        this.browserGuard = server.browserGuard();
         this.route = match.route();
         this.pathParameters = match.parameters();
         this.query = new QueryParameters(
@@ -53,7 +60,7 @@ public final class Exchange {
         this.body = body;
         this.ticket = ticket;
         this.caller = caller;
-        this.accessControl = accessControl;
+        this.accessControl = server.accessControl();
         this.guard = new RequestGuard(accessControl, caller, route);
     }
 
@@ -83,6 +90,33 @@ public final class Exchange {
         return Optional.ofNullable(request.getHeaders().get(name));
     }
 
+    /** Replaces a header of the response, until the first bytes of its body are sent. */
+    public void setHeader(String name, String value) {
+        response.getHeaders().put(name, value);
+    }
+
+    /** The cookie is also set if the request fails. */
+    public void setCookie(String cookie) {
+        response.getHeaders().add("Set-Cookie", cookie);
+    }
+
+    /** The path as sent, with its escapes. */
+    public String rawPath() {
+        return request.getHttpURI().getPath();
+    }
+
+    /** The fields of a form, still encoded: the body of a POST, and otherwise the query. */
+    public String form() throws IOException {
+        return route.method().equals("POST")
+                ? body.text()
+                : Objects.toString(request.getHttpURI().getQuery(), "");
+    }
+
+    /** Prevents DNS rebinding, for a page that needs no sign-in. */
+    public void requireFixedHost() {
+        browserGuard.requireFixedHost(request.getHeaders());
+    }
+
     /** Which of the types that the route consumes the body has. */
     public String requestType() {
         return MediaTypes.requireConsumed(request.getHeaders().get("Content-Type"), route.consumes());
@@ -101,6 +135,10 @@ public final class Exchange {
     public String origin() {
         return (request.isSecure() ? "https://" : "http://")
                 + header("Host").orElseGet(() -> Request.getServerName(request) + ":" + Request.getServerPort(request));
+    }
+
+    public InetAddress clientAddress() {
+        return ((InetSocketAddress) request.getConnectionMetaData().getRemoteSocketAddress()).getAddress();
     }
 
     /** The server's end of the connection. */

@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Ends a request with Confluent's error body, {@code {"error_code":N,"message":"..."}}. */
+/** Ends a request with an error body in Confluent's form, {@code {"error_code":N,"message":"..."}}. */
 public final class HttpError extends RuntimeException {
     /** Confluent's code for a denied operation. */
     public static final int FORBIDDEN = 40301;

@@ -1,8 +1,10 @@
 package io.odradek.http.server;
 
-import io.odradek.common.schemas.access.AccessControl;
-import io.odradek.common.schemas.access.Authenticator;
+import io.odradek.common.http.AccessControl;
+import io.odradek.common.http.Authenticator;
+import io.odradek.common.http.HttpListenerSettings.Tls;
 import java.io.IOException;
+import java.nio.channels.ServerSocketChannel;
 import java.time.Duration;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -22,6 +24,7 @@ import org.eclipse.jetty.server.SslConnectionFactory;
 import org.eclipse.jetty.util.ssl.SslContextFactory;
 import org.eclipse.jetty.util.thread.QueuedThreadPool;
 import org.eclipse.jetty.util.thread.ScheduledExecutorScheduler;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -41,6 +44,33 @@ public final class JettyServer implements AutoCloseable {
     /** Jetty's default is 1/8 of the heap, and as much direct memory, which the broker's budgets do not leave free. */
     private static final long POOLED_BUFFER_BYTES = 4 << 20;
 
+    /**
+     * What the requests of one server share.
+     *
+     * @param authenticator null for pages, whose handlers identify their users by sessions
+     */
+    record Context(
+            ListenerConfig config,
+            Router router,
+            @Nullable Authenticator authenticator,
+            AccessControl accessControl,
+            BrowserGuard browserGuard,
+            IdleConnectionReaper reaper) {
+        Context(
+                ListenerConfig config,
+                Router router,
+                @Nullable Authenticator authenticator,
+                AccessControl accessControl) {
+            this(
+                    config,
+                    router,
+                    authenticator,
+                    accessControl,
+                    new BrowserGuard(config),
+                    new IdleConnectionReaper(config.limits()));
+        }
+    }
+
     private final String name;
     private final Server jetty;
     private final ServerConnector connector;
@@ -48,7 +78,7 @@ public final class JettyServer implements AutoCloseable {
     private final ExecutorService requestThreads;
     private final AtomicBoolean closed = new AtomicBoolean();
 
-    private JettyServer(ServerContext context) {
+    private JettyServer(Context context) {
         ListenerConfig config = context.config();
         name = config.name();
         admission = new Admission(config.limits());
@@ -66,19 +96,26 @@ public final class JettyServer implements AutoCloseable {
         jetty.setErrorHandler(new ProtocolErrorHandler(context.router().errorMediaType(), config.limits()));
     }
 
-    /** Binds the port and starts to serve. If that fails, no thread is left running. */
+    /** Binds the port and starts to serve an API. If that fails, no thread is left running. */
     public static JettyServer start(
             ListenerConfig config, Router router, Authenticator authenticator, AccessControl accessControl)
             throws IOException {
-        ServerContext context = new ServerContext(
-                config,
-                router,
-                authenticator,
-                accessControl,
-                new BrowserGuard(config, authenticator.acceptsAnonymous()),
-                new IdleConnectionReaper(config.limits()));
+        return start(new Context(config, router, authenticator, accessControl), null);
+    }
+
+    /** Serves {@link Access.Page} routes on a port that is already bound, and in blocking mode. */
+    public static JettyServer startPages(ListenerConfig config, Router router, ServerSocketChannel port)
+            throws IOException {
+        return start(new Context(config, router, null, Visitor.INSTANCE), port);
+    }
+
+    private static JettyServer start(Context context, @Nullable ServerSocketChannel port) throws IOException {
+        ListenerConfig config = context.config();
         JettyServer server = new JettyServer(context);
         try {
+            if (port != null) {
+                server.connector.open(port);
+            }
             server.jetty.start();
         } catch (Exception e) {
             server.close();
@@ -135,7 +172,7 @@ public final class JettyServer implements AutoCloseable {
                 new ArrayByteBufferPool(0, -1, -1, -1, POOLED_BUFFER_BYTES, POOLED_BUFFER_BYTES));
     }
 
-    private static ConnectionFactory[] connectionFactories(ServerContext context) {
+    private static ConnectionFactory[] connectionFactories(Context context) {
         HttpConfiguration settings = new HttpConfiguration();
         settings.setSendServerVersion(false);
         settings.setInputBufferSize(INPUT_BUFFER_BYTES);
@@ -147,7 +184,7 @@ public final class JettyServer implements AutoCloseable {
         HttpConnectionFactory http = new HttpConnectionFactory(settings);
         http.addEventListener(context.reaper());
         http.addEventListener(new ConnectionGate(context.accessControl()));
-        TlsSettings tls = context.config().tls();
+        Tls tls = context.config().tls();
         if (tls == null) {
             return new ConnectionFactory[] {http};
         }
@@ -156,7 +193,7 @@ public final class JettyServer implements AutoCloseable {
         return new ConnectionFactory[] {new SslConnectionFactory(engines(tls), http.getProtocol()), http};
     }
 
-    private static SslContextFactory.Server engines(TlsSettings tls) {
+    private static SslContextFactory.Server engines(Tls tls) {
         SslContextFactory.Server engines = new SslContextFactory.Server() {
             @Override
             public SSLEngine newSSLEngine() {

@@ -1,6 +1,7 @@
 package io.odradek.http.server;
 
-import io.odradek.common.schemas.HttpResponseCounts;
+import io.odradek.common.http.HttpListenerSettings.Tls;
+import io.odradek.common.http.HttpResponseCounts;
 import java.net.InetSocketAddress;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -17,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 public record ListenerConfig(
         String name,
         InetSocketAddress address,
-        @Nullable TlsSettings tls,
+        @Nullable Tls tls,
         HttpLimits limits,
         Set<String> hostNames,
         Set<String> trustedOrigins,
@@ -26,7 +27,7 @@ public record ListenerConfig(
     public ListenerConfig(
             String name,
             InetSocketAddress address,
-            @Nullable TlsSettings tls,
+            @Nullable Tls tls,
             HttpLimits limits,
             Set<String> hostNames,
             Set<String> trustedOrigins) {

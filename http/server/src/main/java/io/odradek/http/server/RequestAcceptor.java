@@ -9,11 +9,11 @@ import org.eclipse.jetty.util.Callback;
 
 /** Jetty's handler. It only admits a request and starts its thread, so that Jetty's few threads never block. */
 final class RequestAcceptor extends Handler.Abstract {
-    private final ServerContext context;
+    private final JettyServer.Context context;
     private final Admission admission;
     private final Executor requestThreads;
 
-    RequestAcceptor(ServerContext context, Admission admission, Executor requestThreads) {
+    RequestAcceptor(JettyServer.Context context, Admission admission, Executor requestThreads) {
         super(InvocationType.NON_BLOCKING);
         this.context = context;
         this.admission = admission;

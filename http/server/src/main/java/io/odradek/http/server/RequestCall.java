@@ -1,11 +1,11 @@
 package io.odradek.http.server;
 
-import io.odradek.common.schemas.access.AuthenticationException;
-import io.odradek.common.schemas.access.Authenticator;
-import io.odradek.common.schemas.access.Caller;
-import io.odradek.common.schemas.access.Credentials;
-import io.odradek.common.schemas.access.Peer;
-import io.odradek.common.schemas.access.RequestSummary;
+import io.odradek.common.http.AuthenticationException;
+import io.odradek.common.http.Authenticator;
+import io.odradek.common.http.Caller;
+import io.odradek.common.http.Credentials;
+import io.odradek.common.http.Peer;
+import io.odradek.common.http.RequestSummary;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
 final class RequestCall implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(RequestCall.class);
 
-    private final ServerContext server;
+    private final JettyServer.Context server;
     private final Request request;
     private final Response response;
     private final Callback callback;
@@ -37,7 +37,12 @@ final class RequestCall implements Runnable {
     private @Nullable ResponseStream out;
     private boolean closeAfterResponse;
 
-    RequestCall(ServerContext server, Request request, Response response, Callback callback, Admission.Ticket ticket) {
+    RequestCall(
+            JettyServer.Context server,
+            Request request,
+            Response response,
+            Callback callback,
+            Admission.Ticket ticket) {
         this.server = server;
         this.request = request;
         this.response = response;
@@ -74,8 +79,8 @@ final class RequestCall implements Runnable {
     }
 
     private void serve() throws IOException, InterruptedException {
-        server.browserGuard().check(request.getHeaders());
-        Caller authenticated = authenticate();
+        Authenticator authenticator = server.authenticator();
+        Caller authenticated = authenticator == null ? Visitor.INSTANCE : authenticate(authenticator);
         caller = authenticated;
         String path = request.getHttpURI().getPath();
         Router.Match match = server.router().match(request.getMethod(), path == null ? "" : path);
@@ -83,7 +88,7 @@ final class RequestCall implements Runnable {
         routeName = route.name();
         throttle(authenticated);
 
-        Exchange exchange = new Exchange(request, match, body, ticket, authenticated, server.accessControl());
+        Exchange exchange = new Exchange(server, response, match, body, ticket, authenticated);
         body.onReceived(exchange.guard()::received);
         String mediaType = exchange.responseType();
         if (mediaType.endsWith("json")) {
@@ -91,7 +96,8 @@ final class RequestCall implements Runnable {
         }
         switch (route.access()) {
             case Access.Required required -> exchange.require(required.permission(exchange));
-            case Access.Filtered _, Access.Authenticated _ -> {}
+            case Access.Page page when page.isApi() -> BrowserGuard.requireOwnPage(request.getHeaders());
+            case Access.Filtered _, Access.Authenticated _, Access.Page _ -> {}
         }
         if (!route.consumes().isEmpty()) {
             var _ = exchange.requestType();
@@ -100,21 +106,26 @@ final class RequestCall implements Runnable {
             ticket.becomeStream();
         }
         try {
-            send(exchange.invoke(), route, mediaType, exchange.guard());
+            Responses.begin(response, 200, mediaType);
+            send(exchange.invoke(), route, exchange.guard());
         } finally {
             exchange.cleanUp();
             closeAfterResponse = exchange.mustCloseConnection();
         }
     }
 
-    private Caller authenticate() {
-        Authenticator authenticator = server.authenticator();
+    private Caller authenticate(Authenticator authenticator) {
+        if (authenticator.acceptsAnonymous()) {
+            server.browserGuard().requireFixedHost(request.getHeaders());
+        }
+        server.browserGuard().refusePages(request.getHeaders());
         EndPoint.SslSessionData tls = connection.getEndPoint().getSslSessionData();
         if (!(request.getConnectionMetaData().getRemoteSocketAddress() instanceof InetSocketAddress address)) {
             throw new HttpError(400, "The connection is closed.");
         }
         try {
-            return authenticator.authenticate(credentials(), new Peer(address, tls == null ? null : tls.sslSession()));
+            return authenticator.authenticate(
+                    credentials(authenticator), new Peer(address, tls == null ? null : tls.sslSession()));
         } catch (AuthenticationException e) {
             if (e.retryAfter().isPositive()) {
                 throw new HttpError(503, String.valueOf(e.getMessage())).withRetryAfter(e.retryAfter());
@@ -125,11 +136,11 @@ final class RequestCall implements Runnable {
         }
     }
 
-    private Credentials credentials() throws AuthenticationException {
+    private Credentials credentials(Authenticator authenticator) throws AuthenticationException {
         try {
             return AuthorizationHeader.parse(request.getHeaders().getValuesList("Authorization"));
         } catch (AuthenticationException e) {
-            if (server.authenticator().acceptsAnonymous()) {
+            if (authenticator.acceptsAnonymous()) {
                 return new Credentials.None();
             }
             throw e;
@@ -147,9 +158,11 @@ final class RequestCall implements Runnable {
         }
     }
 
-    private void send(Reply reply, Route route, String mediaType, RequestGuard guard)
-            throws IOException, InterruptedException {
-        Responses.begin(response, reply.status(), mediaType);
+    private void send(Reply reply, Route route, RequestGuard guard) throws IOException, InterruptedException {
+        response.setStatus(reply.status());
+        if (reply.status() == 204) {
+            response.getHeaders().remove("Content-Type");
+        }
         if (!route.streaming() && body.hasUnreadBytes() && !request.consumeAvailable()) {
             response.getHeaders().put("Connection", "close");
         }

@@ -1,8 +1,8 @@
 package io.odradek.http.server;
 
-import io.odradek.common.schemas.access.AccessControl;
-import io.odradek.common.schemas.access.Caller;
-import io.odradek.common.schemas.access.Permission;
+import io.odradek.common.http.AccessControl;
+import io.odradek.common.http.Caller;
+import io.odradek.common.http.Permission;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * Decodes a path and a query. The path is split first and decoded once, and is never normalized, so {@code %2F},
  * {@code %25}, {@code ;} and {@code ..} are ordinary text in a segment. Pure.
  */
-final class RequestTarget {
+public final class RequestTarget {
     private RequestTarget() {}
 
     /** Ignores extra slashes at both ends, which come from joining a base URL and a path. */
@@ -28,7 +28,8 @@ final class RequestTarget {
         return segments;
     }
 
-    static Map<String, List<String>> query(@Nullable String rawQuery) {
+    /** Also decodes the body of a form. */
+    public static Map<String, List<String>> query(@Nullable String rawQuery) {
         if (rawQuery == null) {
             return Map.of();
         }

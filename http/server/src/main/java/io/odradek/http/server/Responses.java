@@ -14,9 +14,7 @@ final class Responses {
     static void begin(Response response, int status, String mediaType) {
         response.setStatus(status);
         HttpFields.Mutable headers = response.getHeaders();
-        if (status != 204) {
-            headers.put("Content-Type", mediaType);
-        }
+        headers.put("Content-Type", mediaType);
         // Bodies contain users' text, which a browser must never take for a page.
         headers.put("X-Content-Type-Options", "nosniff");
         headers.put("Cache-Control", "no-store");
@@ -24,6 +22,9 @@ final class Responses {
 
     static void sendError(Response response, HttpError error, String mediaType, Callback callback) {
         begin(response, error.status(), mediaType);
+        // A handler may have described the file that it then failed to send.
+        response.getHeaders().remove("Content-Length");
+        response.getHeaders().remove("Content-Disposition");
         error.headers().forEach(header -> response.getHeaders().add(header.getKey(), header.getValue()));
         response.write(true, ByteBuffer.wrap(error.body()), callback);
     }

@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.odradek.common.schemas.access.Operation;
+import io.odradek.common.http.Operation;
 import io.odradek.http.server.TestResponse;
 import java.util.List;
 import java.util.stream.IntStream;

@@ -1,10 +1,10 @@
 package io.odradek.http.registry;
 
-import static io.odradek.common.schemas.access.Operation.ALTER_CONFIGS;
-import static io.odradek.common.schemas.access.Operation.DELETE;
-import static io.odradek.common.schemas.access.Operation.DESCRIBE;
-import static io.odradek.common.schemas.access.Operation.READ;
-import static io.odradek.common.schemas.access.Operation.WRITE;
+import static io.odradek.common.http.Operation.ALTER_CONFIGS;
+import static io.odradek.common.http.Operation.DELETE;
+import static io.odradek.common.http.Operation.DESCRIBE;
+import static io.odradek.common.http.Operation.READ;
+import static io.odradek.common.http.Operation.WRITE;
 import static io.odradek.http.registry.TestRegistry.INT;
 import static io.odradek.http.registry.TestRegistry.STRING;
 import static io.odradek.http.registry.TestRegistry.avroRecord;
@@ -13,8 +13,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.odradek.common.schemas.access.Permission;
-import io.odradek.common.schemas.access.ResourceType;
+import io.odradek.common.http.Permission;
+import io.odradek.common.http.ResourceType;
 import io.odradek.http.server.Access;
 import io.odradek.http.server.Route;
 import io.odradek.http.server.TestResponse;

@@ -1,11 +1,11 @@
 package io.odradek.http.server;
 
-import static io.odradek.common.schemas.access.Operation.WRITE;
+import static io.odradek.common.http.Operation.WRITE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import io.odradek.common.schemas.access.Credentials;
-import io.odradek.common.schemas.access.Permission;
+import io.odradek.common.http.Credentials;
+import io.odradek.common.http.Permission;
 import io.odradek.testing.Eventually;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

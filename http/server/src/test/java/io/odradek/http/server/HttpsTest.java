@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.odradek.common.http.HttpListenerSettings.Tls;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -80,7 +81,7 @@ class HttpsTest {
 
     private TestServer start(SSLParameters parameters) throws Exception {
         serverContext.set(context("host-1"));
-        TlsSettings tls = new TlsSettings(() -> Objects.requireNonNull(serverContext.get()), parameters);
+        Tls tls = new Tls(() -> Objects.requireNonNull(serverContext.get()), parameters);
         return new TestServer(
                 new SampleApi().router(),
                 TestSecurity.secured(),

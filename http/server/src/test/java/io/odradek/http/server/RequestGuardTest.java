@@ -1,10 +1,10 @@
 package io.odradek.http.server;
 
-import static io.odradek.common.schemas.access.Operation.READ;
+import static io.odradek.common.http.Operation.READ;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.odradek.common.schemas.access.ResourceType;
+import io.odradek.common.http.ResourceType;
 import io.odradek.testing.Eventually;
 import java.io.IOException;
 import java.time.Duration;

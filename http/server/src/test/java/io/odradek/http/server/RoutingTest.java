@@ -1,11 +1,11 @@
 package io.odradek.http.server;
 
-import static io.odradek.common.schemas.access.Operation.WRITE;
+import static io.odradek.common.http.Operation.WRITE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.odradek.common.schemas.access.ResourceType;
+import io.odradek.common.http.ResourceType;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

@@ -1,12 +1,12 @@
 package io.odradek.http.server;
 
-import static io.odradek.common.schemas.access.Operation.READ;
-import static io.odradek.common.schemas.access.Operation.WRITE;
+import static io.odradek.common.http.Operation.READ;
+import static io.odradek.common.http.Operation.WRITE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.node.IntNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.odradek.common.schemas.access.ResourceType;
+import io.odradek.common.http.ResourceType;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

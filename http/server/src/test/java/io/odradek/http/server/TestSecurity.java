@@ -2,14 +2,14 @@ package io.odradek.http.server;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.odradek.common.schemas.access.AccessControl;
-import io.odradek.common.schemas.access.AuthenticationException;
-import io.odradek.common.schemas.access.Authenticator;
-import io.odradek.common.schemas.access.Caller;
-import io.odradek.common.schemas.access.Credentials;
-import io.odradek.common.schemas.access.Peer;
-import io.odradek.common.schemas.access.Permission;
-import io.odradek.common.schemas.access.RequestSummary;
+import io.odradek.common.http.AccessControl;
+import io.odradek.common.http.AuthenticationException;
+import io.odradek.common.http.Authenticator;
+import io.odradek.common.http.Caller;
+import io.odradek.common.http.Credentials;
+import io.odradek.common.http.Peer;
+import io.odradek.common.http.Permission;
+import io.odradek.common.http.RequestSummary;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.Base64;

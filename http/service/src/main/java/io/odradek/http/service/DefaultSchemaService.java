@@ -1,11 +1,11 @@
 package io.odradek.http.service;
 
-import io.odradek.common.schemas.HttpListenerSettings;
+import io.odradek.common.http.ClientIdentities;
+import io.odradek.common.http.HttpListenerSettings;
 import io.odradek.common.schemas.SchemaLog;
 import io.odradek.common.schemas.SchemaService;
 import io.odradek.common.schemas.SchemaServiceSettings;
 import io.odradek.common.schemas.SchemaServiceStatus;
-import io.odradek.common.schemas.access.ClientIdentities;
 import io.odradek.common.schemas.validation.RecordValidator;
 import io.odradek.common.version.BuildInfo;
 import io.odradek.http.proxy.RestProxy;
@@ -16,7 +16,6 @@ import io.odradek.http.server.HttpLimits;
 import io.odradek.http.server.JettyServer;
 import io.odradek.http.server.ListenerConfig;
 import io.odradek.http.server.Router;
-import io.odradek.http.server.TlsSettings;
 import io.odradek.schemas.format.SchemaFormat;
 import io.odradek.schemas.format.SchemaType;
 import io.odradek.schemas.format.builtin.SchemaFormats;
@@ -82,11 +81,11 @@ public final class DefaultSchemaService implements SchemaService {
 
     private int serve(String name, HttpListenerSettings listener, HttpLimits requests, Router router)
             throws IOException {
-        HttpListenerSettings.@Nullable Tls tls = listener.tls();
+
         var config = new ListenerConfig(
                 name,
                 listener.address(),
-                tls == null ? null : new TlsSettings(tls.context(), tls.parameters()),
+                listener.tls(),
                 requests,
                 listener.hostNames(),
                 listener.trustedOrigins(),

@@ -1,9 +1,11 @@
 package io.odradek.sim.node;
 
 import io.odradek.broker.net.handler.ApiHandler;
+import io.odradek.broker.net.handler.ClientSoftware;
 import io.odradek.broker.net.handler.HandlerRegistry;
 import io.odradek.broker.net.handler.RequestContext;
 import io.odradek.broker.net.handler.Responder;
+import io.odradek.broker.net.handler.TopicPermissions;
 import io.odradek.log.shard.Shard;
 import io.odradek.sim.net.StreamNetwork;
 import io.odradek.sim.net.StreamNetwork.Stream;
@@ -11,6 +13,7 @@ import io.odradek.wire.api.ApiKey;
 import io.odradek.wire.codec.Request;
 import io.odradek.wire.codec.Response;
 import io.odradek.wire.codec.WireReader;
+import io.odradek.wire.compat.BrokerTokens;
 import io.odradek.wire.frame.Frames;
 import io.odradek.wire.frame.OutFrame;
 import io.odradek.wire.message.RequestHeader;
@@ -78,7 +81,18 @@ final class SimKafkaPort implements StreamNetwork.Acceptor {
             SimRequest request = new SimRequest(this, frame, header.correlationId(), version);
             inFlight.add(request);
             RequestContext context = new RequestContext(
-                    version, client, "sim", AccessControl.principal(client), SimHost.LISTENER, shard);
+                    version,
+                    client,
+                    "sim",
+                    AccessControl.principal(client),
+                    false,
+                    SimHost.LISTENER,
+                    shard,
+                    ClientSoftware.UNKNOWN,
+                    null,
+                    TopicPermissions.ALL,
+                    null,
+                    BrokerTokens.of(header));
             Request body = Frames.readRequestBody(in, header);
             if (!records) {
                 request.recordsTaken();

@@ -11,6 +11,7 @@ import io.odradek.wire.codec.Request;
 import io.odradek.wire.codec.WireReader;
 import io.odradek.wire.frame.Frames;
 import io.odradek.wire.frame.OutFrame;
+import io.odradek.wire.frame.OutFrame.Identity;
 import io.odradek.wire.message.ResponseHeader;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
@@ -32,16 +33,16 @@ final class SimPeerTransport implements PeerTransport {
 
     @Override
     public PeerLink connect(String name, int port, Shard shard, PeerLink.Events events) {
-        return open("broker-" + host, name, shard, events);
+        return open(new Identity("broker-" + host), name, shard, events);
     }
 
     @Override
-    public PeerTransport withClientId(String clientId) {
-        return (name, _, shard, events) -> open(clientId, name, shard, events);
+    public PeerTransport as(Identity identity) {
+        return (name, _, shard, events) -> open(identity, name, shard, events);
     }
 
-    private PeerLink open(String clientId, String name, Shard shard, PeerLink.Events events) {
-        Link link = new Link(clientId, shard, events);
+    private PeerLink open(Identity identity, String name, Shard shard, PeerLink.Events events) {
+        Link link = new Link(identity, shard, events);
         link.stream = streams.connect(host, process, SimHost.idOf(name), SimKafkaPort.SERVICE, false, link);
         return link;
     }
@@ -49,7 +50,7 @@ final class SimPeerTransport implements PeerTransport {
     private record Sent(ApiKey key, short version, int correlationId) {}
 
     private final class Link implements PeerLink, StreamNetwork.Receiver {
-        private final String clientId;
+        private final Identity identity;
         private final Shard shard;
         private final Events events;
         private final ArrayDeque<Sent> inFlight = new ArrayDeque<>();
@@ -57,8 +58,8 @@ final class SimPeerTransport implements PeerTransport {
         private int nextCorrelationId;
         private boolean ended;
 
-        Link(String clientId, Shard shard, Events events) {
-            this.clientId = clientId;
+        Link(Identity identity, Shard shard, Events events) {
+            this.identity = identity;
             this.shard = shard;
             this.events = events;
         }
@@ -71,7 +72,7 @@ final class SimPeerTransport implements PeerTransport {
             }
             int id = nextCorrelationId++;
             inFlight.add(new Sent(request.apiKey(), version, id));
-            out.send(SimKafkaPort.bytes(OutFrame.request(id, clientId, bugs.onPeerRequest(host, request), version)));
+            out.send(SimKafkaPort.bytes(OutFrame.request(identity, id, bugs.onPeerRequest(host, request), version)));
         }
 
         @Override

@@ -1,5 +1,6 @@
 package io.odradek.log.remote.rewrite;
 
+import io.odradek.common.concurrent.Futures;
 import io.odradek.common.objectstore.ObjectStore;
 import io.odradek.log.remote.AsyncLoop;
 import io.odradek.log.remote.LoadedObject;
@@ -44,13 +45,10 @@ public final class MergeSearch {
                         .toList();
                 return loads.isEmpty()
                         ? AsyncLoop.done(rewrite)
-                        : CompletableFuture.allOf(loads.toArray(CompletableFuture[]::new))
-                                .thenApply(_ -> {
-                                    loads.stream()
-                                            .map(CompletableFuture::join)
-                                            .forEach(one -> rewrite.add(one, one.copyBatches(), null));
-                                    return Optional.empty();
-                                });
+                        : Futures.all(loads).thenApply(loaded -> {
+                            loaded.forEach(one -> rewrite.add(one, one.copyBatches(), null));
+                            return Optional.empty();
+                        });
             });
         }
     }

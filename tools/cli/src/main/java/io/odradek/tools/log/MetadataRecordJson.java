@@ -171,18 +171,12 @@ record MetadataRecordJson(ProtobufJson json) {
             ManifestRef manifest = ManifestRef.fromBytes(head.getManifest().toByteArray());
             data.put(
                     "manifest",
-                    Json.object(
-                            "key",
+                    new Head(
                             manifest.key(),
-                            "baseOffset",
                             manifest.baseOffset(),
-                            "endOffset",
                             manifest.endOffset(),
-                            "endEpoch",
                             manifest.endEpoch(),
-                            "bytes",
                             manifest.bytes(),
-                            "objectCount",
                             manifest.objectCount()));
             return data;
         } catch (IllegalArgumentException e) {
@@ -207,4 +201,6 @@ record MetadataRecordJson(ProtobufJson json) {
         }
         return Optional.empty();
     }
+
+    record Head(String key, long baseOffset, long endOffset, int endEpoch, long bytes, long objectCount) {}
 }

@@ -114,15 +114,7 @@ public final class LogDirsCommand extends Tool {
         sorted.putAll(dir.replicaInfos());
         sorted.forEach((at, replica) -> {
             if (topics.isEmpty() || topics.contains(at.topic())) {
-                partitions.add(Json.object(
-                        "partition",
-                        at.toString(),
-                        "size",
-                        replica.size(),
-                        "offsetLag",
-                        replica.offsetLag(),
-                        "isFuture",
-                        replica.isFuture()));
+                partitions.add(new Replica(at.toString(), replica.size(), replica.offsetLag(), replica.isFuture()));
             }
         });
         @Nullable Throwable error = dir.error();
@@ -134,4 +126,6 @@ public final class LogDirsCommand extends Tool {
                 "logDir",
                 path);
     }
+
+    record Replica(String partition, long size, long offsetLag, boolean isFuture) {}
 }

@@ -143,14 +143,10 @@ public final class PartitionJson {
 
     public static String write(SortedMap<TopicPartition, List<Integer>> assignment) {
         List<Object> partitions = new ArrayList<>();
-        assignment.forEach((partition, replicas) -> partitions.add(Json.object(
-                "topic",
+        assignment.forEach((partition, replicas) -> partitions.add(new Entry(
                 partition.topic(),
-                "partition",
                 partition.partition(),
-                "replicas",
                 replicas,
-                "log_dirs",
                 replicas.stream().map(_ -> "any").toList())));
         return Json.write(Json.object("version", VERSION, "partitions", partitions));
     }
@@ -215,4 +211,6 @@ public final class PartitionJson {
         }
         throw new CommandException("Expected an integer in \"%s\", found %s".formatted(field, Json.write(value)));
     }
+
+    public record Entry(String topic, int partition, List<Integer> replicas, List<String> log_dirs) {}
 }

@@ -49,18 +49,13 @@ record ConsumedBatch(Map<TopicPartition, List<ConsumerRecord<String, String>>> p
     }
 
     /** A summary of each partition. */
-    List<Map<String, @Nullable Object>> summaries() {
-        List<Map<String, @Nullable Object>> summaries = new ArrayList<>();
-        perPartition.forEach((partition, records) -> summaries.add(Json.object(
-                "topic",
+    List<Summary> summaries() {
+        List<Summary> summaries = new ArrayList<>();
+        perPartition.forEach((partition, records) -> summaries.add(new Summary(
                 partition.topic(),
-                "partition",
                 partition.partition(),
-                "count",
-                (long) records.size(),
-                "minOffset",
+                records.size(),
                 records.getFirst().offset(),
-                "maxOffset",
                 records.getLast().offset())));
         return summaries;
     }
@@ -77,4 +72,6 @@ record ConsumedBatch(Map<TopicPartition, List<ConsumerRecord<String, String>>> p
                 "topic", partition.topic(), "partition", partition.partition(), "offset", commit.offset())));
         return offsets;
     }
+
+    record Summary(String topic, int partition, long count, long minOffset, long maxOffset) {}
 }

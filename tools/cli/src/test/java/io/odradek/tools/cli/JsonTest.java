@@ -5,7 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.time.Instant;
 import java.util.List;
+import org.apache.kafka.common.GroupState;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
 import org.junit.jupiter.api.Test;
 
 final class JsonTest {
@@ -29,11 +33,11 @@ final class JsonTest {
 
     @Test
     void invalidJsonIsRejectedWithItsPosition() {
-        for (String text : List.of("", "{", "[1,]", "{\"a\" 1}", "nul", "\"open", "1 2", "\"\\x\"", "{a:1}")) {
+        for (String text : List.of(
+                "", "{", "[1,]", "{\"a\" 1}", "nul", "[NaN]", "[1}", "// c", "\"open", "1 2", "\"\\x\"", "{a:1}")) {
             CommandException failure = assertThrows(CommandException.class, () -> Json.parse(text), text);
-            assertTrue(
-                    String.valueOf(failure.getMessage()).matches(".* at line 1 column \\d+ .*"), failure::getMessage);
-            assertFalse(String.valueOf(failure.getMessage()).contains("JsonReader"), failure::getMessage);
+            assertTrue(String.valueOf(failure.getMessage()).matches(".* at line 1 column \\d+"), failure::getMessage);
+            assertFalse(String.valueOf(failure.getMessage()).matches(".*(`|Source|Feature).*"), failure::getMessage);
         }
     }
 
@@ -42,7 +46,7 @@ final class JsonTest {
         String deepest = "[".repeat(64) + "]".repeat(64);
         assertEquals(deepest, Json.write(Json.parse(deepest)));
         var failure = assertThrows(CommandException.class, () -> Json.parse("[".repeat(100_000)));
-        assertTrue(String.valueOf(failure.getMessage()).startsWith("Nesting limit 64"), failure::getMessage);
+        assertTrue(String.valueOf(failure.getMessage()).endsWith("maximum allowed (64)"), failure::getMessage);
     }
 
     @Test
@@ -71,8 +75,34 @@ final class JsonTest {
     }
 
     @Test
-    void anIntegerBeyond64BitsIsRejectedWithItsPath() {
+    void anIntegerBeyond64BitsIsRejectedWithItsPosition() {
         var failure = assertThrows(CommandException.class, () -> Json.parse("{\"offset\":9223372036854775808}"));
-        assertTrue(String.valueOf(failure.getMessage()).contains("$.offset"), failure::getMessage);
+        assertTrue(
+                String.valueOf(failure.getMessage()).matches(".*out of range.* at line 1 column 30"),
+                failure::getMessage);
+    }
+
+    private record Row(long id, boolean isFuture, Object other, List<Integer> ids) {}
+
+    @Test
+    void aRecordIsAnObjectAndAForeignValueIsItsText() {
+        var row = new Row(
+                1,
+                true,
+                List.of(Uuid.ONE_UUID, Instant.EPOCH, new TopicPartition("a", 0), GroupState.EMPTY),
+                List.of());
+        assertEquals(
+                "{\"id\": 1, \"isFuture\": true, \"other\": [\"AAAAAAAAAAAAAAAAAAAAAQ\", \"1970-01-01T00:00:00Z\", \"a-0\", \"Empty\"], \"ids\": [], \"more\": 2}",
+                Json.writeSpaced(Json.merge(row, null, Json.object("more", 2))));
+    }
+
+    @Test
+    void aRecordIsReadOnlyIfItIsComplete() {
+        String text = "{\"id\":1,\"isFuture\":true,\"other\":\"x\",\"ids\":[2],\"later\":0}";
+        assertEquals(new Row(1, true, "x", List.of(2)), Json.read(text, Row.class));
+        for (String damaged :
+                List.of(text.replace("\"id\":1,", ""), text.replace("[2]", "null"), text.replace("[2]", "[null]"))) {
+            assertThrows(CommandException.class, () -> Json.read(damaged, Row.class), damaged);
+        }
     }
 }

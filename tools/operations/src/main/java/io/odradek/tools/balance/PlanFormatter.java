@@ -130,36 +130,18 @@ final class PlanFormatter {
 
     static String json(BalancePlan plan, BalanceOptions balanceOptions, List<String> notes) {
         var brokers = plan.effects().stream()
-                .map(e -> Json.object(
-                        "id",
+                .map(e -> new BrokerJson(
                         e.broker().id(),
-                        "rack",
                         e.broker().rack(),
-                        "cordoned",
                         !e.broker().acceptsReplicas(),
-                        "before",
                         load(e.before()),
-                        "after",
                         load(e.after()),
-                        "receivedBytes",
                         e.receivedBytes(),
-                        "sentBytes",
                         e.sentBytes()))
                 .toList();
         var logDirMoves = plan.logDirMoves().stream()
-                .map(s -> Json.object(
-                        "topic",
-                        s.partition().topic(),
-                        "partition",
-                        s.partition().partition(),
-                        "broker",
-                        s.broker(),
-                        "from",
-                        s.from(),
-                        "to",
-                        s.to(),
-                        "bytes",
-                        s.bytes()))
+                .map(s -> new DirectoryMove(
+                        s.partition().topic(), s.partition().partition(), s.broker(), s.from(), s.to(), s.bytes()))
                 .toList();
         return Json.write(Json.object(
                 "type",
@@ -186,15 +168,11 @@ final class PlanFormatter {
                 notes));
     }
 
-    private static Object load(BalancePlan.BrokerLoad brokerLoad) {
-        return Json.object(
-                "bytes",
+    private static LoadJson load(BalancePlan.BrokerLoad brokerLoad) {
+        return new LoadJson(
                 brokerLoad.bytes(),
-                "bytesPerSecond",
                 Math.round(brokerLoad.bytesPerSecond()),
-                "replicas",
                 brokerLoad.replicas(),
-                "leaders",
                 brokerLoad.leaders());
     }
 
@@ -209,4 +187,17 @@ final class PlanFormatter {
                 plan.minSeconds(balanceOptions.bytesPerSecond()),
                 MoveWaves.minSeconds(plan.moves(), balanceOptions.concurrency()));
     }
+
+    record DirectoryMove(String topic, int partition, int broker, String from, String to, long bytes) {}
+
+    record LoadJson(long bytes, long bytesPerSecond, int replicas, int leaders) {}
+
+    record BrokerJson(
+            int id,
+            String rack,
+            boolean cordoned,
+            LoadJson before,
+            LoadJson after,
+            long receivedBytes,
+            long sentBytes) {}
 }

@@ -54,32 +54,28 @@ public record Explanation(String question, List<Finding> findings) {
     }
 
     public String json() {
-        return Json.write(Json.object(
-                "question",
-                question,
-                "severity",
-                severity().label(),
-                "findings",
-                findings.stream()
-                        .map(one -> Json.object(
-                                "severity",
-                                one.severity().label(),
-                                "cause",
-                                one.cause(),
-                                "text",
-                                one.text(),
-                                "next",
-                                one.next(),
-                                "destructive",
-                                one.destructive().stream()
-                                        .map(advice -> Json.object(
-                                                "command",
-                                                advice.command(),
-                                                "evidence",
-                                                advice.evidence(),
-                                                "loss",
-                                                advice.loss()))
-                                        .toList()))
-                        .toList()));
+        return Json.write(document());
     }
+
+    public Document document() {
+        return new Document(
+                question,
+                severity().label(),
+                findings.stream()
+                        .map(one -> new Entry(
+                                one.severity().label(),
+                                one.cause(),
+                                one.text(),
+                                one.next(),
+                                one.destructive().stream()
+                                        .map(advice -> new Risk(advice.command(), advice.evidence(), advice.loss()))
+                                        .toList()))
+                        .toList());
+    }
+
+    public record Document(String question, String severity, List<Entry> findings) {}
+
+    public record Entry(String severity, String cause, String text, List<String> next, List<Risk> destructive) {}
+
+    public record Risk(String command, String evidence, String loss) {}
 }

@@ -1,5 +1,6 @@
 package io.odradek.tools.explain;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.odradek.common.history.HistoryEvent;
 import io.odradek.common.history.HistoryQuery;
 import io.odradek.common.history.HistorySubject;
@@ -10,7 +11,6 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** The output of {@code --history}: the events, and a warning for each reason why they may be incomplete. Pure. */
@@ -36,30 +36,15 @@ record HistoryReport(HistoryQuery query, HistoryResult result, ZoneId zone) {
     /** The fields of a diagnosis, followed by those of the history. */
     String json() {
         List<Finding> warnings = warnings();
-        return Json.write(Json.object(
-                "question",
+        return Json.write(new Document(
                 question(),
-                "severity",
                 (warnings.isEmpty() ? Severity.OK : Severity.WARNING).label(),
-                "findings",
                 warnings.stream()
-                        .map(one -> Json.object(
-                                "severity",
-                                one.severity().label(),
-                                "cause",
-                                one.cause(),
-                                "text",
-                                one.text(),
-                                "next",
-                                one.next()))
+                        .map(one -> new Warning(one.severity().label(), one.cause(), one.text(), one.next()))
                         .toList(),
-                "nodes",
                 result.nodes(),
-                "truncated",
                 result.truncated(),
-                "gaps",
                 result.gaps().stream().map(HistoryReport::json).toList(),
-                "events",
                 result.events().stream().map(HistoryReport::json).toList()));
     }
 
@@ -101,35 +86,66 @@ record HistoryReport(HistoryQuery query, HistoryResult result, ZoneId zone) {
         return warnings;
     }
 
-    private static Map<String, @Nullable Object> json(HistoryResult.Gap gap) {
-        return Json.object(
-                "node", orNull(gap.node()),
-                "fromMs", gap.fromMs(),
-                "toMs", gap.toMs() == Long.MAX_VALUE ? null : gap.toMs(),
-                "reason", gap.reason(),
-                "text", gap.message());
+    private static GapJson json(HistoryResult.Gap gap) {
+        return new GapJson(
+                orNull(gap.node()),
+                gap.fromMs(),
+                gap.toMs() == Long.MAX_VALUE ? null : gap.toMs(),
+                gap.reason(),
+                gap.message());
     }
 
-    private static Map<String, @Nullable Object> json(HistoryEvent event) {
-        return Json.object(
-                "time", Instant.ofEpochMilli(event.timeMs()).toString(),
-                "timeMs", event.timeMs(),
-                "kind", event.kind(),
-                "type", event.subject().type().label(),
-                "name", event.subject().name(),
-                "partition", orNull(event.partition()),
-                "leaderEpoch", orNull(event.leaderEpoch()),
-                "old", event.oldValue(),
-                "new", event.newValue(),
-                "cause", event.cause(),
-                "detail", event.detail(),
-                "principal", event.principal(),
-                "brokers", event.brokers(),
-                "node", orNull(event.node()),
-                "metadataOffset", orNull(event.metadataOffset()));
+    private static EventJson json(HistoryEvent event) {
+        return new EventJson(
+                Instant.ofEpochMilli(event.timeMs()),
+                event.timeMs(),
+                event.kind(),
+                event.subject().type().label(),
+                event.subject().name(),
+                orNull(event.partition()),
+                orNull(event.leaderEpoch()),
+                event.oldValue(),
+                event.newValue(),
+                event.cause(),
+                event.detail(),
+                event.principal(),
+                event.brokers(),
+                orNull(event.node()),
+                orNull(event.metadataOffset()));
     }
 
     private static @Nullable Long orNull(long number) {
         return number == HistoryEvent.NONE ? null : number;
     }
+
+    record GapJson(
+            @Nullable Long node, long fromMs, @Nullable Long toMs, String reason, String text) {}
+
+    record EventJson(
+            Instant time,
+            long timeMs,
+            String kind,
+            String type,
+            String name,
+            @Nullable Long partition,
+            @Nullable Long leaderEpoch,
+            String old,
+            @JsonProperty("new") String newValue,
+            String cause,
+            String detail,
+            String principal,
+            List<Integer> brokers,
+            @Nullable Long node,
+            @Nullable Long metadataOffset) {}
+
+    record Warning(String severity, String cause, String text, List<String> next) {}
+
+    record Document(
+            String question,
+            String severity,
+            List<Warning> findings,
+            List<Integer> nodes,
+            boolean truncated,
+            List<GapJson> gaps,
+            List<EventJson> events) {}
 }

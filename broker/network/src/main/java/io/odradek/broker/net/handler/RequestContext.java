@@ -1,6 +1,7 @@
 package io.odradek.broker.net.handler;
 
 import io.odradek.log.shard.Shard;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param permissions the client's permissions on topics that the request does not name
  * @param pluginPrincipal the object that a principal builder returned, for an authorizer plug-in; null without a
  *     builder
+ * @param brokerToken null unless the sender claims to be a broker
  */
 public record RequestContext(
         short apiVersion,
@@ -29,7 +31,8 @@ public record RequestContext(
         ClientSoftware software,
         @Nullable Object withAuthorization,
         TopicPermissions permissions,
-        @Nullable Object pluginPrincipal) {
+        @Nullable Object pluginPrincipal,
+        @Nullable UUID brokerToken) {
     /** The principal of an unauthenticated client. */
     static final String ANONYMOUS = "User:ANONYMOUS";
 
@@ -45,31 +48,8 @@ public record RequestContext(
                 shard,
                 ClientSoftware.UNKNOWN,
                 null,
-                TopicPermissions.ALL);
-    }
-
-    public RequestContext(
-            short apiVersion,
-            String clientId,
-            String clientHost,
-            String principal,
-            boolean byToken,
-            String listener,
-            Shard shard,
-            ClientSoftware software,
-            @Nullable Object authorizationVersion,
-            TopicPermissions permissions) {
-        this(
-                apiVersion,
-                clientId,
-                clientHost,
-                principal,
-                byToken,
-                listener,
-                shard,
-                software,
-                authorizationVersion,
-                permissions,
+                TopicPermissions.ALL,
+                null,
                 null);
     }
 
@@ -102,7 +82,8 @@ public record RequestContext(
                 ClientSoftware.UNKNOWN,
                 null,
                 TopicPermissions.ALL,
-                pluginPrincipal);
+                pluginPrincipal,
+                brokerToken);
     }
 
     /** For a request that was translated into another API. */
@@ -118,7 +99,8 @@ public record RequestContext(
                 software,
                 withAuthorization,
                 permissions,
-                pluginPrincipal);
+                pluginPrincipal,
+                brokerToken);
     }
 
     public RequestContext withAuthorization(Object acls, TopicPermissions granted) {
@@ -133,6 +115,7 @@ public record RequestContext(
                 software,
                 acls,
                 granted,
-                pluginPrincipal);
+                pluginPrincipal,
+                brokerToken);
     }
 }

@@ -10,6 +10,7 @@ import io.odradek.wire.codec.Request;
 import io.odradek.wire.codec.Response;
 import io.odradek.wire.codec.UnsupportedVersionException;
 import io.odradek.wire.codec.WireReader;
+import io.odradek.wire.compat.BrokerTokens;
 import io.odradek.wire.frame.Frames;
 import io.odradek.wire.frame.OutFrame;
 import io.odradek.wire.message.RequestHeader;
@@ -170,7 +171,8 @@ public final class SerialConnection {
                 ClientSoftware.UNKNOWN,
                 null,
                 TopicPermissions.ALL,
-                authenticator.pluginPrincipal());
+                authenticator.pluginPrincipal(),
+                BrokerTokens.of(header));
         handler.handle(context, (Q) body, new Responder() {
             @Override
             public void reply(Response response) {

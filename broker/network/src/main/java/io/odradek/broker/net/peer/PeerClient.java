@@ -13,6 +13,7 @@ import io.odradek.broker.net.Shards;
 import io.odradek.broker.sasl.SaslLogin;
 import io.odradek.broker.tls.ListenerTls;
 import io.odradek.log.shard.Shard;
+import io.odradek.wire.frame.OutFrame.Identity;
 import io.odradek.wire.runtime.Names;
 import org.jspecify.annotations.Nullable;
 
@@ -33,7 +34,7 @@ public final class PeerClient implements PeerTransport {
 
     private final Names resolver;
     private final Shards shards;
-    private final String clientId;
+    private final Identity identity;
     private final PeerResponseMemory memory;
     private final @Nullable SaslLogin login;
     private final @Nullable ListenerTls tls;
@@ -54,13 +55,20 @@ public final class PeerClient implements PeerTransport {
             @Nullable SaslLogin login,
             @Nullable ListenerTls tls,
             SocketOptions options) {
-        this(Names.SHARED, shards, clientId, PeerResponseMemory.of(RequestMemory.directBytes()), login, tls, options);
+        this(
+                Names.SHARED,
+                shards,
+                new Identity(clientId),
+                PeerResponseMemory.of(RequestMemory.directBytes()),
+                login,
+                tls,
+                options);
     }
 
     PeerClient(
             Names resolver,
             Shards shards,
-            String clientId,
+            Identity identity,
             PeerResponseMemory memory,
             @Nullable SaslLogin login,
             @Nullable ListenerTls tls,
@@ -70,12 +78,12 @@ public final class PeerClient implements PeerTransport {
         this.login = login;
         this.resolver = resolver;
         this.shards = shards;
-        this.clientId = clientId;
+        this.identity = identity;
         this.memory = memory;
     }
 
     @Override
-    public PeerTransport withClientId(String id) {
+    public PeerTransport as(Identity id) {
         return new PeerClient(resolver, shards, id, memory, login, tls, options);
     }
 
@@ -84,7 +92,7 @@ public final class PeerClient implements PeerTransport {
         if (!(shard instanceof EventLoopShard loop)) {
             throw new IllegalArgumentException("Not a Netty event loop: " + shard);
         }
-        PeerConnection connection = new PeerConnection(clientId, host, memory, events, login);
+        PeerConnection connection = new PeerConnection(identity, host, memory, events, login);
         // The control loop always runs on NIO.
         boolean epoll = shards.epoll() && !shard.equals(shards.control());
         Bootstrap bootstrap = options.applyTo(new Bootstrap())

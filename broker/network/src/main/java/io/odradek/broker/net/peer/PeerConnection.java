@@ -18,6 +18,7 @@ import io.odradek.wire.codec.WireReader;
 import io.odradek.wire.codec.WireWriter;
 import io.odradek.wire.frame.Frames;
 import io.odradek.wire.frame.OutFrame;
+import io.odradek.wire.frame.OutFrame.Identity;
 import io.odradek.wire.message.ResponseHeader;
 import java.util.ArrayDeque;
 import java.util.concurrent.TimeUnit;
@@ -39,7 +40,7 @@ final class PeerConnection extends ChannelInboundHandlerAdapter implements PeerL
 
     private record SentRequest(ApiKey key, short version, int correlationId) {}
 
-    private final String clientId;
+    private final Identity identity;
     private final String host;
     private final PeerResponseMemory memory;
     private final Events events;
@@ -58,10 +59,11 @@ final class PeerConnection extends ChannelInboundHandlerAdapter implements PeerL
     /**
      * @param login the SASL login, or null if none is required
      */
-    PeerConnection(String clientId, String host, PeerResponseMemory memory, Events events, @Nullable SaslLogin login) {
+    PeerConnection(
+            Identity identity, String host, PeerResponseMemory memory, Events events, @Nullable SaslLogin login) {
         this.host = host;
         this.login = login;
-        this.clientId = clientId;
+        this.identity = identity;
         this.memory = memory;
         this.events = events;
     }
@@ -189,7 +191,7 @@ final class PeerConnection extends ChannelInboundHandlerAdapter implements PeerL
         }
         int id = nextCorrelationId++;
         inFlight.add(new SentRequest(request.apiKey(), version, id));
-        OutFrame frame = OutFrame.request(id, clientId, request, version);
+        OutFrame frame = OutFrame.request(identity, id, request, version);
         ByteBuf buffer = context.alloc().directBuffer(frame.bufferBytes(), frame.bufferBytes());
         try {
             frame.write(buffer.nioBuffer(0, frame.bufferBytes()), new Sender(context, buffer));

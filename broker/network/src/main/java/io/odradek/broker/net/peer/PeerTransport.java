@@ -1,6 +1,7 @@
 package io.odradek.broker.net.peer;
 
 import io.odradek.log.shard.Shard;
+import io.odradek.wire.frame.OutFrame.Identity;
 
 /** Opens connections to other brokers: over Netty in production, over the simulated network in tests. Thread-safe. */
 @FunctionalInterface
@@ -9,10 +10,8 @@ public interface PeerTransport {
     /** Starts connecting. Must be called on {@code shard}, which also runs the callbacks. */
     PeerLink connect(String host, int port, Shard shard, PeerLink.Events events);
 
-    /**
-     * Returns a transport whose requests carry {@code clientId}. A transport without request headers returns itself.
-     */
-    default PeerTransport withClientId(String clientId) {
+    /** Returns a transport whose requests name this identity. A transport without request headers returns itself. */
+    default PeerTransport as(Identity identity) {
         return this;
     }
 }

@@ -27,7 +27,7 @@ import java.util.stream.Collectors;
  *     OAUTHBEARER if the console uses OIDC
  */
 public record InternalClientConfig(Map<String, String> settings, List<String> mechanisms) {
-    public static final String SERVERS = "bootstrap.servers";
+    static final String SERVERS = "bootstrap.servers";
 
     private static final String PROTOCOL = "security.protocol";
     private static final String JAAS_CONFIG = "sasl.jaas.config";
@@ -123,13 +123,6 @@ public record InternalClientConfig(Map<String, String> settings, List<String> me
 
     public String servers() {
         return settings.getOrDefault(SERVERS, "");
-    }
-
-    /** Whether the two differ at most in their bootstrap servers. */
-    public boolean equalsIgnoringServers(InternalClientConfig other) {
-        Map<String, String> moved = new HashMap<>(settings);
-        moved.put(SERVERS, other.servers());
-        return other.equals(new InternalClientConfig(moved, mechanisms));
     }
 
     /** Whether the listener requires credentials and the settings contain none. */

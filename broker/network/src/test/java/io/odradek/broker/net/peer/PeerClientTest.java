@@ -13,6 +13,7 @@ import io.odradek.wire.codec.ByteRecords;
 import io.odradek.wire.codec.RecordData;
 import io.odradek.wire.codec.Response;
 import io.odradek.wire.frame.OutFrame;
+import io.odradek.wire.frame.OutFrame.Identity;
 import io.odradek.wire.message.FetchRequest;
 import io.odradek.wire.message.FetchResponse;
 import io.odradek.wire.runtime.Names;
@@ -85,8 +86,8 @@ final class PeerClientTest {
 
     private RecordedEvents connect(Names resolver, String host, int port, PeerResponseMemory memory) throws Exception {
         Shard shard = shards.shard(0);
-        PeerClient client =
-                new PeerClient(resolver, shards, "test", memory, null, null, PeerClient.SocketOptions.DEFAULT);
+        PeerClient client = new PeerClient(
+                resolver, shards, new Identity("test"), memory, null, null, PeerClient.SocketOptions.DEFAULT);
         RecordedEvents events = new RecordedEvents();
         CompletableFuture<Boolean> early = new CompletableFuture<>();
         shard.execute(() -> {

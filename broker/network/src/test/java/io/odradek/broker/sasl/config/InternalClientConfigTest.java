@@ -83,8 +83,6 @@ final class InternalClientConfigTest {
         InternalClientConfig client = ofController(broker(1, true, "PLAINTEXT"), broker(2, false, "PLAINTEXT"));
         assertEquals("b2:1,b1:1", client.servers());
         assertFalse(client.requiresSignIn());
-        assertTrue(client.equalsIgnoringServers(ofController(broker(3, false, "PLAINTEXT"))));
-        assertFalse(client.equalsIgnoringServers(ofController(broker(2, false, "SASL_SSL"))));
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.odradek.broker.remote.rebuild;
 import io.odradek.broker.remote.RemoteLogs;
 import io.odradek.broker.remote.TierServices;
 import io.odradek.broker.replica.rules.PartitionKey;
+import io.odradek.common.concurrent.Futures;
 import io.odradek.common.objectstore.ObjectStoreException;
 import io.odradek.controller.image.tiering.RemoteLogHead;
 import io.odradek.log.batch.BatchCursor;
@@ -85,10 +86,9 @@ public final class BucketReader {
         long next = index < all.size()
                 ? all.get(index).baseOffset()
                 : footer.object().endOffset();
-        return CompletableFuture.allOf(blocks.toArray(CompletableFuture[]::new)).thenApply(_ -> {
+        return Futures.all(blocks).thenApply(read -> {
             current = footer;
-            return new Chunk(
-                    blocks.stream().map(block -> from(block.join(), offset)).toList(), footer.epochs(), next);
+            return new Chunk(read.stream().map(block -> from(block, offset)).toList(), footer.epochs(), next);
         });
     }
 

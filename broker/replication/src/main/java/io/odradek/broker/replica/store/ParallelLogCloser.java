@@ -1,5 +1,6 @@
 package io.odradek.broker.replica.store;
 
+import io.odradek.common.concurrent.Futures;
 import io.odradek.log.partition.LogException;
 import io.odradek.log.partition.PartitionLog;
 import java.util.List;
@@ -25,8 +26,7 @@ public final class ParallelLogCloser {
         List<CompletableFuture<Boolean>> closing = logs.map(
                         log -> CompletableFuture.supplyAsync(() -> close(log, clean), io))
                 .toList();
-        return CompletableFuture.allOf(closing.toArray(CompletableFuture[]::new))
-                .thenApply(_ -> clean && closing.stream().allMatch(CompletableFuture::join));
+        return Futures.all(closing).thenApply(closed -> clean && !closed.contains(false));
     }
 
     private static boolean close(PartitionLog log, boolean clean) {

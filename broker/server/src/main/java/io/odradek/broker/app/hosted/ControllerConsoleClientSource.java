@@ -9,13 +9,14 @@ import io.odradek.controller.image.ClusterImage;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Builds the web console's client configuration on a controller-only node, from the brokers registered in the metadata.
- * Guarded by the monitor of its {@link LazyWebConsole}.
+ * Thread-safe: synchronized.
  */
-public final class ControllerConsoleClientSource implements LazyWebConsole.ClientSource {
+public final class ControllerConsoleClientSource implements Supplier<Optional<InternalClientConfig>> {
     /** The controller is queried at most this often, regardless of the number of console requests. */
     private static final long CACHE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
@@ -34,7 +35,7 @@ public final class ControllerConsoleClientSource implements LazyWebConsole.Clien
     }
 
     @Override
-    public Optional<InternalClientConfig> client() {
+    public synchronized Optional<InternalClientConfig> get() {
         if (System.nanoTime() - refreshedNanos >= CACHE_NANOS) {
             ClusterImage image = controller
                     .image()

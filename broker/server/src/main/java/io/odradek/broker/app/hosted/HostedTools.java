@@ -30,14 +30,13 @@ public final class HostedTools {
     }
 
     /**
-     * @param name the class name relative to {@code io.odradek}; its constructor takes the two maps
+     * @param name the class name relative to {@code io.odradek}
      * @throws IOException if the class is missing or rejects its settings
      */
-    public <T> T create(String name, Class<T> type, Map<String, String> client, Map<String, String> options)
-            throws IOException {
+    public <T> T create(String name, Class<T> type, Object... arguments) throws IOException {
         // Apache's clients load their plug-ins from the context class loader, as do the threads that they start.
         Thread.currentThread().setContextClassLoader(loader());
-        return loader().create("io.odradek." + name, type, client, options);
+        return loader().create("io.odradek." + name, type, arguments);
     }
 
     /** Reads the operator's client settings from the file that the key names. */

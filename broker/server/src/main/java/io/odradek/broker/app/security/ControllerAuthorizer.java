@@ -159,7 +159,8 @@ final class ControllerAuthorizer implements ForwardAuthorizer {
                     ClientSoftware.UNKNOWN,
                     null,
                     TopicPermissions.ALL,
-                    principal.original());
+                    principal.original(),
+                    null);
         }
 
         private void execute(Request allowed, Responder responder) {

@@ -1,6 +1,6 @@
 package io.odradek.broker.authorizer.acl;
 
-import io.odradek.common.schemas.access.Operation;
+import io.odradek.common.http.Operation;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

@@ -1,7 +1,7 @@
 package io.odradek.broker.schemas.runtime;
 
 import io.odradek.broker.schemas.store.TopicSchemaLog;
-import io.odradek.common.schemas.HttpResponseCounts;
+import io.odradek.common.http.HttpResponseCounts;
 import io.odradek.common.schemas.SchemaService;
 import io.odradek.common.schemas.SchemaServiceSettings;
 import io.odradek.common.schemas.SchemaServiceStatus;

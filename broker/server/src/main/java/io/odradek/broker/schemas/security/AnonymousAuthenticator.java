@@ -1,10 +1,10 @@
 package io.odradek.broker.schemas.security;
 
 import io.odradek.broker.authorizer.http.HttpRequester;
-import io.odradek.common.schemas.access.Authenticator;
-import io.odradek.common.schemas.access.Caller;
-import io.odradek.common.schemas.access.Credentials;
-import io.odradek.common.schemas.access.Peer;
+import io.odradek.common.http.Authenticator;
+import io.odradek.common.http.Caller;
+import io.odradek.common.http.Credentials;
+import io.odradek.common.http.Peer;
 import java.util.List;
 
 /** For a node that is not secured: every caller is {@code User:ANONYMOUS}, and credentials are ignored. */

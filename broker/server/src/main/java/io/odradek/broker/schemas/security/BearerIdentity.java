@@ -1,7 +1,7 @@
 package io.odradek.broker.schemas.security;
 
-import io.odradek.common.schemas.access.ClientIdentity;
-import io.odradek.common.schemas.access.Credentials;
+import io.odradek.common.http.ClientIdentity;
+import io.odradek.common.http.Credentials;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;

@@ -3,6 +3,7 @@ package io.odradek.broker.schemas.security;
 import io.odradek.broker.authorizer.http.HttpAuthorizer;
 import io.odradek.broker.net.SocketServer;
 import io.odradek.broker.quota.ClientQuotaManager;
+import io.odradek.common.http.LoginThrottle;
 import io.odradek.config.node.BrokerConfig;
 import io.odradek.config.node.NodeTopology;
 import io.odradek.controller.image.AccessImage;
@@ -29,6 +30,7 @@ public record BrokerSecurity(
         SocketServer sockets,
         Supplier<AccessImage> access,
         BooleanSupplier caughtUp,
+        LoginThrottle throttle,
         Disk disk) {
 
     KafkaListener interBrokerListener() {

@@ -10,7 +10,7 @@ import io.odradek.broker.sasl.SaslMechanism.Conversation;
 import io.odradek.broker.sasl.SaslMechanism.SaslResult;
 import io.odradek.broker.sasl.ScramLogin;
 import io.odradek.broker.tls.TlsException;
-import io.odradek.common.schemas.access.Credentials;
+import io.odradek.common.http.Credentials;
 import io.odradek.controller.image.AccessImage;
 import io.odradek.controller.image.ScramHash;
 import io.odradek.wire.plugin.PluginPrincipal;

@@ -1,7 +1,7 @@
 package io.odradek.broker.schemas.security;
 
 import com.google.protobuf.ByteString;
-import io.odradek.common.schemas.access.Credentials;
+import io.odradek.common.http.Credentials;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

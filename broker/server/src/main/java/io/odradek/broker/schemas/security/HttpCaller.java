@@ -1,8 +1,8 @@
 package io.odradek.broker.schemas.security;
 
 import io.odradek.broker.authorizer.http.HttpRequester;
-import io.odradek.common.schemas.access.Caller;
-import io.odradek.common.schemas.access.Credentials;
+import io.odradek.common.http.Caller;
+import io.odradek.common.http.Credentials;
 import java.util.function.BooleanSupplier;
 
 /**

@@ -7,9 +7,9 @@ import io.odradek.broker.tls.ListenerTls;
 import io.odradek.broker.tls.TlsConfigurer;
 import io.odradek.broker.tls.TlsException;
 import io.odradek.broker.tls.TlsSettings;
-import io.odradek.common.schemas.access.AccessControl;
-import io.odradek.common.schemas.access.Authenticator;
-import io.odradek.common.schemas.access.ClientIdentities;
+import io.odradek.common.http.AccessControl;
+import io.odradek.common.http.Authenticator;
+import io.odradek.common.http.ClientIdentities;
 import io.odradek.config.QuotaKeys;
 import io.odradek.config.key.ConfigException;
 import io.odradek.config.node.BrokerConfig;
@@ -93,7 +93,7 @@ public record HttpSecurity(
                     service,
                     new CredentialVerifier(users.get(), broker.access(), InstantSource.system(), random),
                     plugins ? PLUGIN_LOGIN_CACHE_MS : LOGIN_CACHE_MS,
-                    new LoginThrottle(System::nanoTime),
+                    broker.throttle(),
                     broker.caughtUp());
         }
         @Nullable

@@ -1,8 +1,8 @@
 package io.odradek.broker.schemas.security;
 
 import com.google.protobuf.ByteString;
-import io.odradek.common.schemas.access.Credentials;
-import io.odradek.common.schemas.access.Peer;
+import io.odradek.common.http.Credentials;
+import io.odradek.common.http.Peer;
 import java.net.InetAddress;
 import java.security.cert.X509Certificate;
 import java.util.Optional;

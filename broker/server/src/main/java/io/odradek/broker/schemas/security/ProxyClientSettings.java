@@ -5,7 +5,7 @@ import io.odradek.broker.sasl.PlainMechanism;
 import io.odradek.broker.tls.KeyStoreSource;
 import io.odradek.broker.tls.ListenerTls;
 import io.odradek.broker.tls.TlsSettings;
-import io.odradek.common.schemas.access.Credentials;
+import io.odradek.common.http.Credentials;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

@@ -1,11 +1,11 @@
 package io.odradek.broker.schemas.security;
 
-import io.odradek.broker.authorizer.LruMap;
 import io.odradek.broker.tls.ListenerTls;
-import io.odradek.common.schemas.access.Caller;
-import io.odradek.common.schemas.access.ClientIdentities;
-import io.odradek.common.schemas.access.ClientIdentity;
-import io.odradek.common.schemas.access.Credentials;
+import io.odradek.common.concurrent.LruMap;
+import io.odradek.common.http.Caller;
+import io.odradek.common.http.ClientIdentities;
+import io.odradek.common.http.ClientIdentity;
+import io.odradek.common.http.Credentials;
 import java.time.InstantSource;
 import java.util.HexFormat;
 import java.util.Map;

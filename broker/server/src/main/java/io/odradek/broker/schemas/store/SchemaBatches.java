@@ -3,6 +3,7 @@ package io.odradek.broker.schemas.store;
 import io.odradek.common.schemas.LogRecord;
 import io.odradek.common.schemas.SchemaLog;
 import io.odradek.common.schemas.SchemaLogException;
+import io.odradek.log.batch.AbortedBatches;
 import io.odradek.log.batch.BatchBuilder;
 import io.odradek.log.batch.BatchCursor;
 import io.odradek.log.batch.MalformedRecordException;
@@ -11,12 +12,7 @@ import io.odradek.log.batch.RecordBatchView;
 import io.odradek.wire.message.FetchResponse.AbortedTransaction;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
-import java.util.PriorityQueue;
-import java.util.Queue;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Converts between the registry's records and record batches. Decoding may decompress, so it must not run on an event loop. */
@@ -52,10 +48,8 @@ final class SchemaBatches {
      * @throws SchemaLogException if a batch is unreadable. Skipping it could give its ids to other schemas
      */
     static Decoded decode(ByteBuffer batches, List<AbortedTransaction> aborted, LogPosition start, int batchBytesMax) {
-        Queue<AbortedTransaction> upcoming =
-                new PriorityQueue<>(Comparator.comparingLong(AbortedTransaction::firstOffset));
-        upcoming.addAll(aborted);
-        Set<Long> abortingProducers = new HashSet<>();
+        var abortedBatches =
+                new AbortedBatches(aborted, AbortedTransaction::producerId, AbortedTransaction::firstOffset);
         List<SchemaLog.Entry> entries = new ArrayList<>();
         LogPosition end = start;
         long bytes = 0;
@@ -65,13 +59,7 @@ final class SchemaBatches {
             if (!batch.isCrcValid()) {
                 throw unreadable(end.offset(), "its CRC is wrong");
             }
-            while (!upcoming.isEmpty() && upcoming.element().firstOffset() <= batch.lastOffset()) {
-                abortingProducers.add(upcoming.remove().producerId());
-            }
-            if (batch.isControl()) {
-                abortingProducers.remove(batch.producerId());
-            } else if (batch.recordCount() > 0
-                    && !(batch.isTransactional() && abortingProducers.contains(batch.producerId()))) {
+            if (!abortedBatches.advance(batch) && !batch.isControl() && batch.recordCount() > 0) {
                 bytes += addRecords(batch, start.offset(), batchBytesMax, entries);
             }
             end = new LogPosition(batch.nextOffset(), batch.leaderEpoch());

@@ -62,7 +62,9 @@ final class DelegationTokenHandlersTest {
                 shard,
                 ClientSoftware.UNKNOWN,
                 null,
-                TopicPermissions.ALL);
+                TopicPermissions.ALL,
+                null,
+                null);
     }
 
     @SuppressWarnings("unchecked") // The request is made for the same key.

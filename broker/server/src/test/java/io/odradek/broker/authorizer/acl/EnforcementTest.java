@@ -8,12 +8,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.broker.authorizer.Authorizer;
 import io.odradek.broker.authorizer.AuthorizingTestNode;
-import io.odradek.broker.quota.BrokerClientIds;
 import io.odradek.controller.image.AccessImage.Acl;
 import io.odradek.controller.image.AclFilter;
 import io.odradek.controller.image.ImageRecords;
 import io.odradek.controller.image.SecurityLevel;
 import io.odradek.wire.codec.Request;
+import io.odradek.wire.compat.BrokerTokens;
 import io.odradek.wire.compat.IncarnationIds;
 import io.odradek.wire.message.AddPartitionsToTxnRequest;
 import io.odradek.wire.message.DeleteShareGroupStateRequest;
@@ -117,7 +117,8 @@ final class EnforcementTest {
 
     @Test
     void aBrokerWhoseRegistrationHasNotArrivedIsClosedWithoutAnError() {
-        assertFalse(node.send(ANONYMOUS, INTERNAL, BrokerClientIds.of(2, INCARNATION), produce("dlq")));
+        assertFalse(node.send(
+                ANONYMOUS, INTERNAL, BrokerTokens.clientId(2, BrokerTokens.of(2, INCARNATION)), produce("dlq")));
         assertEquals(1, node.outcomes.size());
         assertTrue(node.outcomes.getFirst().toString().startsWith("closed"));
     }

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.odradek.broker.remote.TierServices;
 import io.odradek.broker.remote.TieringCommitClient;
 import io.odradek.broker.replica.rules.PartitionKey;
+import io.odradek.common.concurrent.Futures;
 import io.odradek.common.objectstore.ObjectStoreException;
 import io.odradek.controller.image.BucketLayout;
 import io.odradek.controller.image.ClusterImage;
@@ -211,9 +212,8 @@ final class BackupSampling {
 
     /** Waits for all. */
     private static CompletableFuture<String> firstProblem(List<CompletableFuture<String>> results) {
-        return CompletableFuture.allOf(results.toArray(CompletableFuture[]::new))
-                .thenApply(_ -> results.stream()
-                        .map(CompletableFuture::join)
+        return Futures.all(results)
+                .thenApply(problems -> problems.stream()
                         .filter(problem -> !problem.isEmpty())
                         .findFirst()
                         .orElse(OK));

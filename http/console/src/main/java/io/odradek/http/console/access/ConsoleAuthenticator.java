@@ -1,10 +1,13 @@
 package io.odradek.http.console.access;
 
-import com.sun.net.httpserver.HttpExchange;
+import io.odradek.common.http.LoginThrottle;
 import io.odradek.http.console.client.BoundedKafkaClient;
-import io.odradek.http.console.http.ConsoleException;
+import io.odradek.http.console.http.ConsoleErrors;
 import io.odradek.http.console.http.RequestParams;
+import io.odradek.http.server.Exchange;
+import io.odradek.http.server.HttpError;
 import io.odradek.tools.cli.Json;
+import java.net.InetAddress;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -12,7 +15,6 @@ import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
-import java.util.stream.Stream;
 import org.apache.kafka.common.errors.SaslAuthenticationException;
 import org.apache.kafka.common.errors.UnsupportedSaslMechanismException;
 import org.slf4j.Logger;
@@ -32,17 +34,21 @@ public final class ConsoleAuthenticator implements SessionAuthenticator {
     private final ConsoleCookie cookie;
     private final LongSupplier clockMs;
     private final ConsoleSessions<ConsoleCredentials> sessions = new ConsoleSessions<>();
-    private final LoginRateLimiter rateLimiter = new LoginRateLimiter();
+    private final LoginThrottle throttle;
     private final Semaphore checkPermits = new Semaphore(2, true);
 
-    public ConsoleAuthenticator(Map<String, String> client, String mechanisms, String node, LongSupplier clockMs) {
+    public ConsoleAuthenticator(
+            Map<String, String> client,
+            List<String> mechanisms,
+            String node,
+            LoginThrottle throttle,
+            LongSupplier clockMs) {
         this.client = client;
-        this.mechanisms = Stream.of("SCRAM-SHA-512", "SCRAM-SHA-256", "PLAIN")
-                .filter(mechanisms.toUpperCase(Locale.ROOT)::contains)
-                .toList();
+        this.mechanisms = mechanisms;
+        this.throttle = throttle;
         this.cookie = ConsoleCookie.ofSession(node, false);
         this.clockMs = clockMs;
-        if (this.mechanisms.isEmpty() || !usesSasl(client)) {
+        if (!usesSasl(client)) {
             throw new IllegalArgumentException(
                     "The console's sign-in needs a SASL listener with PLAIN or SCRAM: check security.protocol in console.client.config.");
         }
@@ -58,16 +64,19 @@ public final class ConsoleAuthenticator implements SessionAuthenticator {
 
     /** Tries each mechanism, because users do not know which one their password is stored for. */
     @Override
-    public void signIn(HttpExchange exchange, RequestParams form) throws InterruptedException {
+    public void signIn(Exchange exchange, RequestParams form) throws InterruptedException {
         String user = form.name("user").strip();
         var candidates = mechanisms.stream()
                 .map(m -> new ConsoleCredentials(m, user, form.name("password")))
                 .toList();
-        String address = exchange.getRemoteAddress().getAddress().getHostAddress();
-        var attempt = rateLimiter.begin(address, user, clockMs.getAsLong());
+        InetAddress from = exchange.clientAddress();
+        String address = from.getHostAddress();
+        if (!throttle.tryAttempt(from, user)) {
+            throw new HttpError(429, "Too many failed sign-in attempts: try again in a few seconds.");
+        }
         for (ConsoleCredentials credentials : candidates) {
             if (isAccepted(credentials)) {
-                rateLimiter.onSuccess(attempt);
+                throttle.refund(from, user);
                 sessions.end(cookie.read(exchange));
                 cookie.set(exchange, sessions.open(credentials, clockMs.getAsLong()));
                 AUDIT.info("{} signed in to the console from {}", Json.write(user), address);
@@ -75,31 +84,31 @@ public final class ConsoleAuthenticator implements SessionAuthenticator {
             }
         }
         AUDIT.info("{} failed to sign in to the console from {}", Json.write(user), address);
-        throw new ConsoleException(401, "Invalid user name or password: use the SASL credentials of a Kafka client.");
+        throw new HttpError(401, "Invalid user name or password: use the SASL credentials of a Kafka client.");
     }
 
     @Override
-    public Optional<String> signOut(HttpExchange exchange) {
+    public Optional<String> signOut(Exchange exchange) {
         sessions.end(cookie.read(exchange));
         cookie.clear(exchange);
         return Optional.empty();
     }
 
     @Override
-    public Optional<String> user(HttpExchange exchange) {
+    public Optional<String> user(Exchange exchange) {
         return sessions.use(cookie.read(exchange), clockMs.getAsLong())
                 .map(session -> session.credentials().user());
     }
 
     @Override
-    public Map<String, String> client(HttpExchange exchange) throws InterruptedException {
+    public Map<String, String> client(Exchange exchange) throws InterruptedException {
         String token = cookie.read(exchange);
         long nowMs = clockMs.getAsLong();
         var session = sessions.use(token, nowMs).orElseThrow(ConsoleSessions::missing);
         if (nowMs - session.verifiedMs() >= RECHECK_MS) {
             if (!isAccepted(session.credentials())) {
                 sessions.end(token);
-                throw new ConsoleException(401, "The cluster no longer accepts this password: sign in again.");
+                throw new HttpError(401, "The cluster no longer accepts this password: sign in again.");
             }
             sessions.markVerified(token, nowMs);
         }
@@ -108,7 +117,7 @@ public final class ConsoleAuthenticator implements SessionAuthenticator {
 
     private boolean isAccepted(ConsoleCredentials credentials) throws InterruptedException {
         if (!checkPermits.tryAcquire(10, TimeUnit.SECONDS)) {
-            throw ConsoleException.busy();
+            throw ConsoleErrors.busy();
         }
         try (var kafka = new BoundedKafkaClient(credentials.applyTo(client))) {
             kafka.bootstrap();

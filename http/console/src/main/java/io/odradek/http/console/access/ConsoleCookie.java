@@ -1,8 +1,6 @@
 package io.odradek.http.console.access;
 
-import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpsExchange;
-import java.util.Objects;
+import io.odradek.http.server.Exchange;
 import java.util.stream.Stream;
 
 /**
@@ -18,9 +16,8 @@ record ConsoleCookie(String name, boolean alwaysSecure) {
     }
 
     /** Empty if the request has no such cookie. */
-    String read(HttpExchange exchange) {
-        return Stream.of(Objects.toString(exchange.getRequestHeaders().getFirst("Cookie"), "")
-                        .split(";", 200))
+    String read(Exchange exchange) {
+        return Stream.of(exchange.header("Cookie").orElse("").split(";", 200))
                 .map(String::strip)
                 .filter(pair -> pair.startsWith(name + "="))
                 .map(pair -> pair.substring(name.length() + 1))
@@ -28,17 +25,15 @@ record ConsoleCookie(String name, boolean alwaysSecure) {
                 .orElse("");
     }
 
-    void set(HttpExchange exchange, String value) {
+    void set(Exchange exchange, String value) {
         // The Origin header reveals a proxy that terminates TLS.
         boolean secure = alwaysSecure
-                || exchange instanceof HttpsExchange
-                || Objects.toString(exchange.getRequestHeaders().getFirst("Origin"), "")
-                        .startsWith("https:");
-        exchange.getResponseHeaders()
-                .add("Set-Cookie", name + "=" + value + "; HttpOnly; SameSite=Strict" + (secure ? "; Secure" : ""));
+                || exchange.origin().startsWith("https:")
+                || exchange.header("Origin").orElse("").startsWith("https:");
+        exchange.setCookie(name + "=" + value + "; HttpOnly; SameSite=Strict" + (secure ? "; Secure" : ""));
     }
 
-    void clear(HttpExchange exchange) {
+    void clear(Exchange exchange) {
         set(exchange, "; Max-Age=0");
     }
 }

@@ -1,16 +1,16 @@
 package io.odradek.http.console.access;
 
-import io.odradek.http.console.http.ConsoleException;
+import io.odradek.http.console.http.ConsoleErrors;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Collectors;
 
 /** The SASL mechanism, user name and password of a console user. Pure. */
-record ConsoleCredentials(String mechanism, String user, String password) implements UserCredentials {
+record ConsoleCredentials(String mechanism, String user, String password) implements ConsoleSessions.User {
     ConsoleCredentials {
         // PLAIN separates its fields with NUL.
         if (user.length() > 256 || (user + password).indexOf(0) >= 0) {
-            throw ConsoleException.invalid(
+            throw ConsoleErrors.invalid(
                     "A user name may have at most 256 characters, and neither it nor the password may"
                             + " contain NUL.");
         }

@@ -1,6 +1,6 @@
 package io.odradek.http.console.access;
 
-import io.odradek.http.console.http.ConsoleException;
+import io.odradek.http.server.HttpError;
 import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
@@ -9,7 +9,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /** The signed-in users of the web console, by session token. Thread-safe: synchronized. */
-final class ConsoleSessions<C extends UserCredentials> {
+final class ConsoleSessions<C extends ConsoleSessions.User> {
+    /** What a session holds to authenticate its user to the brokers. */
+    interface User {
+        String user();
+    }
+
     static final int PER_USER = 8;
     static final int TOTAL = 256;
     static final long IDLE_MS = 30 * 60_000;
@@ -21,8 +26,8 @@ final class ConsoleSessions<C extends UserCredentials> {
     private final SecureRandom random = new SecureRandom();
     private final Map<String, Session<C>> byToken = new LinkedHashMap<>();
 
-    static ConsoleException missing() {
-        return new ConsoleException(401, "There is no session, or it has expired: sign in.");
+    static HttpError missing() {
+        return new HttpError(401, "There is no session, or it has expired: sign in.");
     }
 
     /** A user with too many sessions loses the oldest one, and never evicts another user's session. */
@@ -35,7 +40,7 @@ final class ConsoleSessions<C extends UserCredentials> {
         if (userTokens.size() >= PER_USER) {
             byToken.remove(userTokens.getFirst());
         } else if (byToken.size() >= TOTAL) {
-            throw new ConsoleException(
+            throw new HttpError(
                     503,
                     "This console has reached its limit of %d sessions: use another node's console.".formatted(TOTAL));
         }

@@ -12,7 +12,7 @@ import com.nimbusds.jose.util.Resource;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.proc.DefaultJWTClaimsVerifier;
 import com.nimbusds.jwt.proc.DefaultJWTProcessor;
-import io.odradek.http.console.http.ConsoleException;
+import io.odradek.http.server.HttpError;
 import java.net.MalformedURLException;
 import java.text.ParseException;
 import java.util.HashSet;
@@ -47,7 +47,7 @@ final class IdTokenValidator {
      * Returns the token's subject.
      *
      * @param nonce null for the token of a refresh response
-     * @throws ConsoleException with status 401 if the token is invalid, or 502 if the keys are unavailable
+     * @throws HttpError with status 401 if the token is invalid, or 502 if the keys are unavailable
      */
     String subject(@Nullable String idToken, @Nullable String nonce) {
         if (idToken == null) {
@@ -57,7 +57,7 @@ final class IdTokenValidator {
         try {
             claims = processor.process(idToken, null);
         } catch (KeySourceException e) {
-            throw new ConsoleException(
+            throw new HttpError(
                     502, "Failed to read the identity provider's keys (%s): try again.".formatted(e.getMessage()));
         } catch (ParseException | BadJOSEException | JOSEException e) {
             throw invalid(String.valueOf(e.getMessage()));
@@ -75,8 +75,8 @@ final class IdTokenValidator {
         return claims.getSubject();
     }
 
-    private static ConsoleException invalid(String reason) {
-        return new ConsoleException(
+    private static HttpError invalid(String reason) {
+        return new HttpError(
                 401,
                 "The identity provider's ID token is invalid (%.300s): sign in again, or ask an administrator."
                         .formatted(reason));

@@ -2,7 +2,7 @@ package io.odradek.http.console.access;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.odradek.http.console.http.ConsoleException;
+import io.odradek.http.server.HttpError;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
@@ -37,19 +37,19 @@ final class OidcAttempts {
     }
 
     /**
-     * @throws ConsoleException unless the state belongs to the cookie, and the attempt is recent
+     * @throws HttpError unless the state belongs to the cookie, and the attempt is recent
      */
     Attempt resume(String cookie, String state, long nowMs) {
         Attempt attempt = derive(cookie);
         if (!MessageDigest.isEqual(attempt.state.getBytes(UTF_8), state.getBytes(UTF_8))) {
-            throw new ConsoleException(
+            throw new HttpError(
                     401,
                     "The state of this sign-in does not match: it was started in another browser, or on another"
                             + " node. Sign in again.");
         }
         // A matching state proves that begin() wrote the cookie.
         if (nowMs - Long.parseLong(cookie.substring(0, cookie.indexOf('.'))) >= MAX_AGE_MS) {
-            throw new ConsoleException(
+            throw new HttpError(
                     401, "This sign-in took more than %d minutes: sign in again.".formatted(MAX_AGE_MS / 60_000));
         }
         return attempt;

@@ -1,9 +1,11 @@
 package io.odradek.http.console.access;
 
-import com.sun.net.httpserver.HttpExchange;
+import io.odradek.client.BearerTokenLogin;
 import io.odradek.http.console.client.BoundedKafkaClient;
-import io.odradek.http.console.http.ConsoleException;
+import io.odradek.http.console.http.ConsoleErrors;
 import io.odradek.http.console.http.RequestParams;
+import io.odradek.http.server.Exchange;
+import io.odradek.http.server.HttpError;
 import io.odradek.tools.cli.Json;
 import java.util.Locale;
 import java.util.Map;
@@ -65,8 +67,8 @@ public final class OidcAuthenticator implements SessionAuthenticator {
         return consoleUrl;
     }
 
-    /** Returns the provider's URL that the browser must visit. */
-    public String start(HttpExchange exchange) {
+    @Override
+    public String start(Exchange exchange) {
         var attempt = attempts.begin(clockMs.getAsLong());
         String url = provider.authorizationUrl(attempt);
         attemptCookie.set(exchange, attempt.cookie());
@@ -77,19 +79,19 @@ public final class OidcAuthenticator implements SessionAuthenticator {
      * @param form the parameters of the provider's authorization response
      */
     @Override
-    public void signIn(HttpExchange exchange, RequestParams form) throws InterruptedException {
-        String address = exchange.getRemoteAddress().getAddress().getHostAddress();
+    public void signIn(Exchange exchange, RequestParams form) throws InterruptedException {
+        String address = exchange.clientAddress().getHostAddress();
         var attempt = attempts.resume(attemptCookie.read(exchange), form.exact("state"), clockMs.getAsLong());
         attemptCookie.clear(exchange);
         if (!signInPermits.tryAcquire(10, TimeUnit.SECONDS)) {
-            throw ConsoleException.busy();
+            throw ConsoleErrors.busy();
         }
         try {
             OidcSession session = authenticate(attempt, form);
             sessions.end(sessionCookie.read(exchange));
             sessionCookie.set(exchange, sessions.open(session, clockMs.getAsLong()));
             AUDIT.info("{} signed in to the console from {} with OIDC", Json.write(session.user()), address);
-        } catch (ConsoleException e) {
+        } catch (HttpError e) {
             AUDIT.info("An OIDC sign-in to the console from {} failed: {}", address, Json.write(e.getMessage()));
             throw e;
         } finally {
@@ -99,10 +101,10 @@ public final class OidcAuthenticator implements SessionAuthenticator {
 
     private OidcSession authenticate(OidcAttempts.Attempt attempt, RequestParams response) throws InterruptedException {
         if (response.has("iss") && !response.exact("iss").equals(provider.issuer())) { // RFC 9207
-            throw new ConsoleException(401, "The response is from an issuer other than console.oidc.issuer.url.");
+            throw new HttpError(401, "The response is from an issuer other than console.oidc.issuer.url.");
         }
         if (response.has("error")) {
-            throw new ConsoleException(
+            throw new HttpError(
                     401,
                     "The identity provider refused the sign-in (%.60s). %.300s"
                             .formatted(response.text("error"), response.text("error_description"))
@@ -112,7 +114,7 @@ public final class OidcAuthenticator implements SessionAuthenticator {
         OidcTokens tokens = provider.redeem(response.name("code"), attempt);
         String subject = provider.validator().subject(tokens.id(), attempt.nonce());
         if (tokens.lifetimeMs() <= 0) {
-            throw new ConsoleException(
+            throw new HttpError(
                     401, "The identity provider's access token has already expired: check its clock and this node's.");
         }
         requireAccepted(tokens);
@@ -121,11 +123,11 @@ public final class OidcAuthenticator implements SessionAuthenticator {
 
     private void requireAccepted(OidcTokens tokens) throws InterruptedException {
         for (int attempt = 1; ; attempt++) {
-            try (var kafka = new BoundedKafkaClient(AccessTokenLogin.clientConfig(client, tokens.access()))) {
+            try (var kafka = new BoundedKafkaClient(BearerTokenLogin.settings(client, tokens.access()))) {
                 kafka.bootstrap();
                 return;
             } catch (SaslAuthenticationException | UnsupportedSaslMechanismException _) {
-                throw new ConsoleException(
+                throw new HttpError(
                         401,
                         "The cluster rejected the identity provider's access token: the broker's log has the reason."
                                 + " Compare its audience and issuer with sasl.oauthbearer.expected.*.");
@@ -139,7 +141,7 @@ public final class OidcAuthenticator implements SessionAuthenticator {
     }
 
     @Override
-    public Optional<String> signOut(HttpExchange exchange) {
+    public Optional<String> signOut(Exchange exchange) {
         Optional<OidcSession> session = session(exchange);
         sessions.end(sessionCookie.read(exchange));
         sessionCookie.clear(exchange);
@@ -147,16 +149,16 @@ public final class OidcAuthenticator implements SessionAuthenticator {
     }
 
     @Override
-    public Optional<String> user(HttpExchange exchange) {
+    public Optional<String> user(Exchange exchange) {
         return session(exchange).map(OidcSession::user);
     }
 
     @Override
-    public Map<String, String> client(HttpExchange exchange) {
+    public Map<String, String> client(Exchange exchange) {
         OidcSession session = session(exchange).orElseThrow(ConsoleSessions::missing);
         try {
-            return AccessTokenLogin.clientConfig(client, session.accessToken(provider, userClaim, clockMs));
-        } catch (ConsoleException e) {
+            return BearerTokenLogin.settings(client, session.accessToken(provider, userClaim, clockMs));
+        } catch (HttpError e) {
             if (e.status() == 401) {
                 sessions.end(sessionCookie.read(exchange));
             }
@@ -164,7 +166,7 @@ public final class OidcAuthenticator implements SessionAuthenticator {
         }
     }
 
-    private Optional<OidcSession> session(HttpExchange exchange) {
+    private Optional<OidcSession> session(Exchange exchange) {
         return sessions.use(sessionCookie.read(exchange), clockMs.getAsLong())
                 .map(ConsoleSessions.Session::credentials);
     }

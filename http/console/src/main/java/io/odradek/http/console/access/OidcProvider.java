@@ -3,7 +3,7 @@ package io.odradek.http.console.access;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.nimbusds.jose.util.JSONObjectUtils;
-import io.odradek.http.console.http.ConsoleException;
+import io.odradek.http.server.HttpError;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -18,7 +18,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The console's client of an OpenID Connect provider. Its methods block, and throw a {@link ConsoleException} with
+ * The console's client of an OpenID Connect provider. Its methods block, and throw a {@link HttpError} with
  * status 401 if the provider refuses, or 502 if it is unavailable. Thread-safe: discovery is synchronized.
  */
 final class OidcProvider {
@@ -119,20 +119,20 @@ final class OidcProvider {
             }
             return OidcTokens.parse(response.body(), Instant.now());
         } catch (IOException | ParseException e) {
-            throw new ConsoleException(
+            throw new HttpError(
                     502, "The identity provider's token endpoint failed (%s): try again.".formatted(e.getMessage()));
         }
     }
 
     /** Repeats only the error code: a provider's description may quote the request. */
-    private static ConsoleException refusal(OidcHttpClient.Response response) {
+    private static HttpError refusal(OidcHttpClient.Response response) {
         String error;
         try {
             error = String.valueOf(JSONObjectUtils.parse(response.body()).get("error"));
         } catch (ParseException _) {
             error = "";
         }
-        return new ConsoleException(
+        return new HttpError(
                 401,
                 "The identity provider refused to issue tokens (%s): %s."
                         .formatted(
@@ -170,7 +170,7 @@ final class OidcProvider {
             }
         }
         if (discovered == null) {
-            throw new ConsoleException(502, discoveryFailure);
+            throw new HttpError(502, discoveryFailure);
         }
         return discovered;
     }

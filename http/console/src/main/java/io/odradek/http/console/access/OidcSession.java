@@ -1,13 +1,13 @@
 package io.odradek.http.console.access;
 
-import io.odradek.http.console.http.ConsoleException;
+import io.odradek.http.server.HttpError;
 import java.util.function.LongSupplier;
 
 /**
  * The tokens of one signed-in user. Thread-safe: synchronized, so that concurrent requests use a refresh token only
  * once.
  */
-final class OidcSession implements UserCredentials {
+final class OidcSession implements ConsoleSessions.User {
     /** A token is refreshed this long before it expires, so that it outlasts the request that uses it. */
     private static final long REFRESH_MARGIN_MS = 30_000;
 
@@ -43,7 +43,7 @@ final class OidcSession implements UserCredentials {
      * Returns a valid access token, and refreshes it if necessary. While the provider is unavailable, the current token
      * is used until it expires.
      *
-     * @throws ConsoleException with status 401 if the session must end
+     * @throws HttpError with status 401 if the session must end
      */
     synchronized String accessToken(OidcProvider provider, String userClaim, LongSupplier clockMs) {
         String refreshToken = tokens.refresh();
@@ -55,7 +55,7 @@ final class OidcSession implements UserCredentials {
                 requireSameUser(fresh, provider, userClaim);
                 tokens = fresh.replacing(tokens);
                 schedule(clockMs.getAsLong());
-            } catch (ConsoleException e) {
+            } catch (HttpError e) {
                 if (e.status() == 401) {
                     tokens = new OidcTokens(tokens.access(), 0, null, tokens.id());
                     expiresMs = Long.MIN_VALUE;
@@ -68,8 +68,8 @@ final class OidcSession implements UserCredentials {
             return tokens.access();
         }
         throw tokens.refresh() == null
-                ? new ConsoleException(401, "The access token has expired: sign in again.")
-                : new ConsoleException(
+                ? new HttpError(401, "The access token has expired: sign in again.")
+                : new HttpError(
                         502, "The access token has expired, and the identity provider did not renew it: try again.");
     }
 
@@ -77,8 +77,7 @@ final class OidcSession implements UserCredentials {
         if (!fresh.accessClaim(userClaim).orElse(user).equals(user)
                 || (fresh.id() != null
                         && !provider.validator().subject(fresh.id(), null).equals(subject))) {
-            throw new ConsoleException(
-                    401, "The identity provider renewed the session for another user: sign in again.");
+            throw new HttpError(401, "The identity provider renewed the session for another user: sign in again.");
         }
     }
 

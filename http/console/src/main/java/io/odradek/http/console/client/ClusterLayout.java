@@ -1,6 +1,6 @@
 package io.odradek.http.console.client;
 
-import io.odradek.http.console.http.ConsoleException;
+import io.odradek.http.server.HttpError;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.codec.Limits;
 import io.odradek.wire.message.MetadataRequest;
@@ -34,7 +34,7 @@ public record ClusterLayout(String clusterId, Map<Integer, Node> brokers, Map<St
     public record Topic(String name, Uuid id, boolean internal, List<Partition> partitions) {
         public Partition partition(int index) {
             if (index >= partitions.size()) {
-                throw new ConsoleException(
+                throw new HttpError(
                         404,
                         "The topic '%s' has no partition %d: choose one from 0 to %d."
                                 .formatted(name, index, partitions.size() - 1));
@@ -57,7 +57,7 @@ public record ClusterLayout(String clusterId, Map<Integer, Node> brokers, Map<St
 
         public Node requireLeader() {
             if (leader == null) {
-                throw new ConsoleException(503, "The partition " + id + " has no leader: the Explain page shows why.");
+                throw new HttpError(503, "The partition " + id + " has no leader: the Explain page shows why.");
             }
             return leader;
         }
@@ -83,7 +83,7 @@ public record ClusterLayout(String clusterId, Map<Integer, Node> brokers, Map<St
         if (response.topics().stream().anyMatch(t -> t.errorCode() == ErrorCode.TOPIC_AUTHORIZATION_FAILED.code())) {
             throw new TopicAuthorizationException(Set.of(name));
         }
-        throw new ConsoleException(404, "There is no topic '%s': see the list of topics.".formatted(name));
+        throw new HttpError(404, "There is no topic '%s': see the list of topics.".formatted(name));
     }
 
     private static MetadataResponse fetchMetadata(BoundedKafkaClient kafka, @Nullable Collection<String> names) {

@@ -1,7 +1,6 @@
 package io.odradek.http.console.client;
 
-import static io.odradek.tools.cli.Json.object;
-
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.odradek.tools.explain.facts.DamagedReplica;
 import io.odradek.tools.explain.gather.DataIntegrity;
 import java.util.Collection;
@@ -34,54 +33,33 @@ public final class IntegrityReport {
         }
 
         /** The fields that a health indicator needs. */
-        public Map<String, Integer> counts() {
+        public Counts counts() {
             int severe =
                     (int) tiering.stream().filter(TieringReport.Fault::severe).count();
-            return tiering.isEmpty()
-                    ? Map.of("damaged", damaged.size(), "unchecked", unchecked.size())
-                    : Map.of(
-                            "damaged",
-                            damaged.size(),
-                            "unchecked",
-                            unchecked.size(),
-                            "storeFailures",
-                            severe,
-                            "storeWarnings",
-                            tiering.size() - severe);
+            return new Counts(damaged.size(), unchecked.size(), severe, tiering.size() - severe);
         }
 
-        public Object json() {
+        public Details json() {
             var reasons = unchecked.entrySet().stream()
                     .collect(Collectors.groupingBy(
                             Map.Entry::getValue,
                             TreeMap::new,
                             Collectors.mapping(Map.Entry::getKey, Collectors.toList())));
-            var json = object(
-                    "replicas",
+            return new Details(
+                    counts(),
                     damaged.stream().limit(REPLICAS_SHOWN).map(Scope::replica).toList(),
-                    "storeFaults",
                     tiering.stream()
                             .limit(REPLICAS_SHOWN)
                             .map(TieringReport.Fault::json)
                             .toList(),
-                    "reasons",
                     reasons.entrySet().stream()
-                            .map(e -> object("reason", e.getKey(), "brokers", e.getValue()))
+                            .map(e -> new Reason(e.getKey(), e.getValue()))
                             .toList());
-            json.putAll(counts());
-            return json;
         }
 
-        private static Object replica(DamagedReplica replica) {
-            return object(
-                    "topic",
-                    replica.partition().topic(),
-                    "partition",
-                    replica.partition().partition(),
-                    "broker",
-                    replica.broker(),
-                    "text",
-                    replica.describe());
+        private static Replica replica(DamagedReplica replica) {
+            return new Replica(
+                    replica.partition().topic(), replica.partition().partition(), replica.broker(), replica.describe());
         }
     }
 
@@ -137,4 +115,16 @@ public final class IntegrityReport {
         }
         return reasons;
     }
+
+    public record Reason(String reason, List<Integer> brokers) {}
+
+    public record Replica(String topic, int partition, int broker, String text) {}
+
+    public record Counts(int damaged, int unchecked, int storeFailures, int storeWarnings) {}
+
+    public record Details(
+            @JsonUnwrapped Counts counts,
+            List<Replica> replicas,
+            List<TieringReport.FaultRow> storeFaults,
+            List<Reason> reasons) {}
 }

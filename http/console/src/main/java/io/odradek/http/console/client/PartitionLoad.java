@@ -1,7 +1,6 @@
 package io.odradek.http.console.client;
 
-import static io.odradek.tools.cli.Json.object;
-
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param byteRate growth on disk in bytes per second
  */
 public record PartitionLoad(
-        @Nullable Long end,
+        @JsonIgnore @Nullable Long end,
         @Nullable Long size,
         @Nullable Double rate,
         @Nullable Double byteRate) {
@@ -38,9 +37,5 @@ public record PartitionLoad(
 
     private static @Nullable Double sum(@Nullable Double a, @Nullable Double b) {
         return a == null ? b : b == null ? a : Double.valueOf(a + b);
-    }
-
-    public Object json() {
-        return object("size", size, "rate", rate, "byteRate", byteRate);
     }
 }

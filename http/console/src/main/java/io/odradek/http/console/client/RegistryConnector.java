@@ -2,7 +2,8 @@ package io.odradek.http.console.client;
 
 import io.odradek.common.schemas.client.SchemaClientException;
 import io.odradek.common.schemas.client.SchemaClientSettings;
-import io.odradek.http.console.http.ConsoleException;
+import io.odradek.http.console.http.ConsoleErrors;
+import io.odradek.http.server.HttpError;
 import io.odradek.tools.cli.CommandException;
 import io.odradek.tools.schemas.RegistryCredentials;
 import io.odradek.tools.schemas.RegistryTls;
@@ -12,6 +13,7 @@ import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
@@ -35,12 +37,12 @@ public final class RegistryConnector {
             new SchemaClientSettings.Limits(Duration.ofSeconds(10), 0, 512 << 10, 4 << 20);
 
     private final Map<String, String> options;
-    private final boolean signsIn;
+    private final BooleanSupplier signsIn;
     private final boolean own;
     private final boolean forwards;
 
     /** @param signsIn whether the console's users sign in */
-    public RegistryConnector(Map<String, String> options, boolean signsIn) {
+    public RegistryConnector(Map<String, String> options, BooleanSupplier signsIn) {
         this.options = options;
         this.signsIn = signsIn;
         this.own = Boolean.parseBoolean(options.get(OWN));
@@ -63,7 +65,7 @@ public final class RegistryConnector {
             throw new CommandException("console." + URL + " must not contain a password: set"
                     + " schema.registry.basic.auth.user.info in console.client.config");
         }
-        String configured = forwards && signsIn ? null : RegistryCredentials.of(client, urls);
+        String configured = forwards && signsIn.getAsBoolean() ? null : RegistryCredentials.of(client, urls);
         if (configured != null && !inheritsSasl(client)) {
             return configured;
         }
@@ -98,16 +100,16 @@ public final class RegistryConnector {
     }
 
     /** Never has status 401, which would make the page sign the user out. */
-    public ConsoleException error(SchemaClientException failure) {
+    public HttpError error(SchemaClientException failure) {
         String reason = String.valueOf(failure.getMessage());
         String message = Character.toUpperCase(reason.charAt(0)) + reason.substring(1) + ".";
         return switch (failure.kind()) {
-            case NOT_FOUND -> new ConsoleException(404, message);
-            case INVALID -> ConsoleException.invalid(message);
-            case DENIED -> new ConsoleException(403, message);
-            case UNAVAILABLE -> new ConsoleException(502, message);
+            case NOT_FOUND -> new HttpError(404, message);
+            case INVALID -> ConsoleErrors.invalid(message);
+            case DENIED -> new HttpError(403, message);
+            case UNAVAILABLE -> new HttpError(502, message);
             case UNAUTHENTICATED ->
-                new ConsoleException(
+                new HttpError(
                         502,
                         forwards
                                 ? message

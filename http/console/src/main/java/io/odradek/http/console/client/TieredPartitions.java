@@ -1,7 +1,5 @@
 package io.odradek.http.console.client;
 
-import static io.odradek.tools.cli.Json.object;
-
 import io.odradek.tools.explain.facts.TieredReplica;
 import io.odradek.tools.explain.facts.TieringFacts;
 import io.odradek.tools.explain.gather.TieringReports;
@@ -50,34 +48,25 @@ public final class TieredPartitions {
     }
 
     /** Null if the partition is not tiered, or unknown. */
-    public @Nullable Object json(TopicPartition partition) {
+    public @Nullable PartitionTiers json(TopicPartition partition) {
         return facts.leader(partition)
-                .map(leader -> object(
-                        "localStart",
+                .map(leader -> new PartitionTiers(
                         leader.localStart(),
-                        "remoteStart",
                         leader.start(),
-                        "remoteLast",
                         leader.remoteEnd() > leader.start() ? leader.remoteEnd() - 1 : null,
-                        "remoteBytes",
                         leader.remoteBytes(),
-                        "recalled",
                         recalled.get(partition)))
                 .orElse(null);
     }
 
     /** The topic's totals, each null unless all its partitions are known; null if none is. */
-    public @Nullable Object json(ClusterLayout.Topic topic) {
+    public @Nullable TopicTiers json(ClusterLayout.Topic topic) {
         return facts.leaders().values().stream()
                 .findAny()
-                .map(any -> object(
-                        "mode",
+                .map(any -> new TopicTiers(
                         any.mode().name(),
-                        "remoteBytes",
                         sum(topic, TieredReplica::remoteBytes),
-                        "pendingBytes",
                         sum(topic, TieredReplica::pendingBytes),
-                        "totalBytes",
                         sum(topic, TieredReplica::totalBytes)))
                 .orElse(null);
     }
@@ -87,4 +76,13 @@ public final class TieredPartitions {
                 ? facts.leaders().values().stream().mapToLong(each).sum()
                 : null;
     }
+
+    public record PartitionTiers(
+            long localStart, long remoteStart, @Nullable Long remoteLast, long remoteBytes, Double recalled) {}
+
+    public record TopicTiers(
+            String mode,
+            @Nullable Long remoteBytes,
+            @Nullable Long pendingBytes,
+            @Nullable Long totalBytes) {}
 }

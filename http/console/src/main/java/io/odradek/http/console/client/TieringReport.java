@@ -1,7 +1,5 @@
 package io.odradek.http.console.client;
 
-import static io.odradek.tools.cli.Json.object;
-
 import io.odradek.tools.explain.facts.TieringProblem;
 import io.odradek.tools.explain.facts.TieringStatus;
 import java.util.ArrayList;
@@ -33,15 +31,11 @@ public final class TieringReport {
                     problem.failsReads());
         }
 
-        Object json() {
-            return object(
-                    "broker",
+        FaultRow json() {
+            return new FaultRow(
                     broker,
-                    "topic",
                     partition == null ? null : partition.topic(),
-                    "partition",
                     partition == null ? null : partition.partition(),
-                    "text",
                     text);
         }
     }
@@ -116,28 +110,33 @@ public final class TieringReport {
     }
 
     /** The store and the last backup; null if no broker reports a store. */
-    public @Nullable Object json() {
+    public @Nullable Store json() {
         return freshest()
-                .map(store -> object(
-                        "locations",
+                .map(store -> new Store(
                         brokers.values().stream()
                                 .map(TieringStatus::location)
                                 .distinct()
                                 .toList(),
-                        "topics",
                         brokers.values().stream()
                                 .flatMap(broker -> broker.topics().keySet().stream())
                                 .distinct()
                                 .count(),
-                        "remoteBytes",
                         brokers.values().stream()
                                 .flatMap(broker -> broker.topics().values().stream())
                                 .mapToLong(TieringStatus.Led::remoteBytes)
                                 .sum(),
-                        "backups",
                         store.backupIntervalMs() >= 0,
-                        "backupAgeMs",
                         store.backupAgeMs() < 0 ? null : store.backupAgeMs()))
                 .orElse(null);
     }
+
+    public record FaultRow(
+            int broker, @Nullable String topic, @Nullable Integer partition, String text) {}
+
+    public record Store(
+            List<String> locations,
+            long topics,
+            long remoteBytes,
+            boolean backups,
+            @Nullable Long backupAgeMs) {}
 }

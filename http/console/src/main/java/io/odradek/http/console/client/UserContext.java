@@ -1,7 +1,7 @@
 package io.odradek.http.console.client;
 
 import io.odradek.common.schemas.client.SchemaClient;
-import io.odradek.http.console.http.ConsoleException;
+import io.odradek.http.console.http.ConsoleErrors;
 import io.odradek.tools.schemas.SchemaClientLoader;
 import java.time.Duration;
 import java.util.HashMap;
@@ -58,7 +58,7 @@ public final class UserContext {
 
     public synchronized Admin admin() {
         if (closed) {
-            throw ConsoleException.busy();
+            throw ConsoleErrors.busy();
         }
         if (admin == null) {
             Map<String, Object> settings = new HashMap<>(client);
@@ -74,7 +74,7 @@ public final class UserContext {
     /** This user's client of the schema registry, whose cache therefore serves no other user. */
     public synchronized SchemaClient schemas(RegistryConnector registry) {
         if (closed) {
-            throw ConsoleException.busy();
+            throw ConsoleErrors.busy();
         }
         if (schemas == null) {
             schemas = SchemaClientLoader.open(registry.settings(client));

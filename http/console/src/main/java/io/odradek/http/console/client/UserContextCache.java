@@ -1,6 +1,7 @@
 package io.odradek.http.console.client;
 
-import io.odradek.http.console.http.ConsoleException;
+import io.odradek.http.console.http.ConsoleErrors;
+import io.odradek.http.server.HttpError;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -51,13 +52,13 @@ public final class UserContextCache implements AutoCloseable {
 
     public synchronized Lease lease(Map<String, String> client) {
         if (closed) {
-            throw new ConsoleException(503, "This node is shutting down: use another node's console.");
+            throw new HttpError(503, "This node is shutting down: use another node's console.");
         }
         if (!open.containsKey(client) && open.size() >= MAX_OPEN) {
             evict(open.values().stream()
                     .filter(l -> l.refCount == 0)
                     .min(Comparator.comparingLong(l -> l.usedNanos))
-                    .orElseThrow(ConsoleException::busy));
+                    .orElseThrow(ConsoleErrors::busy));
         }
         Lease lease = open.computeIfAbsent(client, _ -> new Lease(new UserContext(client, sampling)));
         lease.refCount++;

@@ -1,7 +1,7 @@
 package io.odradek.http.console.download;
 
 import io.odradek.client.ClientLibrary;
-import io.odradek.http.console.http.ConsoleException;
+import io.odradek.http.console.http.ConsoleErrors;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.codec.Limits;
 import io.odradek.wire.message.FetchRequest;
@@ -44,7 +44,7 @@ final class BatchFetch {
         if (size > 0) {
             return new LimitedInputStream(in, size);
         }
-        throw throttleMs > 0 ? ConsoleException.fetchQuotaExceeded(throttleMs) : ConsoleException.noRecord(offset);
+        throw throttleMs > 0 ? ConsoleErrors.fetchQuotaExceeded(throttleMs) : ConsoleErrors.noRecord(offset);
     }
 
     private static int recordsSize(DataInputStream in, long offset) throws IOException {
@@ -55,7 +55,7 @@ final class BatchFetch {
         in.skipNBytes(Integer.BYTES); // partition
         short error = in.readShort();
         if (error == ErrorCode.OFFSET_OUT_OF_RANGE.code()) {
-            throw ConsoleException.noRecord(offset);
+            throw ConsoleErrors.noRecord(offset);
         }
         if (error == ErrorCode.KAFKA_STORAGE_ERROR.code()) {
             throw new IOException("the leader reports a corrupt batch, or a failure of its disk or the object store");

@@ -1,6 +1,7 @@
 package io.odradek.http.console.download;
 
-import io.odradek.http.console.http.ConsoleException;
+import io.odradek.http.console.http.ConsoleErrors;
+import io.odradek.http.server.HttpError;
 import io.odradek.log.batch.BatchFormat;
 import io.odradek.log.batch.Codecs;
 import io.odradek.log.batch.Compression;
@@ -47,7 +48,7 @@ final class RecordFieldStream implements Closeable {
     /**
      * Advances to the first byte of a field, and returns its size.
      *
-     * @throws ConsoleException if the batch has no such record, or the field is null
+     * @throws HttpError if the batch has no such record, or the field is null
      */
     int seek(long offset, Field field) throws IOException {
         for (int i = 0; i < header.recordCount() && !header.isControl(); i++) {
@@ -64,7 +65,7 @@ final class RecordFieldStream implements Closeable {
             record.skipNBytes(record.remaining());
         }
         verify();
-        throw ConsoleException.noRecord(offset);
+        throw ConsoleErrors.noRecord(offset);
     }
 
     private int seekField(LimitedInputStream record, long offset, Field field) throws IOException {
@@ -80,7 +81,7 @@ final class RecordFieldStream implements Closeable {
             verify();
         }
         if (size < 0) {
-            throw new ConsoleException(
+            throw new HttpError(
                     404,
                     "The %s of the record at offset %d is null."
                             .formatted(field.name().toLowerCase(Locale.ROOT), offset));

@@ -1,16 +1,12 @@
 package io.odradek.http.console.http;
 
-import static io.odradek.tools.cli.Json.object;
-
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** One page of a filtered list in the web console. Pure. */
-public record ListPage<T>(List<T> rows, int total, int page) {
+public record ListPage<T>(List<T> rows, int total, int page, int pageSize) {
     private static final int ROWS = 25;
 
     /**
@@ -25,10 +21,10 @@ public record ListPage<T>(List<T> rows, int total, int page) {
                         .toList();
         int page = Math.min(params.has("page") ? params.index("page") : 0, Math.max(0, found.size() - 1) / ROWS);
         return new ListPage<>(
-                found.subList(page * ROWS, Math.min(found.size(), (page + 1) * ROWS)), found.size(), page);
+                found.subList(page * ROWS, Math.min(found.size(), (page + 1) * ROWS)), found.size(), page, ROWS);
     }
 
-    public Map<String, @Nullable Object> json(Function<T, ?> row) {
-        return object("rows", rows.stream().map(row).toList(), "total", total, "page", page, "pageSize", ROWS);
+    public <R> ListPage<R> map(Function<T, R> row) {
+        return new ListPage<>(rows.stream().map(row).toList(), total, page, pageSize);
     }
 }

@@ -1,43 +1,30 @@
 package io.odradek.http.console.http;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
+import io.odradek.http.server.RequestTarget;
 import java.math.BigInteger;
-import java.net.URLDecoder;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** The parameters of an HTTP query string or form. An empty value counts as absent. Pure. */
 public final class RequestParams {
     private static final int MAX_FIELDS = 32;
     private static final int MAX_NAME_CHARS = 4096;
 
-    private final Map<String, String> fields = new HashMap<>();
+    private final Map<String, List<String>> fields;
 
-    public RequestParams(@Nullable String encoded) {
-        String[] pairs = Objects.toString(encoded, "").split("&", MAX_FIELDS + 1);
-        if (pairs.length > MAX_FIELDS) {
-            throw ConsoleException.invalid("A request may have %d fields at most.".formatted(MAX_FIELDS));
+    public RequestParams(String encoded) {
+        if (encoded.chars().filter(c -> c == '&').count() >= MAX_FIELDS) {
+            throw ConsoleErrors.invalid("A request may have %d fields at most.".formatted(MAX_FIELDS));
         }
-        for (String pair : pairs) {
-            String[] parts = pair.split("=", 2);
-            try {
-                fields.put(parts[0], parts.length == 2 ? URLDecoder.decode(parts[1], UTF_8) : "");
-            } catch (IllegalArgumentException _) {
-                throw ConsoleException.invalid("The request is not URL-encoded: write % as %25.");
-            }
-        }
+        fields = RequestTarget.query(encoded);
     }
 
     /** The value exactly as sent; whitespace is significant in keys, passwords and group ids. */
     public String exact(String field) {
-        return fields.getOrDefault(field, "");
+        return fields.getOrDefault(field, List.of("")).getLast();
     }
 
     /** The value without surrounding whitespace or byte order marks, which pasting can add. */
@@ -53,7 +40,7 @@ public final class RequestParams {
     public String name(String field) {
         String name = exact(field);
         if (name.isEmpty() || name.length() > MAX_NAME_CHARS) {
-            throw ConsoleException.invalid(
+            throw ConsoleErrors.invalid(
                     "'%s' is required, and may have at most %d characters.".formatted(field, MAX_NAME_CHARS));
         }
         return name;
@@ -73,7 +60,7 @@ public final class RequestParams {
             }
         }
         String range = (min == Long.MIN_VALUE ? "" : " from " + min) + (max == Long.MAX_VALUE ? "" : " to " + max);
-        throw ConsoleException.invalid("'%s' must be a whole number%s, not '%.40s'.".formatted(field, range, text));
+        throw ConsoleErrors.invalid("'%s' must be a whole number%s, not '%.40s'.".formatted(field, range, text));
     }
 
     /** A partition number, node id or page number. */
@@ -91,7 +78,7 @@ public final class RequestParams {
                 .filter(e -> e.name().equalsIgnoreCase(word))
                 .findFirst()
                 .orElseThrow(() ->
-                        ConsoleException.invalid("'%s' must be one of %s, not '%.40s'.".formatted(field, known, word)));
+                        ConsoleErrors.invalid("'%s' must be one of %s, not '%.40s'.".formatted(field, known, word)));
     }
 
     /** Parses lines of {@code name=value}, in order. */
@@ -100,7 +87,7 @@ public final class RequestParams {
         text(field).lines().filter(line -> !line.isBlank()).forEach(line -> {
             String[] parts = line.split("=", 2);
             if (parts.length < 2 || parts[0].isBlank()) {
-                throw ConsoleException.invalid(
+                throw ConsoleErrors.invalid(
                         "Each line of '%s' must be name=value, which '%.40s' is not.".formatted(field, line));
             }
             pairs.add(Map.entry(parts[0].strip(), parts[1].strip()));

@@ -1,17 +1,19 @@
 package io.odradek.http.console.http;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static java.util.Objects.requireNonNull;
 
-import com.sun.net.httpserver.HttpExchange;
+import io.odradek.http.server.Exchange;
+import io.odradek.http.server.HttpError;
+import io.odradek.http.server.Reply;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.util.List;
 import java.util.Map;
 import java.util.Properties;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Serves the web console's static files, its own and those from webjars; each is read once and cached. Thread-safe. */
@@ -20,6 +22,11 @@ public final class StaticAssets {
     private static final Pattern CONSOLE_FILES = Pattern.compile("(/pages|/parts)?/[a-z-]+\\.(html|js|css|svg)");
     private static final Map<String, String> TYPES =
             Map.of("html", "text/html", "js", "text/javascript", "css", "text/css", "svg", "image/svg+xml");
+
+    /** JSON is that of an error. */
+    public static final List<String> MEDIA_TYPES = Stream.concat(Stream.of("application/json"), TYPES.values().stream())
+            .toList();
+
     private static final Map<String, Webjar> LIBRARIES = Map.of(
             "/lib/preact.js", new Webjar("preact", "dist/preact.umd.js"),
             "/lib/hooks.js", new Webjar("preact", "hooks/dist/hooks.umd.js"),
@@ -38,7 +45,7 @@ public final class StaticAssets {
             try (InputStream in = StaticAssets.class.getResourceAsStream(
                     "/META-INF/maven/" + group + "/" + name + "/pom.properties")) {
                 if (in == null) {
-                    throw new ConsoleException(
+                    throw new HttpError(
                             500, "The jar of " + name + " is missing: restore libs/console/ from the distribution.");
                 }
                 var pom = new Properties();
@@ -53,35 +60,24 @@ public final class StaticAssets {
 
     private final Map<String, byte[]> files = new ConcurrentHashMap<>();
 
-    public void serve(HttpExchange exchange, String path) throws IOException {
-        if (!Set.of("GET", "HEAD").contains(exchange.getRequestMethod())) {
-            exchange.getResponseHeaders().set("Allow", "GET, HEAD");
-            throw new ConsoleException(405, "Static files are read-only: use GET.");
-        }
-        if (path.equals("/") || path.equals("/index.html")) {
-            String page = new String(files.computeIfAbsent("/index.html", StaticAssets::read), UTF_8);
-            exchange.getResponseHeaders().set("Cache-Control", "no-cache");
-            HttpExchanges.send(
-                    exchange,
-                    200,
-                    "text/html",
-                    page.replace("{edition}", cacheVersion).getBytes(UTF_8));
-            return;
-        }
+    public Reply serve(Exchange exchange) {
+        String path = exchange.rawPath();
         // A page that was loaded before a restart, or from another node, requests a different prefix.
-        String name = VERSION_PREFIX.matcher(path).replaceFirst("/");
+        String name =
+                path.equals("/") ? "/index.html" : VERSION_PREFIX.matcher(path).replaceFirst("/");
         byte[] file = files.computeIfAbsent(name, StaticAssets::read);
-        exchange.getResponseHeaders()
-                .set(
-                        "Cache-Control",
-                        path.startsWith("/" + cacheVersion + "/") ? "max-age=2592000, immutable" : "no-cache");
-        HttpExchanges.send(exchange, 200, requireNonNull(TYPES.get(name.substring(name.lastIndexOf('.') + 1))), file);
+        exchange.setHeader("Content-Type", TYPES.get(name.substring(name.lastIndexOf('.') + 1)) + "; charset=utf-8");
+        exchange.setHeader(
+                "Cache-Control", path.startsWith("/" + cacheVersion + "/") ? "max-age=2592000, immutable" : "no-cache");
+        return name.equals("/index.html")
+                ? Reply.text(new String(file, UTF_8).replace("{edition}", cacheVersion))
+                : new Reply(200, out -> out.write(file));
     }
 
     private static byte[] read(String name) {
         try (InputStream in = open(name)) {
             if (in == null) {
-                throw new ConsoleException(404, "No such file: the console's start page is /.");
+                throw new HttpError(404, "No such file: the console's start page is /.");
             }
             return in.readAllBytes();
         } catch (IOException e) {

@@ -2,7 +2,7 @@ package io.odradek.http.console.messages;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import io.odradek.http.console.http.ConsoleException;
+import io.odradek.http.console.http.ConsoleErrors;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
@@ -16,8 +16,7 @@ final class BytePattern {
 
     BytePattern(byte[] bytes) {
         if (bytes.length > MAX_BYTES) {
-            throw ConsoleException.invalid(
-                    "The search text may have at most %d bytes: shorten it.".formatted(MAX_BYTES));
+            throw ConsoleErrors.invalid("The search text may have at most %d bytes: shorten it.".formatted(MAX_BYTES));
         }
         this.chars = new String(bytes, ISO_8859_1);
     }

@@ -4,7 +4,7 @@ import io.odradek.client.ClientLibrary;
 import io.odradek.http.console.client.BoundedKafkaClient;
 import io.odradek.http.console.client.ClusterLayout;
 import io.odradek.http.console.client.OffsetLookup;
-import io.odradek.http.console.http.ConsoleException;
+import io.odradek.http.console.http.ConsoleErrors;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.codec.ByteRecords;
 import io.odradek.wire.codec.Limits;
@@ -107,7 +107,7 @@ final class ConsoleTopicClient implements PartitionSource {
                 break;
             }
             if (attempt == REMOTE_ATTEMPTS) {
-                throw ConsoleException.slowStore(partition, offset);
+                throw ConsoleErrors.slowStore(partition, offset);
             }
             data = fetch(partition, offset, isolation, REMOTE_WAIT_MS);
         }
@@ -135,7 +135,7 @@ final class ConsoleTopicClient implements PartitionSource {
                 .orElseGet(() -> FetchResponse.PartitionData.builder().build());
         ClientLibrary.throwIfError(data.errorCode(), null);
         if (!ClientLibrary.records(data).hasRemaining() && response.throttleTimeMs() > 0) {
-            throw ConsoleException.fetchQuotaExceeded(response.throttleTimeMs());
+            throw ConsoleErrors.fetchQuotaExceeded(response.throttleTimeMs());
         }
         return data;
     }

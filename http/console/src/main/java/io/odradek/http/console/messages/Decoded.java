@@ -15,7 +15,7 @@ record Decoded(
         @Nullable Schema schema) {
     /**
      * @param id the number or GUID in the record
-     * @param version 0 if the registry does not report a subject and version
+     * @param subject empty, with version 0, if the registry does not report both
      */
     record Schema(String id, String type, String subject, int version) {}
 

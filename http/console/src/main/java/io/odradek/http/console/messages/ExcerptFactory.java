@@ -1,12 +1,15 @@
 package io.odradek.http.console.messages;
 
-import static io.odradek.tools.cli.Json.object;
-
+import io.odradek.http.console.messages.RecordExcerpt.Detail;
+import io.odradek.http.console.messages.RecordExcerpt.Header;
+import io.odradek.http.console.messages.RecordExcerpt.Part;
+import io.odradek.http.console.messages.RecordExcerpt.Shown;
 import io.odradek.log.batch.DeliveryHeader;
 import io.odradek.log.batch.LogRecord;
 import io.odradek.log.batch.RecordBatchView;
 import java.nio.ByteBuffer;
 import java.util.Base64;
+import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
@@ -24,64 +27,43 @@ record ExcerptFactory(RecordDecoder decoder, boolean detailed, long nowMs) {
 
     RecordExcerpt of(int partition, RecordBatchView batch, LogRecord record, TransactionOutcome transaction) {
         int max = detailed ? DETAIL_BYTES : LISTED_BYTES;
-        var content = object(
-                "key", part(record.key(), decoder.key(record), max),
-                "value", part(record.value(), decoder.value(record), max));
-        if (transaction != TransactionOutcome.NONE) {
-            content.put("transaction", transaction.name().toLowerCase(Locale.ROOT));
-        }
         long dueMs = DeliveryHeader.of(record.headers());
-        if (dueMs > nowMs) {
-            content.put("dueAt", dueMs);
-        }
-        if (detailed) {
-            content.putAll(object(
-                    "compression",
-                    batch.compression().configName(),
-                    "transactional",
-                    batch.isTransactional(),
-                    "moreHeaders",
-                    record.headers().size() > MAX_HEADERS,
-                    "headers",
-                    record.headers().stream()
-                            .limit(MAX_HEADERS)
-                            .map(this::header)
-                            .toList()));
-        }
+        var content = new Shown(
+                part(record.key(), decoder.key(record), max),
+                part(record.value(), decoder.value(record), max),
+                transaction == TransactionOutcome.NONE
+                        ? null
+                        : transaction.name().toLowerCase(Locale.ROOT),
+                dueMs > nowMs ? dueMs : null,
+                detailed ? detail(batch, record.headers()) : null);
         return new RecordExcerpt(partition, record.offset(), record.offset(), record.timestamp(), content);
     }
 
-    private Object header(LogRecord.Header header) {
-        return object(
-                "name",
-                "%.256s".formatted(header.key()),
-                "value",
-                part(header.value(), decoder.headers().decode(header.value()), HEADER_BYTES));
+    private Detail detail(RecordBatchView batch, List<LogRecord.Header> headers) {
+        return new Detail(
+                batch.compression().configName(),
+                batch.isTransactional(),
+                headers.size() > MAX_HEADERS,
+                headers.stream()
+                        .limit(MAX_HEADERS)
+                        .map(header -> new Header(
+                                "%.256s".formatted(header.key()),
+                                part(header.value(), decoder.headers().decode(header.value()), HEADER_BYTES)))
+                        .toList());
     }
 
-    private static @Nullable Object part(@Nullable ByteBuffer bytes, Decoded decoded, int max) {
+    private static @Nullable Part part(@Nullable ByteBuffer bytes, Decoded decoded, int max) {
         if (bytes == null) {
             return null;
         }
         byte[] first = new byte[Math.min(max, bytes.remaining())];
         bytes.get(bytes.position(), first);
-        var part =
-                object("size", bytes.remaining(), "base64", Base64.getEncoder().encodeToString(first));
         String text = decoded.text();
-        if (text != null) {
-            part.put("decoded", text.length() > max ? text.substring(0, max) + "…" : text);
-        }
-        if (decoded.problem() != null) {
-            part.put("malformed", decoded.problem());
-        }
-        Decoded.Schema schema = decoded.schema();
-        if (schema != null) {
-            var json = object("id", schema.id(), "type", schema.type());
-            if (schema.version() > 0) {
-                json.putAll(object("subject", schema.subject(), "version", schema.version()));
-            }
-            part.put("schema", json);
-        }
-        return part;
+        return new Part(
+                bytes.remaining(),
+                Base64.getEncoder().encodeToString(first),
+                text != null && text.length() > max ? text.substring(0, max) + "…" : text,
+                decoded.problem(),
+                decoded.schema());
     }
 }

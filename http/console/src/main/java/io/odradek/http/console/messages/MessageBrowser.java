@@ -7,7 +7,7 @@ import io.odradek.http.console.client.ClusterLayout;
 import io.odradek.http.console.client.OffsetLookup;
 import io.odradek.http.console.client.RegistryConnector;
 import io.odradek.http.console.client.UserContext;
-import io.odradek.http.console.http.ConsoleException;
+import io.odradek.http.console.http.ConsoleErrors;
 import io.odradek.http.console.http.RequestParams;
 import io.odradek.log.batch.BatchBuilder;
 import io.odradek.log.batch.LogRecord;
@@ -61,7 +61,7 @@ public final class MessageBrowser {
             var reader = new SearchRangeReader(log, _ -> true, excerpts, () -> false);
             return RecordSearch.run(reader, List.of(span), false).found().stream()
                     .findFirst()
-                    .orElseThrow(() -> ConsoleException.noRecord(offset))
+                    .orElseThrow(() -> ConsoleErrors.noRecord(offset))
                     .json();
         });
     }
@@ -174,7 +174,7 @@ public final class MessageBrowser {
     private Object withReadPermit(UserContext context, RequestParams params, Function<ConsoleTopicClient, Object> work)
             throws InterruptedException {
         if (!readPermit.tryAcquire(UserContext.TIMEOUT_MS, TimeUnit.MILLISECONDS)) {
-            throw ConsoleException.busy();
+            throw ConsoleErrors.busy();
         }
         try {
             return withLog(context, params, work);

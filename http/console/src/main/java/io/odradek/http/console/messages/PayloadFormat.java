@@ -3,11 +3,13 @@ package io.odradek.http.console.messages;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.odradek.http.console.http.ConsoleException;
+import io.odradek.http.console.http.ConsoleErrors;
 import io.odradek.http.console.http.RequestParams;
+import io.odradek.http.server.HttpError;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
+import java.util.UUID;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -48,7 +50,7 @@ enum PayloadFormat {
 
     /**
      * @param field names the input in error messages
-     * @throws ConsoleException if the input is not in this format
+     * @throws HttpError if the input is not in this format
      */
     byte @Nullable [] encode(String field, String input) {
         String text = input.replace("\uFEFF", "").strip();
@@ -103,7 +105,7 @@ enum PayloadFormat {
         try {
             return HexFormat.of().parseHex(text.replaceAll("\\b0[xX]|[\\s:]", ""));
         } catch (IllegalArgumentException _) {
-            throw ConsoleException.invalid(
+            throw ConsoleErrors.invalid(
                     "'%s' is not hex: give two digits for each byte, as in 00 ff 1a.".formatted(field));
         }
     }
@@ -119,7 +121,7 @@ enum PayloadFormat {
             }
         }
         long min = -1L << bits;
-        throw ConsoleException.invalid(
+        throw ConsoleErrors.invalid(
                 "'%s' must be a whole number from %d to %d, not '%.40s'.".formatted(field, min, ~min, text));
     }
 
@@ -128,12 +130,12 @@ enum PayloadFormat {
             return parse.apply(text);
         }
         if (!DECIMAL.matcher(text).matches()) {
-            throw ConsoleException.invalid(
+            throw ConsoleErrors.invalid(
                     "'%s' must be a number such as -1.5 or 2e10, not '%.40s'.".formatted(field, text));
         }
         N number = parse.apply(text);
         if (Double.isInfinite(number.doubleValue())) {
-            throw ConsoleException.invalid("'%s' is too large for a %s: '%.40s'."
+            throw ConsoleErrors.invalid("'%s' is too large for a %s: '%.40s'."
                     .formatted(field, number.getClass().getSimpleName(), text));
         }
         return number;
@@ -141,9 +143,8 @@ enum PayloadFormat {
 
     private static java.util.UUID uuid(String field, String text) {
         if (!UUID_FORM.matcher(text).matches()) {
-            throw ConsoleException.invalid(
-                    "'%s' must be a UUID such as 123e4567-e89b-12d3-a456-426614174000, not '%.40s'."
-                            .formatted(field, text));
+            throw ConsoleErrors.invalid("'%s' must be a UUID such as 123e4567-e89b-12d3-a456-426614174000, not '%.40s'."
+                    .formatted(field, text));
         }
         return java.util.UUID.fromString(text);
     }

@@ -111,6 +111,10 @@ final class SchemaDecoder {
         return new Decoded(
                 payload.json(),
                 null,
-                new Decoded.Schema(payload.id(), schema.source().type(), schema.subject(), schema.version()));
+                new Decoded.Schema(
+                        payload.id(),
+                        schema.source().type(),
+                        schema.version() > 0 ? schema.subject() : "",
+                        schema.version()));
     }
 }

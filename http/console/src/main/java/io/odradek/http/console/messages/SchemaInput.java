@@ -7,7 +7,7 @@ import io.odradek.common.schemas.client.SchemaPart;
 import io.odradek.common.schemas.client.SchemaVersion;
 import io.odradek.http.console.client.RegistryConnector;
 import io.odradek.http.console.client.UserContext;
-import io.odradek.http.console.http.ConsoleException;
+import io.odradek.http.console.http.ConsoleErrors;
 import io.odradek.http.console.http.RequestParams;
 import org.jspecify.annotations.Nullable;
 
@@ -46,7 +46,7 @@ final class SchemaInput {
         try {
             return encoder.prefixed(params.exact(name));
         } catch (SchemaClientException e) {
-            throw ConsoleException.invalid("The %s does not match version %d of %.200s: %s."
+            throw ConsoleErrors.invalid("The %s does not match version %d of %.200s: %s."
                     .formatted(name, schema.version(), subject, e.getMessage()));
         }
     }

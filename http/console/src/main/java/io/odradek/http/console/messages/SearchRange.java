@@ -1,6 +1,6 @@
 package io.odradek.http.console.messages;
 
-import io.odradek.http.console.http.ConsoleException;
+import io.odradek.http.console.http.ConsoleErrors;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -43,7 +43,7 @@ record SearchRange(int partition, long from, long to) {
         for (String part : text.split(",")) {
             Matcher m = FORM.matcher(part);
             if (!m.matches()) {
-                throw ConsoleException.invalid(
+                throw ConsoleErrors.invalid(
                         "'spans' must be partition:from-to, separated by commas: start the search again.");
             }
             int partition = Integer.parseInt(m.group(1));

@@ -1,16 +1,15 @@
 package io.odradek.http.console.messages;
 
-import io.odradek.client.AbortedBatches;
 import io.odradek.http.console.client.BoundedKafkaClient;
+import io.odradek.log.batch.AbortedBatches;
 import io.odradek.log.batch.BatchCursor;
 import io.odradek.log.batch.LogRecord;
 import io.odradek.log.batch.MalformedRecordException;
 import io.odradek.log.batch.RecordBatchView;
 import io.odradek.log.batch.RecordIterator;
 import io.odradek.log.batch.RejectReason;
-import java.util.List;
+import io.odradek.wire.message.FetchResponse.AbortedTransaction;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -110,7 +109,8 @@ final class SearchRangeReader {
             PartitionSource.Fetched fetched,
             Consumer<RecordExcerpt> found,
             BooleanSupplier shouldStop) {
-        var aborted = new AbortedBatches(Objects.requireNonNullElse(fetched.aborted(), List.of()));
+        var aborted =
+                new AbortedBatches(fetched.aborted(), AbortedTransaction::producerId, AbortedTransaction::firstOffset);
         long next = span.from();
         for (var batches = new BatchCursor(fetched.batches()); batches.next(); ) {
             RecordBatchView batch = batches.view();

@@ -1,7 +1,5 @@
 package io.odradek.http.console.messages;
 
-import static io.odradek.tools.cli.Json.object;
-
 import io.odradek.client.ClientLibrary;
 import io.odradek.http.console.client.OffsetLookup;
 import io.odradek.wire.message.ListOffsetsResponse.ListOffsetsPartitionResponse;
@@ -56,18 +54,12 @@ final class WithheldRecords {
                                         .hasRemaining());
             }
             if (isWithheld) {
-                withheld.add(object(
-                        "partition",
+                withheld.add(new Withheld(
                         range.partition(),
-                        "offset",
                         range.from(),
-                        "lastOffset",
                         range.to() - 1,
-                        "delayMs",
                         delay.isPresent() ? delayMs : null,
-                        "firstDueAt",
                         dueAt(first, delayMs),
-                        "lastDueAt",
                         last != null && last.offset() >= range.from() ? dueAt(last, delayMs) : null));
             }
         }
@@ -81,4 +73,12 @@ final class WithheldRecords {
     private static @Nullable Long dueAt(@Nullable ListOffsetsPartitionResponse record, long delayMs) {
         return record == null || delayMs == 0 ? null : Math.min(record.timestamp(), Long.MAX_VALUE - delayMs) + delayMs;
     }
+
+    record Withheld(
+            int partition,
+            long offset,
+            long lastOffset,
+            @Nullable Long delayMs,
+            @Nullable Long firstDueAt,
+            @Nullable Long lastDueAt) {}
 }

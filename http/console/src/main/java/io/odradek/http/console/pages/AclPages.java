@@ -1,7 +1,8 @@
 package io.odradek.http.console.pages;
 
-import static io.odradek.tools.cli.Json.object;
+import static io.odradek.tools.cli.Json.merge;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.odradek.http.console.client.UserContext;
 import io.odradek.http.console.http.ListPage;
 import io.odradek.http.console.http.RequestParams;
@@ -18,7 +19,6 @@ import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
-import org.jspecify.annotations.Nullable;
 
 /** The web console's handlers that list, create and delete ACLs. */
 public final class AclPages {
@@ -30,24 +30,25 @@ public final class AclPages {
                 .sorted(Comparator.comparing((AclBinding acl) -> acl.entry().principal())
                         .thenComparing(acl -> acl.pattern().name())
                         .thenComparing(AclBinding::toString));
-        return ListPage.of(acls, acl -> row(acl).values().toString(), params).json(AclPages::row);
+        return ListPage.of(
+                        acls,
+                        acl -> merge(row(acl))
+                                .valueStream()
+                                .map(JsonNode::asText)
+                                .toList()
+                                .toString(),
+                        params)
+                .map(AclPages::row);
     }
 
-    private static Map<String, @Nullable Object> row(AclBinding acl) {
-        return object(
-                "principal",
+    private static Row row(AclBinding acl) {
+        return new Row(
                 acl.entry().principal(),
-                "permission",
                 acl.entry().permissionType(),
-                "operation",
                 acl.entry().operation(),
-                "host",
                 acl.entry().host(),
-                "type",
                 acl.pattern().resourceType(),
-                "pattern",
                 acl.pattern().patternType(),
-                "name",
                 acl.pattern().name());
     }
 
@@ -80,4 +81,13 @@ public final class AclPages {
                         params.choice("operation", AclOperation.class),
                         params.choice("permission", AclPermissionType.class)));
     }
+
+    record Row(
+            String principal,
+            AclPermissionType permission,
+            AclOperation operation,
+            String host,
+            ResourceType type,
+            PatternType pattern,
+            String name) {}
 }

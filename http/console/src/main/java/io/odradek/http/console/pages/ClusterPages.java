@@ -1,14 +1,18 @@
 package io.odradek.http.console.pages;
 
+import static io.odradek.tools.cli.Json.merge;
 import static io.odradek.tools.cli.Json.object;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.odradek.client.ClientLibrary;
 import io.odradek.http.console.client.ClusterLayout;
 import io.odradek.http.console.client.IntegrityReport;
 import io.odradek.http.console.client.LoadSample;
+import io.odradek.http.console.client.PartitionLoad;
+import io.odradek.http.console.client.TieringReport;
 import io.odradek.http.console.client.UserContext;
-import io.odradek.http.console.http.ConsoleException;
 import io.odradek.http.console.http.RequestParams;
+import io.odradek.http.server.HttpError;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -19,6 +23,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.QuorumInfo;
 import org.apache.kafka.common.Node;
+import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
 
 /** The web console's handlers for the cluster overview, the brokers and the controller quorum. */
@@ -27,36 +32,25 @@ public final class ClusterPages {
 
     private ClusterPages() {}
 
-    public static Object overview(UserContext context) {
+    public static Overview overview(UserContext context) {
         ClusterLayout layout = context.clusterView().layout();
         LoadSample sample = context.clusterView().sample();
         var partitions = layout.partitions().toList();
         IntegrityReport integrity = context.integrity().report(layout.brokers());
         var brokers = brokers(layout, partitions, sample, integrity);
-        return object(
-                "clusterId",
+        return new Overview(
                 layout.clusterId(),
-                "sampledAt",
                 sample.atMs(),
-                "topics",
                 layout.topics().values().stream().filter(t -> !t.internal()).count(),
-                "partitions",
                 partitions.size(),
-                "offline",
                 partitions.stream().filter(ClusterLayout.Partition::isOffline).count(),
-                "underReplicated",
                 partitions.stream()
                         .filter(ClusterLayout.Partition::isUnderReplicated)
                         .count(),
-                "load",
-                sample.of(partitions).json(),
-                "brokers",
+                sample.of(partitions),
                 List.copyOf(brokers.values()),
-                "integrity",
                 integrity.ofBrokers(brokers.keySet()).json(),
-                "store",
                 integrity.tiering().json(),
-                "busiest",
                 layout.topics().values().stream()
                         .filter(t -> !t.internal())
                         .map(t -> new TopicRow(t, sample))
@@ -71,18 +65,19 @@ public final class ClusterPages {
         ClusterLayout layout = context.clusterView().freshLayout();
         Set<Integer> brokers = new HashSet<>(layout.brokers().keySet());
         layout.partitions().forEach(partition -> brokers.addAll(partition.replicas()));
-        var json = object(
-                "offline",
-                layout.partitions().filter(ClusterLayout.Partition::isOffline).count(),
-                "underReplicated",
-                layout.partitions()
-                        .filter(ClusterLayout.Partition::isUnderReplicated)
-                        .count(),
-                "down",
-                brokers.size() - layout.brokers().size());
-        json.putAll(
+        return merge(
+                object(
+                        "offline",
+                        layout.partitions()
+                                .filter(ClusterLayout.Partition::isOffline)
+                                .count(),
+                        "underReplicated",
+                        layout.partitions()
+                                .filter(ClusterLayout.Partition::isUnderReplicated)
+                                .count(),
+                        "down",
+                        brokers.size() - layout.brokers().size()),
                 context.integrity().report(layout.brokers()).ofBrokers(brokers).counts());
-        return json;
     }
 
     public static Object broker(UserContext context, RequestParams params) {
@@ -96,11 +91,10 @@ public final class ClusterPages {
                         integrity)
                 .get(id);
         if (json == null) {
-            throw new ConsoleException(
+            throw new HttpError(
                     404, "Node %d is not a running broker and has no replicas: see its history.".formatted(id));
         }
-        json.put("integrity", integrity.ofBrokers(List.of(id)).json());
-        return json;
+        return merge(json, object("integrity", integrity.ofBrokers(List.of(id)).json()));
     }
 
     private static final class BrokerTotals {
@@ -110,7 +104,7 @@ public final class ClusterPages {
     }
 
     /** Lists live brokers, and offline brokers that have replicas. */
-    private static Map<Integer, Map<String, @Nullable Object>> brokers(
+    private static Map<Integer, Broker> brokers(
             ClusterLayout layout,
             List<ClusterLayout.Partition> partitions,
             LoadSample sample,
@@ -127,89 +121,97 @@ public final class ClusterPages {
                 }
             }
         }
-        Map<Integer, Map<String, @Nullable Object>> rows = new TreeMap<>();
+        Map<Integer, Broker> rows = new TreeMap<>();
         totalsByBroker.forEach((id, share) -> {
             Node node = layout.brokers().get(id);
-            var row = object(
-                    "id",
+            rows.put(
                     id,
-                    "address",
-                    node == null ? null : ClientLibrary.address(node.host(), node.port()),
-                    "rack",
-                    node == null ? null : node.rack(),
-                    "leaders",
-                    share.led.size(),
-                    "replicas",
-                    share.replicas,
-                    "outOfSync",
-                    share.outOfSync,
-                    "load",
-                    sample.of(share.led).json(),
-                    "directories",
-                    sample.directories().getOrDefault(id, List.of()).stream()
-                            .map(ClusterPages::directory)
-                            .toList());
-            row.putAll(integrity.ofBrokers(List.of(id)).counts());
-            rows.put(id, row);
+                    new Broker(
+                            id,
+                            node == null ? null : ClientLibrary.address(node.host(), node.port()),
+                            node == null ? null : node.rack(),
+                            share.led.size(),
+                            share.replicas,
+                            share.outOfSync,
+                            sample.of(share.led),
+                            sample.directories().getOrDefault(id, List.of()).stream()
+                                    .map(ClusterPages::directory)
+                                    .toList(),
+                            integrity.ofBrokers(List.of(id)).counts()));
         });
         return rows;
     }
 
-    private static Object directory(LoadSample.Directory d) {
-        return object(
-                "path",
-                d.path(),
-                "online",
-                d.online(),
-                "size",
-                d.logBytes(),
-                "total",
-                d.totalBytes(),
-                "usable",
-                d.usableBytes());
+    private static Directory directory(LoadSample.Directory d) {
+        return new Directory(d.path(), d.online(), d.logBytes(), d.totalBytes(), d.usableBytes());
     }
 
-    public static Object quorum(UserContext context) throws ExecutionException, InterruptedException {
+    public static Quorum quorum(UserContext context) throws ExecutionException, InterruptedException {
         QuorumInfo quorum =
                 context.admin().describeMetadataQuorum().quorumInfo().get();
         var voters = quorum.voters().stream()
                 .map(r -> replica(quorum, r, r.replicaId() == quorum.leaderId() ? "Leader" : "Follower"));
         var observers = quorum.observers().stream().map(r -> replica(quorum, r, "Observer"));
-        return object(
-                "leader",
+        return new Quorum(
                 quorum.leaderId(),
-                "epoch",
                 quorum.leaderEpoch(),
-                "highWatermark",
                 quorum.highWatermark(),
-                "voters",
                 quorum.voters().size(),
-                "rows",
                 Stream.concat(voters, observers).toList());
     }
 
-    private static Object replica(QuorumInfo quorum, QuorumInfo.ReplicaState replica, String role) {
+    private static Replica replica(QuorumInfo quorum, QuorumInfo.ReplicaState replica, String role) {
         var node = quorum.nodes().get(replica.replicaId());
         long end = replica.logEndOffset();
         long lastFetchMs = replica.lastFetchTimestamp().orElse(-1);
-        return object(
-                "id",
+        return new Replica(
                 replica.replicaId(),
-                "role",
                 role,
-                "directory",
                 replica.replicaDirectoryId(),
-                "endpoints",
                 node == null
-                        ? List.of()
+                        ? List.<String>of()
                         : node.endpoints().stream()
                                 .map(e -> ClientLibrary.address(e.host(), e.port()))
                                 .toList(),
-                "end",
                 end < 0 ? null : end,
-                "lag",
                 end < 0 ? null : Math.max(0, quorum.highWatermark() - end),
-                "silentMs",
                 lastFetchMs < 0 ? null : Math.max(0, System.currentTimeMillis() - lastFetchMs));
     }
+
+    record Directory(String path, boolean online, long size, long total, long usable) {}
+
+    record Broker(
+            int id,
+            @Nullable String address,
+            @Nullable String rack,
+            int leaders,
+            int replicas,
+            int outOfSync,
+            PartitionLoad load,
+            List<Directory> directories,
+            @JsonUnwrapped IntegrityReport.Counts counts) {}
+
+    record Replica(
+            int id,
+            String role,
+            Uuid directory,
+            List<String> endpoints,
+            @Nullable Long end,
+            @Nullable Long lag,
+            @Nullable Long silentMs) {}
+
+    public record Quorum(int leader, long epoch, long highWatermark, int voters, List<Replica> rows) {}
+
+    public record Overview(
+            String clusterId,
+            long sampledAt,
+            long topics,
+            int partitions,
+            long offline,
+            long underReplicated,
+            PartitionLoad load,
+            List<Broker> brokers,
+            IntegrityReport.Details integrity,
+            TieringReport.@Nullable Store store,
+            List<TopicRow.Summary> busiest) {}
 }

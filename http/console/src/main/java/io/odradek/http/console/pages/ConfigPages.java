@@ -1,13 +1,12 @@
 package io.odradek.http.console.pages;
 
-import static io.odradek.tools.cli.Json.object;
 import static java.util.Objects.requireNonNull;
 
 import io.odradek.http.console.client.ClusterLayout;
 import io.odradek.http.console.client.UserContext;
-import io.odradek.http.console.http.ConsoleException;
 import io.odradek.http.console.http.ListPage;
 import io.odradek.http.console.http.RequestParams;
+import io.odradek.http.server.HttpError;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -41,7 +40,7 @@ public final class ConfigPages {
                         .use(link -> ClusterLayout.read(link, List.of()))
                         .brokers()
                         .containsKey(params.index("name"))) {
-            throw new ConsoleException(
+            throw new HttpError(
                     404,
                     "Broker %s is not running, so its configs cannot be described: choose another broker."
                             .formatted(resource.name()));
@@ -56,26 +55,19 @@ public final class ConfigPages {
                 .stream()
                 .sorted(Comparator.comparing(ConfigEntry::isDefault).thenComparing(ConfigEntry::name));
         return ListPage.of(entries, e -> e.name() + " " + Objects.toString(e.documentation(), ""), params)
-                .json(ConfigPages::row);
+                .map(ConfigPages::row);
     }
 
-    private static Object row(ConfigEntry entry) {
-        return object(
-                "name",
+    private static Row row(ConfigEntry entry) {
+        return new Row(
                 entry.name(),
-                "value",
                 entry.value(),
-                "source",
                 entry.source(),
-                "meaning",
                 entry.documentation(),
-                "sensitive",
                 entry.isSensitive(),
-                "readOnly",
                 entry.isReadOnly(),
-                "synonyms",
                 entry.synonyms().stream()
-                        .map(s -> object("name", s.name(), "value", s.value(), "source", s.source()))
+                        .map(s -> new Synonym(s.name(), s.value(), s.source()))
                         .toList());
     }
 
@@ -91,4 +83,15 @@ public final class ConfigPages {
                 .get();
         return Map.of();
     }
+
+    record Synonym(String name, String value, ConfigEntry.ConfigSource source) {}
+
+    record Row(
+            String name,
+            String value,
+            ConfigEntry.ConfigSource source,
+            String meaning,
+            boolean sensitive,
+            boolean readOnly,
+            List<Synonym> synonyms) {}
 }

@@ -1,12 +1,13 @@
 package io.odradek.http.console.pages;
 
+import static io.odradek.tools.cli.Json.merge;
 import static io.odradek.tools.cli.Json.object;
 
 import io.odradek.common.undelete.DeletedTopicAddress;
 import io.odradek.common.undelete.DeletedTopicSummary;
 import io.odradek.http.console.client.ClusterLayout;
 import io.odradek.http.console.client.UserContext;
-import io.odradek.http.console.http.ConsoleException;
+import io.odradek.http.console.http.ConsoleErrors;
 import io.odradek.http.console.http.ListPage;
 import io.odradek.http.console.http.RequestParams;
 import io.odradek.tools.state.DeletedTopicsClient;
@@ -27,31 +28,21 @@ public final class DeletedTopicPages {
         var topics = listing.topics().stream()
                 .sorted(Comparator.comparingLong(DeletedTopicSummary::deletedMs).reversed());
         long nowMs = System.currentTimeMillis();
-        var json =
-                ListPage.of(topics, topic -> topic.address().toString(), params).json(topic -> row(topic, nowMs));
-        json.putAll(object("retentionMs", listing.retentionMs(), "warning", listing.warning()));
-        return json;
+        return merge(
+                ListPage.of(topics, topic -> topic.address().toString(), params).map(topic -> row(topic, nowMs)),
+                object("retentionMs", listing.retentionMs(), "warning", listing.warning()));
     }
 
-    private static Object row(DeletedTopicSummary topic, long nowMs) {
-        return object(
-                "name",
+    private static Row row(DeletedTopicSummary topic, long nowMs) {
+        return new Row(
                 topic.name(),
-                "address",
-                topic.address(),
-                "partitions",
+                topic.address().toString(),
                 topic.partitions(),
-                "deletedMs",
                 topic.deletedMs(),
-                "remainingMs",
                 Math.max(0, topic.expiresMs() - nowMs),
-                "size",
                 topic.bytes(),
-                "lost",
                 topic.lostPartitions(),
-                "offline",
                 topic.offlinePartitions(),
-                "status",
                 topic.status());
     }
 
@@ -80,6 +71,17 @@ public final class DeletedTopicPages {
 
     private static DeletedTopicAddress address(RequestParams params) {
         return DeletedTopicAddress.parse(params.text("address"))
-                .orElseThrow(() -> ConsoleException.invalid("'address' must be deleted:NAME:ID: reload the list."));
+                .orElseThrow(() -> ConsoleErrors.invalid("'address' must be deleted:NAME:ID: reload the list."));
     }
+
+    record Row(
+            String name,
+            String address,
+            int partitions,
+            long deletedMs,
+            long remainingMs,
+            long size,
+            int lost,
+            int offline,
+            String status) {}
 }

@@ -1,11 +1,8 @@
 package io.odradek.http.console.pages;
 
-import static java.util.Objects.requireNonNull;
-
 import io.odradek.http.console.client.UserContext;
-import io.odradek.http.console.http.ConsoleException;
+import io.odradek.http.console.http.ConsoleErrors;
 import io.odradek.http.console.http.RequestParams;
-import io.odradek.tools.cli.Json;
 import io.odradek.tools.explain.Explainer;
 import io.odradek.tools.explain.Explanation;
 import java.util.Map;
@@ -37,16 +34,16 @@ public final class ExplainPage {
 
     public Object handle(UserContext context, RequestParams params) throws InterruptedException {
         if (!permit.tryAcquire(UserContext.TIMEOUT_MS, TimeUnit.MILLISECONDS)) {
-            throw ConsoleException.busy();
+            throw ConsoleErrors.busy();
         }
         try {
-            return requireNonNull(Json.parse(explain(
+            return explain(
                             new Explainer(
                                     context.admin(),
                                     context.isSecured() ? USER_CONFIG_FILE : null,
                                     context.clientConfig()),
                             params)
-                    .json()));
+                    .document();
         } finally {
             permit.release();
         }
@@ -69,7 +66,7 @@ public final class ExplainPage {
 
     private static Set<Integer> nodes(String text) {
         if (!text.matches("\\d{1,9}([,\\s]+\\d{1,9}){0,99}")) {
-            throw ConsoleException.invalid("'nodes' must be ids separated by commas, as in 1,2.");
+            throw ConsoleErrors.invalid("'nodes' must be ids separated by commas, as in 1,2.");
         }
         return Stream.of(text.split("[,\\s]+")).map(Integer::valueOf).collect(Collectors.toCollection(TreeSet::new));
     }

@@ -1,11 +1,13 @@
 package io.odradek.http.console.pages;
 
+import static io.odradek.tools.cli.Json.merge;
 import static io.odradek.tools.cli.Json.object;
 
 import io.odradek.http.console.client.UserContext;
-import io.odradek.http.console.http.ConsoleException;
+import io.odradek.http.console.http.ConsoleErrors;
 import io.odradek.http.console.http.ListPage;
 import io.odradek.http.console.http.RequestParams;
+import io.odradek.http.server.HttpError;
 import io.odradek.tools.groups.GroupReset;
 import io.odradek.tools.groups.ResetStrategy;
 import io.odradek.tools.groups.ShareGroupReset;
@@ -16,6 +18,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.GroupType;
 import org.apache.kafka.common.TopicPartition;
+import org.jspecify.annotations.Nullable;
 
 /** The web console's handlers that reset or delete the offsets of a group of any type, or delete the group. */
 public final class GroupActionPages {
@@ -46,22 +49,13 @@ public final class GroupActionPages {
         GroupType type = typeOfInactive(context, group);
         var plan = run(context, type, group, params.text("topic"), strategy, false);
         if (plan.isEmpty()) {
-            throw ConsoleException.invalid(
-                    "The group '%s' has no committed offsets: specify a topic.".formatted(group));
+            throw ConsoleErrors.invalid("The group '%s' has no committed offsets: specify a topic.".formatted(group));
         }
         var before = new GroupLag(reader(context).positions(type, group), Map.of());
-        var json = ListPage.of(plan.keySet().stream(), TopicPartition::toString, params)
-                .json(p -> object(
-                        "topic",
-                        p.topic(),
-                        "partition",
-                        p.partition(),
-                        "from",
-                        before.committed(p),
-                        "to",
-                        plan.get(p)));
-        json.putAll(object("plan", OffsetPlan.format(plan), "type", type));
-        return json;
+        return merge(
+                ListPage.of(plan.keySet().stream(), TopicPartition::toString, params)
+                        .map(p -> new Reset(p.topic(), p.partition(), before.committed(p), plan.get(p))),
+                object("plan", OffsetPlan.format(plan), "type", type));
     }
 
     public static Object reset(UserContext context, RequestParams params)
@@ -79,7 +73,7 @@ public final class GroupActionPages {
             throws ExecutionException, InterruptedException {
         GroupView group = reader(context).find(name).orElse(null);
         if (group != null && !group.members().isEmpty()) {
-            throw ConsoleException.invalid(
+            throw ConsoleErrors.invalid(
                     "The group '%s' has members, which would overwrite the new offsets: stop its consumers first."
                             .formatted(name));
         }
@@ -96,7 +90,7 @@ public final class GroupActionPages {
             return new GroupReset(context.admin(), UserContext.TIMEOUT_MS, group).run(topic, strategy, execute);
         } catch (ExecutionException e) {
             if (GroupReader.isOtherProtocol(e)) {
-                throw ConsoleException.invalid(
+                throw ConsoleErrors.invalid(
                         "The group '%s' is not a group of consumers, so it has no offsets.".formatted(group));
             }
             throw e;
@@ -122,8 +116,7 @@ public final class GroupActionPages {
                 .filter(partition -> partition.topic().equals(topic))
                 .collect(Collectors.toSet());
         if (partitions.isEmpty()) {
-            throw new ConsoleException(
-                    404, "The group '%s' has no offsets for the topic '%.249s'.".formatted(group, topic));
+            throw new HttpError(404, "The group '%s' has no offsets for the topic '%.249s'.".formatted(group, topic));
         }
         if (type == GroupType.SHARE) {
             context.admin().deleteShareGroupOffsets(group, Set.of(topic)).all().get();
@@ -136,4 +129,10 @@ public final class GroupActionPages {
     private static GroupReader reader(UserContext context) {
         return new GroupReader(context.admin(), UserContext.TIMEOUT_MS);
     }
+
+    public record Reset(
+            String topic,
+            int partition,
+            @Nullable Long from,
+            @Nullable Long to) {}
 }

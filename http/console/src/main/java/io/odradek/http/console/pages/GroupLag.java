@@ -1,7 +1,5 @@
 package io.odradek.http.console.pages;
 
-import static io.odradek.tools.cli.Json.object;
-
 import io.odradek.http.console.client.ClusterLayout;
 import io.odradek.http.console.client.OffsetLookup;
 import io.odradek.http.console.client.UserContext;
@@ -57,7 +55,7 @@ record GroupLag(Map<TopicPartition, Position> positions, Map<TopicPartition, Lon
     }
 
     /** The sum is marked {@code partial} if the end offset of some partition is unknown. */
-    Map<String, @Nullable Object> json() {
+    Total json() {
         List<Long> known = positions.keySet().stream()
                 .map(this::of)
                 .filter(Objects::nonNull)
@@ -67,14 +65,12 @@ record GroupLag(Map<TopicPartition, Position> positions, Map<TopicPartition, Lon
                 .distinct()
                 .sorted()
                 .toList();
-        return object(
-                "lag",
+        return new Total(
                 known.isEmpty() ? null : known.stream().mapToLong(lag -> lag).sum(),
-                "partial",
                 known.size() < positions.size(),
-                "topicCount",
                 topics.size(),
-                "topics",
                 topics.stream().limit(3).toList());
     }
+
+    record Total(@Nullable Long lag, boolean partial, int topicCount, List<String> topics) {}
 }

@@ -1,12 +1,13 @@
 package io.odradek.http.console.pages;
 
+import static io.odradek.tools.cli.Json.merge;
 import static io.odradek.tools.cli.Json.object;
 import static java.util.Objects.requireNonNull;
 
 import io.odradek.http.console.client.UserContext;
-import io.odradek.http.console.http.ConsoleException;
 import io.odradek.http.console.http.ListPage;
 import io.odradek.http.console.http.RequestParams;
+import io.odradek.http.server.HttpError;
 import io.odradek.tools.partitions.PartitionJson;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -41,20 +42,20 @@ public final class GroupPages {
         Map<String, Object> rows = new HashMap<>();
         long startNanos = System.nanoTime();
         for (GroupListing group : listing.rows()) {
-            var row = row(group);
+            GroupLag.@Nullable Total lag = null;
             try {
                 if (System.nanoTime() - startNanos < LAG_BUDGET_NANOS) {
-                    row.putAll(GroupLag.read(context, type(group), group.groupId(), Set.of())
-                            .json());
+                    lag = GroupLag.read(context, type(group), group.groupId(), Set.of())
+                            .json();
                 }
             } catch (ExecutionException _) {
                 // Shown as unknown; the group's own page shows the error.
             }
-            rows.put(group.groupId(), row);
+            rows.put(group.groupId(), merge(row(group), lag));
         }
-        var json = listing.json(group -> requireNonNull(rows.get(group.groupId())));
-        json.put("incomplete", !result.errors().get().isEmpty());
-        return json;
+        return merge(
+                listing.map(group -> requireNonNull(rows.get(group.groupId()))),
+                object("incomplete", !result.errors().get().isEmpty()));
     }
 
     static Map<String, @Nullable Object> row(GroupListing group) {
@@ -72,8 +73,8 @@ public final class GroupPages {
     static GroupView view(UserContext context, String group) throws ExecutionException, InterruptedException {
         return new GroupReader(context.admin(), UserContext.TIMEOUT_MS)
                 .find(group)
-                .orElseThrow(() ->
-                        new ConsoleException(404, "There is no group '%s': see the list of groups.".formatted(group)));
+                .orElseThrow(
+                        () -> new HttpError(404, "There is no group '%s': see the list of groups.".formatted(group)));
     }
 
     public static Object describe(UserContext context, RequestParams params)
@@ -88,24 +89,18 @@ public final class GroupPages {
         if (params.text("sort").equals("lag")) {
             partitions = partitions.sorted(Comparator.comparingLong(p -> -Objects.requireNonNullElse(lag.of(p), 0L)));
         }
-        var json = ListPage.of(partitions, p -> p + " " + Objects.toString(labels(owners.get(p)), ""), params)
-                .json(p -> object(
-                        "topic",
-                        p.topic(),
-                        "partition",
-                        p.partition(),
-                        "committed",
-                        lag.committed(p),
-                        "end",
-                        lag.ends().get(p),
-                        "lag",
-                        lag.of(p),
-                        "member",
-                        labels(owners.get(p))));
-        json.putAll(lag.json());
-        json.putAll(summary(group));
-        json.put("sampledAt", System.currentTimeMillis());
-        return json;
+        return merge(
+                ListPage.of(partitions, p -> p + " " + Objects.toString(labels(owners.get(p)), ""), params)
+                        .map(p -> new Position(
+                                p.topic(),
+                                p.partition(),
+                                lag.committed(p),
+                                lag.ends().get(p),
+                                lag.of(p),
+                                labels(owners.get(p)))),
+                lag.json(),
+                summary(group),
+                object("sampledAt", System.currentTimeMillis()));
     }
 
     private static @Nullable String labels(@Nullable List<GroupView.Member> owners) {
@@ -119,18 +114,8 @@ public final class GroupPages {
                 .collect(Collectors.joining(", ", "", more));
     }
 
-    private static Map<String, @Nullable Object> summary(GroupView group) {
-        return object(
-                "state",
-                group.state(),
-                "type",
-                group.type(),
-                "members",
-                group.members().size(),
-                "assignor",
-                group.assignor(),
-                "coordinator",
-                group.coordinator());
+    private static Summary summary(GroupView group) {
+        return new Summary(group.state(), group.type(), group.members().size(), group.assignor(), group.coordinator());
     }
 
     public static Object members(UserContext context, RequestParams params)
@@ -138,33 +123,45 @@ public final class GroupPages {
         GroupView group = view(context, params.name("group"));
         var members = group.members().stream()
                 .sorted(Comparator.comparing(GroupView.Member::label).thenComparing(GroupView.Member::id));
-        var json = ListPage.of(members, m -> m.label() + " " + m.clientId() + " " + m.id(), params)
-                .json(GroupPages::member);
-        json.putAll(summary(group));
-        return json;
+        return merge(
+                ListPage.of(members, m -> m.label() + " " + m.clientId() + " " + m.id(), params)
+                        .map(GroupPages::member),
+                summary(group));
     }
 
-    private static Object member(GroupView.Member member) {
-        return object(
-                "id",
+    private static Member member(GroupView.Member member) {
+        return new Member(
                 member.id(),
-                "instanceId",
                 member.instanceId(),
-                "clientId",
                 member.clientId(),
-                "host",
                 member.host(),
-                "partitionCount",
                 member.partitions().size(),
-                "partitions",
                 member.partitions().stream()
                         .sorted(PartitionJson.ORDER)
                         .limit(ASSIGNMENTS_SHOWN)
                         .map(TopicPartition::toString)
                         .toList(),
-                "taskCount",
                 member.tasks().size(),
-                "tasks",
                 member.tasks().stream().limit(ASSIGNMENTS_SHOWN).toList());
     }
+
+    public record Position(
+            String topic,
+            int partition,
+            @Nullable Long committed,
+            @Nullable Long end,
+            @Nullable Long lag,
+            @Nullable String member) {}
+
+    record Member(
+            String id,
+            @Nullable String instanceId,
+            String clientId,
+            String host,
+            int partitionCount,
+            List<String> partitions,
+            int taskCount,
+            List<String> tasks) {}
+
+    record Summary(GroupState state, GroupType type, int members, String assignor, int coordinator) {}
 }

@@ -1,19 +1,24 @@
 package io.odradek.http.console.pages;
 
+import static io.odradek.tools.cli.Json.merge;
 import static io.odradek.tools.cli.Json.object;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.odradek.common.history.HistoryEvent;
 import io.odradek.common.history.HistoryQuery;
 import io.odradek.common.history.HistorySubject;
 import io.odradek.http.console.client.UserContext;
-import io.odradek.http.console.http.ConsoleException;
+import io.odradek.http.console.http.ConsoleErrors;
 import io.odradek.http.console.http.ListPage;
 import io.odradek.http.console.http.RequestParams;
+import io.odradek.http.server.HttpError;
 import io.odradek.tools.cli.Launcher;
 import io.odradek.tools.history.HistoryClient;
 import io.odradek.tools.history.HistoryResult;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -33,12 +38,12 @@ public final class HistoryPage {
     public Object handle(UserContext context, RequestParams params) throws InterruptedException {
         HistoryQuery query = query(params, System.currentTimeMillis());
         if (!permit.tryAcquire(UserContext.TIMEOUT_MS, TimeUnit.MILLISECONDS)) {
-            throw ConsoleException.busy();
+            throw ConsoleErrors.busy();
         }
         try {
             return json(query, HistoryClient.query(context.clientConfig(), query, TIMEOUT), params);
         } catch (IOException e) {
-            throw new ConsoleException(502, "Failed to read the history: " + Launcher.errorMessage(e));
+            throw new HttpError(502, "Failed to read the history: " + Launcher.errorMessage(e));
         } finally {
             permit.release();
         }
@@ -50,7 +55,7 @@ public final class HistoryPage {
         long periodMs = params.has("lastMs") ? params.number("lastMs", 1, Long.MAX_VALUE) : DEFAULT_PERIOD_MS;
         long fromMs = params.has("since") ? params.number("since", 0, Long.MAX_VALUE) : Math.max(0, toMs - periodMs);
         if (fromMs > toMs) {
-            throw ConsoleException.invalid("The period ends before it starts: choose an earlier start.");
+            throw ConsoleErrors.invalid("The period ends before it starts: choose an earlier start.");
         }
         return new HistoryQuery(params.has("about") ? subject(params) : null, -1, fromMs, toMs, LIMIT);
     }
@@ -65,30 +70,27 @@ public final class HistoryPage {
         };
     }
 
-    static Object json(HistoryQuery query, HistoryResult result, RequestParams params) {
-        var json = ListPage.of(result.events().reversed().stream(), HistoryPage::searchText, params)
-                .json(HistoryPage::row);
-        json.putAll(object(
-                "fromMs",
-                query.fromMs(),
-                "toMs",
-                query.toMs(),
-                "nodes",
-                result.nodes(),
-                "gapCount",
-                result.gaps().size(),
-                "gaps",
-                result.gaps().stream()
-                        .limit(GAPS_SHOWN)
-                        .map(gap -> object("fromMs", gap.fromMs(), "toMs", gap.toMs(), "message", gap.message()))
-                        .toList()));
+    static ObjectNode json(HistoryQuery query, HistoryResult result, RequestParams params) {
+        Map<String, @Nullable Object> older = null;
         if (result.truncated() && !result.events().isEmpty()) {
             long oldestMs = result.events().getFirst().timeMs();
             // The next period repeats the oldest millisecond, unless that alone filled this one.
             long olderToMs = Math.max(query.fromMs(), Math.min(oldestMs, query.toMs() - 1));
-            json.putAll(object("limit", query.limit(), "truncatedAt", oldestMs, "olderToMs", olderToMs));
+            older = object("limit", query.limit(), "truncatedAt", oldestMs, "olderToMs", olderToMs);
         }
-        return json;
+        return merge(
+                ListPage.of(result.events().reversed().stream(), HistoryPage::searchText, params)
+                        .map(HistoryPage::row),
+                older,
+                new Period(
+                        query.fromMs(),
+                        query.toMs(),
+                        result.nodes(),
+                        result.gaps().size(),
+                        result.gaps().stream()
+                                .limit(GAPS_SHOWN)
+                                .map(gap -> new Gap(gap.fromMs(), gap.toMs(), gap.message()))
+                                .toList()));
     }
 
     private static String searchText(HistoryEvent event) {
@@ -103,33 +105,39 @@ public final class HistoryPage {
                 event.principal());
     }
 
-    private static Object row(HistoryEvent event) {
-        return object(
-                "timeMs",
+    private static Row row(HistoryEvent event) {
+        return new Row(
                 event.timeMs(),
-                "kind",
                 event.kind(),
-                "about",
                 event.subject().type().label(),
-                "name",
                 event.subject().name(),
-                "partition",
                 known(event.partition()),
-                "oldValue",
                 event.oldValue(),
-                "newValue",
                 event.newValue(),
-                "cause",
                 event.cause(),
-                "detail",
                 event.detail(),
-                "principal",
                 event.principal(),
-                "node",
                 known(event.node()));
     }
 
     private static @Nullable Integer known(int number) {
         return number == HistoryEvent.NONE ? null : number;
     }
+
+    record Gap(long fromMs, long toMs, String message) {}
+
+    record Row(
+            long timeMs,
+            String kind,
+            String about,
+            String name,
+            @Nullable Integer partition,
+            String oldValue,
+            String newValue,
+            String cause,
+            String detail,
+            String principal,
+            @Nullable Integer node) {}
+
+    record Period(long fromMs, long toMs, List<Integer> nodes, int gapCount, List<Gap> gaps) {}
 }

@@ -1,6 +1,7 @@
 package io.odradek.http.console.pages;
 
-import io.odradek.http.console.http.ConsoleException;
+import io.odradek.http.console.http.ConsoleErrors;
+import io.odradek.http.server.HttpError;
 import java.math.BigInteger;
 import java.util.HashMap;
 import java.util.Map;
@@ -30,7 +31,7 @@ final class OffsetPlan {
                 .map(e -> e.getKey().topic() + ":" + e.getKey().partition() + ":" + e.getValue())
                 .collect(Collectors.joining(" "));
         if (plan.length() + (long) ENCODING_BYTES_PER_ENTRY * offsets.size() > MAX_ENCODED_BYTES) {
-            throw new ConsoleException(
+            throw new HttpError(
                     413,
                     "A change of %d partitions is too large for the console: select fewer, or use the command-line tools."
                             .formatted(offsets.size()));
@@ -43,7 +44,7 @@ final class OffsetPlan {
         for (String entry : plan.split(" ", -1)) {
             Matcher m = ENTRY.matcher(entry);
             if (!m.matches() || new BigInteger(m.group(3)).bitLength() >= Long.SIZE) {
-                throw ConsoleException.invalid(
+                throw ConsoleErrors.invalid(
                         "'plan' must be topic:partition:offset, separated by spaces: preview the change again.");
             }
             offsets.put(new TopicPartition(m.group(1), Integer.parseInt(m.group(2))), Long.parseLong(m.group(3)));

@@ -1,13 +1,15 @@
 package io.odradek.http.console.pages;
 
+import static io.odradek.tools.cli.Json.merge;
 import static io.odradek.tools.cli.Json.object;
 
 import io.odradek.http.console.client.ClusterLayout;
 import io.odradek.http.console.client.OffsetLookup;
 import io.odradek.http.console.client.UserContext;
-import io.odradek.http.console.http.ConsoleException;
+import io.odradek.http.console.http.ConsoleErrors;
 import io.odradek.http.console.http.ListPage;
 import io.odradek.http.console.http.RequestParams;
+import io.odradek.http.server.HttpError;
 import io.odradek.tools.partitions.PartitionJson;
 import java.util.HashMap;
 import java.util.List;
@@ -18,6 +20,7 @@ import org.apache.kafka.clients.admin.DeleteRecordsOptions;
 import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.common.TopicPartition;
+import org.jspecify.annotations.Nullable;
 
 /** The web console's handlers that add partitions to a topic and delete its records. */
 public final class PartitionActionPages {
@@ -60,13 +63,13 @@ public final class PartitionActionPages {
                 Long start = starts.get(partition.id());
                 Long end = ends.get(partition.id());
                 if (start == null || end == null) {
-                    throw new ConsoleException(
+                    throw new HttpError(
                             503,
                             "The offsets of %s are unavailable: see Explain, or choose another partition."
                                     .formatted(partition.id()));
                 }
                 if (!all && offset > end) {
-                    throw ConsoleException.invalid("The offset %d is beyond the end offset of %s, which is %d."
+                    throw ConsoleErrors.invalid("The offset %d is beyond the end offset of %s, which is %d."
                             .formatted(offset, partition.id(), end));
                 }
                 long before = Math.min(offset, end);
@@ -75,11 +78,10 @@ public final class PartitionActionPages {
                     offsets += before - start;
                 }
             }
-            var json = ListPage.of(plan.keySet().stream(), TopicPartition::toString, params)
-                    .json(p -> object(
-                            "partition", p.partition(), "from", starts.get(p), "to", plan.get(p), "end", ends.get(p)));
-            json.putAll(object("plan", OffsetPlan.format(plan), "offsets", offsets, "id", topic.id()));
-            return json;
+            return merge(
+                    ListPage.of(plan.keySet().stream(), TopicPartition::toString, params)
+                            .map(p -> new Deletion(p.partition(), starts.get(p), plan.get(p), ends.get(p))),
+                    object("plan", OffsetPlan.format(plan), "offsets", offsets, "id", topic.id()));
         });
     }
 
@@ -93,7 +95,7 @@ public final class PartitionActionPages {
         Map<TopicPartition, RecordsToDelete> deletions = new HashMap<>();
         plan.forEach((partition, before) -> {
             if (!topic.partition(partition.partition()).id().equals(partition)) {
-                throw ConsoleException.invalid("'plan' is for another topic: preview the change again.");
+                throw ConsoleErrors.invalid("'plan' is for another topic: preview the change again.");
             }
             deletions.put(partition, RecordsToDelete.beforeOffset(before));
         });
@@ -101,4 +103,10 @@ public final class PartitionActionPages {
                 context.admin().deleteRecords(deletions, new DeleteRecordsOptions().timeoutMs(UserContext.TIMEOUT_MS));
         return object("partitions", PartitionResults.awaitAll("Deleted records", result.lowWatermarks()));
     }
+
+    public record Deletion(
+            int partition,
+            @Nullable Long from,
+            @Nullable Long to,
+            @Nullable Long end) {}
 }

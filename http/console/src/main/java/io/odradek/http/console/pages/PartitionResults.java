@@ -1,6 +1,6 @@
 package io.odradek.http.console.pages;
 
-import io.odradek.http.console.http.ConsoleException;
+import io.odradek.http.server.HttpError;
 import io.odradek.tools.cli.Launcher;
 import io.odradek.tools.partitions.PartitionJson;
 import java.util.Map;
@@ -36,7 +36,7 @@ final class PartitionResults {
         if (failures.size() == results.size()) {
             throw first.getValue();
         }
-        throw new ConsoleException(
+        throw new HttpError(
                 502,
                 "%s for only %d of %d partitions. The first that failed is %s: %s"
                         .formatted(

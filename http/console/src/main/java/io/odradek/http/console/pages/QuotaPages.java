@@ -3,7 +3,7 @@ package io.odradek.http.console.pages;
 import static io.odradek.tools.cli.Json.object;
 
 import io.odradek.http.console.client.UserContext;
-import io.odradek.http.console.http.ConsoleException;
+import io.odradek.http.console.http.ConsoleErrors;
 import io.odradek.http.console.http.ListPage;
 import io.odradek.http.console.http.RequestParams;
 import java.util.ArrayList;
@@ -43,7 +43,7 @@ public final class QuotaPages {
                         rows.stream().sorted(Comparator.comparing(Object::toString)),
                         row -> row.values().toString(),
                         params)
-                .json(row -> row);
+                .map(row -> row);
     }
 
     public static Object alter(UserContext context, RequestParams params)
@@ -57,7 +57,7 @@ public final class QuotaPages {
             }
         }
         if (entity.isEmpty()) {
-            throw ConsoleException.invalid("A quota needs an entity: specify a user, a client id or an IP address, or "
+            throw ConsoleErrors.invalid("A quota needs an entity: specify a user, a client id or an IP address, or "
                     + DEFAULT + " for the default of that type.");
         }
         var change = new ClientQuotaAlteration.Op(params.name("key"), remove ? null : value(params));

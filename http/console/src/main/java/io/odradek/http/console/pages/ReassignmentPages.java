@@ -1,5 +1,6 @@
 package io.odradek.http.console.pages;
 
+import static io.odradek.tools.cli.Json.merge;
 import static io.odradek.tools.cli.Json.object;
 import static java.util.Objects.requireNonNull;
 
@@ -7,9 +8,9 @@ import io.odradek.http.console.client.BoundedKafkaClient;
 import io.odradek.http.console.client.ClusterLayout;
 import io.odradek.http.console.client.ReplicaSizes;
 import io.odradek.http.console.client.UserContext;
-import io.odradek.http.console.http.ConsoleException;
 import io.odradek.http.console.http.ListPage;
 import io.odradek.http.console.http.RequestParams;
+import io.odradek.http.server.HttpError;
 import io.odradek.tools.partitions.PartitionJson;
 import io.odradek.tools.partitions.ReplicationThrottles;
 import java.util.HashMap;
@@ -40,9 +41,9 @@ public final class ReassignmentPages {
         Map<TopicPartition, PartitionReassignment> shown = new HashMap<>(moving);
         shown.keySet().retainAll(Set.copyOf(listing.rows()));
         var rows = context.clientPool().use(link -> rows(link, shown));
-        var json = listing.json(partition -> requireNonNull(rows.get(partition)));
-        json.put("throttled", !topic.isEmpty() && isThrottled(context, topic));
-        return json;
+        return merge(
+                listing.map(partition -> requireNonNull(rows.get(partition))),
+                object("throttled", !topic.isEmpty() && isThrottled(context, topic)));
     }
 
     /**
@@ -73,20 +74,13 @@ public final class ReassignmentPages {
         Map<TopicPartition, Object> rows = new HashMap<>();
         moves.forEach((partition, move) -> rows.put(
                 partition,
-                object(
-                        "topic",
+                new Row(
                         partition.topic(),
-                        "partition",
                         partition.partition(),
-                        "replicas",
                         move.replicas(),
-                        "adding",
                         move.addingReplicas(),
-                        "removing",
                         move.removingReplicas(),
-                        "size",
                         leaders.get(partition),
-                        "copied",
                         smallestCopy(partition, move.addingReplicas(), copies))));
         return rows;
     }
@@ -133,7 +127,7 @@ public final class ReassignmentPages {
                 .filter(partition -> only < 0 || partition.partition() == only)
                 .forEach(partition -> cancellations.put(partition, Optional.empty()));
         if (cancellations.isEmpty()) {
-            throw new ConsoleException(409, "There is nothing to cancel: the reassignment has already ended.");
+            throw new HttpError(409, "There is nothing to cancel: the reassignment has already ended.");
         }
         try {
             var result = context.admin().alterPartitionReassignments(cancellations);
@@ -155,4 +149,13 @@ public final class ReassignmentPages {
         new ReplicationThrottles(context.admin()).clear(brokers, List.of(topic));
         return Map.of();
     }
+
+    record Row(
+            String topic,
+            int partition,
+            List<Integer> replicas,
+            List<Integer> adding,
+            List<Integer> removing,
+            @Nullable Long size,
+            @Nullable Long copied) {}
 }

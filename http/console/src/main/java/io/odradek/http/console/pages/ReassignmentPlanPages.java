@@ -1,13 +1,15 @@
 package io.odradek.http.console.pages;
 
+import static io.odradek.tools.cli.Json.merge;
 import static io.odradek.tools.cli.Json.object;
 
 import io.odradek.http.console.client.ClusterLayout;
 import io.odradek.http.console.client.ReplicaSizes;
 import io.odradek.http.console.client.UserContext;
-import io.odradek.http.console.http.ConsoleException;
+import io.odradek.http.console.http.ConsoleErrors;
 import io.odradek.http.console.http.ListPage;
 import io.odradek.http.console.http.RequestParams;
+import io.odradek.http.server.HttpError;
 import io.odradek.tools.partitions.PartitionJson;
 import io.odradek.tools.partitions.ReassignmentPlan;
 import io.odradek.tools.partitions.ReplicationThrottles;
@@ -26,6 +28,7 @@ import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
 
 /** The web console's handlers that propose, preview and start the reassignment of one topic. */
@@ -48,7 +51,7 @@ public final class ReassignmentPlanPages {
     private ReassignmentPlanPages() {}
 
     /** Returns the current assignment as a plan to edit, or with {@code brokers} the proposal of {@code --generate}. */
-    public static Object propose(UserContext context, RequestParams params)
+    public static Proposal propose(UserContext context, RequestParams params)
             throws ExecutionException, InterruptedException {
         var topic = topicAtRest(context, params);
         ReplicaPlan.requireSize(topic.partitions().size());
@@ -59,8 +62,7 @@ public final class ReassignmentPlanPages {
         Map<Integer, List<Integer>> plan = new TreeMap<>();
         var proposed = params.has("brokers") ? spread(assignment, first, running, params) : assignment;
         proposed.forEach((partition, replicas) -> plan.put(partition.partition(), replicas));
-        return object(
-                "plan", ReplicaPlan.format(plan), "brokers", List.copyOf(running.keySet()), "replicas", first.size());
+        return new Proposal(ReplicaPlan.format(plan), List.copyOf(running.keySet()), first.size());
     }
 
     private static SortedMap<TopicPartition, List<Integer>> spread(
@@ -90,29 +92,19 @@ public final class ReassignmentPlanPages {
         var sizes = context.clientPool()
                 .use(link -> ReplicaSizes.ofLeaders(
                         link, moves.stream().map(Move::partition).toList()));
-        var json = ListPage.of(moves.stream(), move -> move.partition.id().toString(), params)
-                .json(move -> object(
-                        "partition",
-                        move.partition.id().partition(),
-                        "from",
-                        move.partition.replicas(),
-                        "to",
-                        move.target));
-        json.putAll(object(
-                "id",
-                topic.id(),
-                "added",
-                moves.stream().mapToLong(Move::added).sum(),
-                "removed",
-                moves.stream().mapToLong(Move::removed).sum(),
-                "fewerReplicas",
-                moves.stream()
-                        .filter(move ->
-                                move.target.size() < move.partition.replicas().size())
-                        .count(),
-                "bytes",
-                bytesToCopy(moves, sizes)));
-        return json;
+        return merge(
+                ListPage.of(moves.stream(), move -> move.partition.id().toString(), params)
+                        .map(move ->
+                                new Change(move.partition.id().partition(), move.partition.replicas(), move.target)),
+                new Preview(
+                        topic.id(),
+                        moves.stream().mapToLong(Move::added).sum(),
+                        moves.stream().mapToLong(Move::removed).sum(),
+                        moves.stream()
+                                .filter(move -> move.target.size()
+                                        < move.partition.replicas().size())
+                                .count(),
+                        bytesToCopy(moves, sizes)));
     }
 
     private static @Nullable Long bytesToCopy(List<Move> moves, Map<TopicPartition, Long> sizes) {
@@ -159,7 +151,7 @@ public final class ReassignmentPlanPages {
                 .filter(move -> !move.target.equals(move.partition.replicas()))
                 .toList();
         if (moves.isEmpty()) {
-            throw ConsoleException.invalid("The plan changes nothing: edit a line, or propose another.");
+            throw ConsoleErrors.invalid("The plan changes nothing: edit a line, or propose another.");
         }
         Map<Integer, Node> running = runningBrokers(context);
         for (Move move : moves) {
@@ -173,7 +165,7 @@ public final class ReassignmentPlanPages {
     private static Node requireRunning(Map<Integer, Node> running, int id) {
         Node broker = running.get(id);
         if (broker == null) {
-            throw ConsoleException.invalid("Broker %d is not running, so it cannot take a replica: choose from %s."
+            throw ConsoleErrors.invalid("Broker %d is not running, so it cannot take a replica: choose from %s."
                     .formatted(id, running.keySet()));
         }
         return broker;
@@ -190,9 +182,20 @@ public final class ReassignmentPlanPages {
             throws ExecutionException, InterruptedException {
         String name = params.name("topic");
         if (!ReassignmentPages.moving(context, name).isEmpty()) {
-            throw new ConsoleException(
+            throw new HttpError(
                     409, "The topic '%s' is being reassigned: wait for that to finish, or cancel it.".formatted(name));
         }
         return context.clientPool().use(link -> ClusterLayout.topic(link, name));
     }
+
+    public record Proposal(String plan, List<Integer> brokers, int replicas) {}
+
+    public record Change(int partition, List<Integer> from, List<Integer> to) {}
+
+    public record Preview(
+            Uuid id,
+            long added,
+            long removed,
+            long fewerReplicas,
+            @Nullable Long bytes) {}
 }

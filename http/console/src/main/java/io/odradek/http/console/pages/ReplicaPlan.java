@@ -1,6 +1,7 @@
 package io.odradek.http.console.pages;
 
-import io.odradek.http.console.http.ConsoleException;
+import io.odradek.http.console.http.ConsoleErrors;
+import io.odradek.http.server.HttpError;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -35,12 +36,12 @@ final class ReplicaPlan {
         for (String line : lines) {
             Matcher m = LINE.matcher(line);
             if (!m.matches()) {
-                throw ConsoleException.invalid(
+                throw ConsoleErrors.invalid(
                         "Each line must be a partition and its brokers, as in '0: 1, 2, 3', which '%.40s' is not."
                                 .formatted(line));
             }
             if (plan.put(Integer.valueOf(m.group(1)), brokers(m.group(2).strip())) != null) {
-                throw ConsoleException.invalid("The plan has two lines for partition %s.".formatted(m.group(1)));
+                throw ConsoleErrors.invalid("The plan has two lines for partition %s.".formatted(m.group(1)));
             }
         }
         return plan;
@@ -49,20 +50,20 @@ final class ReplicaPlan {
     /** Parses distinct broker ids, in order. */
     static List<Integer> brokers(String text) {
         if (!BROKERS.matcher(text).matches()) {
-            throw ConsoleException.invalid(
+            throw ConsoleErrors.invalid(
                     "Brokers must be ids separated by commas, as in '1, 2, 3', which '%.40s' is not.".formatted(text));
         }
         List<Integer> ids =
                 Stream.of(text.split("[,\\s]+")).map(Integer::valueOf).toList();
         if (Set.copyOf(ids).size() < ids.size()) {
-            throw ConsoleException.invalid("'%.40s' names a broker twice.".formatted(text));
+            throw ConsoleErrors.invalid("'%.40s' names a broker twice.".formatted(text));
         }
         return ids;
     }
 
     static void requireSize(int partitions) {
         if (partitions > MAX_PARTITIONS) {
-            throw new ConsoleException(
+            throw new HttpError(
                     413,
                     "The console reassigns at most %d partitions at a time, not %d: use kafka-reassign-partitions.sh."
                             .formatted(MAX_PARTITIONS, partitions));

@@ -9,7 +9,7 @@ import io.odradek.common.schemas.client.SchemaLink;
 import io.odradek.common.schemas.client.SchemaVersion;
 import io.odradek.http.console.client.RegistryConnector;
 import io.odradek.http.console.client.UserContext;
-import io.odradek.http.console.http.ConsoleException;
+import io.odradek.http.console.http.ConsoleErrors;
 import io.odradek.http.console.http.ListPage;
 import io.odradek.http.console.http.RequestParams;
 import java.util.List;
@@ -38,7 +38,7 @@ public final class SchemaPages {
     /** With {@code topic}, only the subjects that are named after it; with {@code names}, without their latest versions. */
     public Object list(UserContext context, RequestParams params) throws InterruptedException {
         if (!listPermit.tryAcquire(UserContext.TIMEOUT_MS, TimeUnit.MILLISECONDS)) {
-            throw ConsoleException.busy();
+            throw ConsoleErrors.busy();
         }
         ListPage<String> page;
         try {
@@ -49,7 +49,7 @@ public final class SchemaPages {
         long startNanos = System.nanoTime();
         return call(
                 context,
-                client -> page.json(subject -> {
+                client -> page.map(subject -> {
                     var row = object("subject", subject);
                     if (!params.flag("names") && System.nanoTime() - startNanos < DETAILS_BUDGET_NANOS) {
                         ifAvailable(() -> client.version(subject, SchemaClient.LATEST))
@@ -75,7 +75,7 @@ public final class SchemaPages {
         }
         ListPage<String> page = ListPage.of(subjects.sorted(), Function.identity(), params);
         // The rows are a view of all subjects.
-        return new ListPage<>(List.copyOf(page.rows()), page.total(), page.page());
+        return page.map(Function.identity());
     }
 
     /** By the topic's name alone, or with a record's name, in any context. A record's name has no hyphen. */
@@ -94,7 +94,7 @@ public final class SchemaPages {
             var json = object(
                     "versions",
                     all.stream()
-                            .map(version -> object("version", version, "deleted", !live.contains(version)))
+                            .map(version -> new Version(version, !live.contains(version)))
                             .toList());
             if (params.flag("settings")) {
                 json.put(
@@ -134,8 +134,7 @@ public final class SchemaPages {
 
     private static List<?> links(List<SchemaLink> links, String referrer) {
         return links.stream()
-                .map(link ->
-                        object("name", link.name(), "subject", link.subjectFrom(referrer), "version", link.version()))
+                .map(link -> new Link(link.name(), link.subjectFrom(referrer), link.version()))
                 .toList();
     }
 
@@ -158,4 +157,8 @@ public final class SchemaPages {
             throw registry.error(e);
         }
     }
+
+    public record Version(int version, boolean deleted) {}
+
+    record Link(String name, String subject, int version) {}
 }

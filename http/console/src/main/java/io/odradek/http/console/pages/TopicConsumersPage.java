@@ -1,5 +1,6 @@
 package io.odradek.http.console.pages;
 
+import static io.odradek.tools.cli.Json.merge;
 import static io.odradek.tools.cli.Json.object;
 import static java.util.Objects.requireNonNull;
 
@@ -105,11 +106,14 @@ public final class TopicConsumersPage {
                 var view = views.get(group.groupId());
                 long members = view == null ? 0 : view.get().membersReading(topic);
                 if (members > 0 || !lag.positions().isEmpty()) {
-                    var row = GroupPages.row(group);
-                    row.putAll(lag.json());
-                    row.putAll(object(
-                            "members", members, "partitions", lag.positions().size()));
-                    rows.add(row);
+                    rows.add(merge(
+                            GroupPages.row(group),
+                            lag.json(),
+                            object(
+                                    "members",
+                                    members,
+                                    "partitions",
+                                    lag.positions().size())));
                 }
             } catch (ExecutionException e) {
                 unchecked += e.getCause() instanceof GroupIdNotFoundException ? 0 : 1;

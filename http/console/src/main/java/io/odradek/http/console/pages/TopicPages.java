@@ -1,14 +1,16 @@
 package io.odradek.http.console.pages;
 
+import static io.odradek.tools.cli.Json.merge;
 import static io.odradek.tools.cli.Json.object;
 
 import io.odradek.http.console.client.ClusterLayout;
 import io.odradek.http.console.client.IntegrityReport;
 import io.odradek.http.console.client.LoadSample;
 import io.odradek.http.console.client.OffsetLookup;
+import io.odradek.http.console.client.PartitionLoad;
 import io.odradek.http.console.client.TieredPartitions;
 import io.odradek.http.console.client.UserContext;
-import io.odradek.http.console.http.ConsoleException;
+import io.odradek.http.console.http.ConsoleErrors;
 import io.odradek.http.console.http.ListPage;
 import io.odradek.http.console.http.RequestParams;
 import java.util.HashMap;
@@ -18,6 +20,7 @@ import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Predicate;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
 
 /** The web console's handlers that list, describe, create and delete topics. */
@@ -41,9 +44,9 @@ public final class TopicPages {
                         : internal || !t.internal())
                 .map(t -> new TopicRow(t, sample))
                 .sorted(order.comparator());
-        var json = ListPage.of(rows, row -> row.topic().name(), params).json(row -> row.json(integrity));
-        json.put("sampledAt", sample.atMs());
-        return json;
+        return merge(
+                ListPage.of(rows, row -> row.topic().name(), params).map(row -> row.json(integrity)),
+                object("sampledAt", sample.atMs()));
     }
 
     public static Object partitions(UserContext context, RequestParams params) {
@@ -57,37 +60,23 @@ public final class TopicPages {
             IntegrityReport report = context.integrity().report(brokers);
             var tiers = TieredPartitions.read(link, brokers.values(), report.tiering(), topic.name());
             var integrity = report.ofTopic(topic);
-            var json = listing.json(p -> object(
-                    "partition",
-                    p.id().partition(),
-                    "leader",
-                    p.isOffline() ? null : p.requireLeader().id(),
-                    "replicas",
-                    p.replicas(),
-                    "isr",
-                    p.isr(),
-                    "damaged",
-                    integrity.damagedBrokers(p.id()),
-                    "start",
-                    starts.get(p.id()),
-                    "end",
-                    ends.get(p.id()),
-                    "tier",
-                    tiers.json(p.id()),
-                    "load",
-                    sample.of(List.of(p)).json()));
-            json.putAll(object(
-                    "topic",
-                    new TopicRow(topic, sample).json(report),
-                    "integrity",
-                    integrity.json(),
-                    "tiers",
-                    tiers.json(topic),
-                    "id",
-                    topic.id(),
-                    "sampledAt",
-                    sample.atMs()));
-            return json;
+            return merge(
+                    listing.map(p -> new Row(
+                            p.id().partition(),
+                            p.isOffline() ? null : p.requireLeader().id(),
+                            p.replicas(),
+                            p.isr(),
+                            integrity.damagedBrokers(p.id()),
+                            starts.get(p.id()),
+                            ends.get(p.id()),
+                            tiers.json(p.id()),
+                            sample.of(List.of(p)))),
+                    new Totals(
+                            new TopicRow(topic, sample).json(report),
+                            integrity.json(),
+                            tiers.json(topic),
+                            topic.id(),
+                            sample.atMs()));
         });
     }
 
@@ -119,7 +108,7 @@ public final class TopicPages {
 
     static void requireConfirmation(RequestParams params, String name) {
         if (!params.text("confirm").equals(name)) {
-            throw ConsoleException.invalid(
+            throw ConsoleErrors.invalid(
                     "The confirmation does not match the topic name: type '%s' to delete.".formatted(name));
         }
     }
@@ -127,7 +116,7 @@ public final class TopicPages {
     /** Rejects a change that was previewed for an earlier topic of the same name. */
     static void requireId(RequestParams params, ClusterLayout.Topic topic) {
         if (!params.name("id").equals(topic.id().toString())) {
-            throw ConsoleException.invalid("The topic '%s' was re-created after the preview: preview the change again."
+            throw ConsoleErrors.invalid("The topic '%s' was re-created after the preview: preview the change again."
                     .formatted(topic.name()));
         }
     }
@@ -150,4 +139,22 @@ public final class TopicPages {
         context.clusterView().invalidateLayout();
         return object("topic", name);
     }
+
+    public record Row(
+            int partition,
+            @Nullable Integer leader,
+            List<Integer> replicas,
+            List<Integer> isr,
+            List<Integer> damaged,
+            @Nullable Long start,
+            @Nullable Long end,
+            TieredPartitions.@Nullable PartitionTiers tier,
+            PartitionLoad load) {}
+
+    public record Totals(
+            TopicRow.Summary topic,
+            IntegrityReport.Details integrity,
+            TieredPartitions.@Nullable TopicTiers tiers,
+            Uuid id,
+            long sampledAt) {}
 }

@@ -1,13 +1,11 @@
 package io.odradek.http.console.pages;
 
-import static io.odradek.tools.cli.Json.object;
-
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.odradek.http.console.client.ClusterLayout;
 import io.odradek.http.console.client.IntegrityReport;
 import io.odradek.http.console.client.LoadSample;
 import io.odradek.http.console.client.PartitionLoad;
 import java.util.Comparator;
-import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -37,28 +35,30 @@ record TopicRow(ClusterLayout.Topic topic, PartitionLoad load) {
         this(topic, sample.of(topic.partitions()));
     }
 
-    Map<String, @Nullable Object> json(IntegrityReport integrity) {
+    Summary json(IntegrityReport integrity) {
         var partitions = topic.partitions();
-        var json = object(
-                "name",
+        return new Summary(
                 topic.name(),
-                "internal",
                 topic.internal(),
-                "partitions",
                 partitions.size(),
-                "replicas",
                 partitions.getFirst().replicas().size(),
-                "offline",
                 partitions.stream().filter(ClusterLayout.Partition::isOffline).count(),
-                "underReplicated",
                 partitions.stream()
                         .filter(ClusterLayout.Partition::isUnderReplicated)
                         .count(),
-                "remoteBytes",
                 integrity.tiering().remoteBytes(topic),
-                "load",
-                load.json());
-        json.putAll(integrity.ofTopic(topic).counts());
-        return json;
+                load,
+                integrity.ofTopic(topic).counts());
     }
+
+    record Summary(
+            String name,
+            boolean internal,
+            int partitions,
+            int replicas,
+            long offline,
+            long underReplicated,
+            @Nullable Long remoteBytes,
+            PartitionLoad load,
+            @JsonUnwrapped IntegrityReport.Counts counts) {}
 }

@@ -1,5 +1,6 @@
 package io.odradek.http.console.pages;
 
+import static io.odradek.tools.cli.Json.merge;
 import static io.odradek.tools.cli.Json.object;
 
 import io.odradek.http.console.client.ClusterLayout;
@@ -78,9 +79,9 @@ public final class TransactionPages {
         var listing = ListPage.of(oldestFirst, Transaction::searchText, params);
         Offsets offsets = page.offsets(listing.rows());
         long nowMs = System.currentTimeMillis();
-        var json = listing.json(transaction -> row(transaction, offsets, nowMs));
-        json.putAll(object("omitted", Math.max(0, open.size() - MAX_DESCRIBED), "incomplete", page.incomplete));
-        return json;
+        return merge(
+                listing.map(transaction -> row(transaction, offsets, nowMs)),
+                object("omitted", Math.max(0, open.size() - MAX_DESCRIBED), "incomplete", page.incomplete));
     }
 
     /**
@@ -148,39 +149,28 @@ public final class TransactionPages {
         });
     }
 
-    private static Object row(Transaction transaction, Offsets offsets, long nowMs) {
+    private static Row row(Transaction transaction, Offsets offsets, long nowMs) {
         TransactionDescription description = transaction.description;
         var startMs = description.transactionStartTimeMs();
-        return object(
-                "id",
+        return new Row(
                 transaction.id,
-                "state",
                 description.state(),
-                "producerId",
                 description.producerId(),
-                "ageMs",
                 startMs.isEmpty() ? null : Math.max(0, nowMs - startMs.getAsLong()),
-                "timeoutMs",
                 description.transactionTimeoutMs(),
-                "partitionCount",
                 description.topicPartitions().size(),
-                "partitions",
                 transaction.shownPartitions().stream()
                         .map(partition -> partition(partition, description.producerId(), offsets))
                         .toList());
     }
 
-    private static Object partition(TopicPartition partition, long producerId, Offsets offsets) {
+    private static Partition partition(TopicPartition partition, long producerId, Offsets offsets) {
         Map<Long, Long> firsts = offsets.firsts.get(partition);
         Long first = firsts == null ? null : firsts.get(producerId);
-        return object(
-                "topic",
+        return new Partition(
                 partition.topic(),
-                "partition",
                 partition.partition(),
-                "firstOffset",
                 first,
-                "blocked",
                 firsts == null ? null : blocked(first, offsets.ends.get(partition)));
     }
 
@@ -191,4 +181,19 @@ public final class TransactionPages {
         }
         return end == null ? null : Math.max(0, end - first);
     }
+
+    record Partition(
+            String topic,
+            int partition,
+            Long firstOffset,
+            @Nullable Long blocked) {}
+
+    record Row(
+            String id,
+            TransactionState state,
+            long producerId,
+            @Nullable Long ageMs,
+            long timeoutMs,
+            int partitionCount,
+            List<Partition> partitions) {}
 }

@@ -1,7 +1,5 @@
 package io.odradek.http.console.pages;
 
-import static io.odradek.tools.cli.Json.object;
-
 import io.odradek.http.console.client.UserContext;
 import io.odradek.http.console.http.ListPage;
 import io.odradek.http.console.http.RequestParams;
@@ -28,12 +26,9 @@ public final class UserPages {
                 .values().stream()
                         .flatMap(user -> user.credentialInfos().stream().map(info -> Map.entry(user.name(), info)));
         return ListPage.of(credentials, Map.Entry::getKey, params)
-                .json(e -> object(
-                        "user",
+                .map(e -> new Row(
                         e.getKey(),
-                        "mechanism",
                         e.getValue().mechanism().mechanismName(),
-                        "iterations",
                         e.getValue().iterations()));
     }
 
@@ -49,4 +44,6 @@ public final class UserPages {
         context.admin().alterUserScramCredentials(List.of(change)).all().get();
         return Map.of();
     }
+
+    public record Row(String user, String mechanism, int iterations) {}
 }

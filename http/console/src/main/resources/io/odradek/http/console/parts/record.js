@@ -26,7 +26,7 @@ export function marks(row) {
 async function download(fields) {
   const response = await fetch(`api/message/download?${new URLSearchParams(fields)}`, { headers: { 'X-Odradek-Console': '1' } });
   if (response.status === 401) announce('session');
-  if (!response.ok) throw new Error((await response.json()).error);
+  if (!response.ok) throw new Error((await response.json()).message);
   const file = await response.blob().catch(() => {
     throw new Error('The download was interrupted, so nothing was saved. If this repeats, the batch may be corrupt: see Explain.');
   });

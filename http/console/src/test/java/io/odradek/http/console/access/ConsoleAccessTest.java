@@ -3,10 +3,17 @@ package io.odradek.http.console.access;
 import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotSame;
+import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.odradek.http.console.http.ConsoleException;
+import io.odradek.common.http.ConsoleHost;
+import io.odradek.common.http.LoginThrottle;
+import io.odradek.http.server.HttpError;
+import java.io.IOException;
+import java.nio.channels.ServerSocketChannel;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.config.types.Password;
@@ -39,29 +46,19 @@ final class ConsoleAccessTest {
             assertFalse(line.contains("$"));
             assertFalse(settings.containsKey("sasl.login.class"));
         }
-        assertThrows(ConsoleException.class, () -> user("admin\0admin"));
+        assertThrows(HttpError.class, () -> user("admin\0admin"));
     }
 
     @Test
     void signInRequiresASaslListener() {
         assertThrows(
                 IllegalArgumentException.class,
-                () -> new ConsoleAuthenticator(Map.of("security.protocol", "SSL"), "PLAIN", "1", () -> 0));
-    }
-
-    @Test
-    void failedLoginsAreLimitedByAddressAndByUserForAMinute() {
-        var rateLimiter = new LoginRateLimiter();
-        for (int i = 0; i < LoginRateLimiter.PER_ADDRESS; i++) {
-            rateLimiter.onSuccess(rateLimiter.begin("a", "own", 0));
-            rateLimiter.begin("a", "admin", 0);
-        }
-        assertThrows(ConsoleException.class, () -> rateLimiter.begin("a", "other", 1));
-        for (int i = LoginRateLimiter.PER_ADDRESS; i < LoginRateLimiter.PER_USER; i++) {
-            rateLimiter.begin("b" + i, "admin", 0);
-        }
-        assertThrows(ConsoleException.class, () -> rateLimiter.begin("c", "admin", LoginRateLimiter.WINDOW_MS - 1));
-        rateLimiter.begin("a", "admin", LoginRateLimiter.WINDOW_MS);
+                () -> new ConsoleAuthenticator(
+                        Map.of("security.protocol", "SSL"),
+                        List.of("PLAIN"),
+                        "1",
+                        new LoginThrottle(() -> 0),
+                        () -> 0));
     }
 
     @Test
@@ -87,7 +84,28 @@ final class ConsoleAccessTest {
         for (int i = 1 + ConsoleSessions.PER_USER; i < ConsoleSessions.TOTAL; i++) {
             sessions.open(user("u" + i), 0);
         }
-        assertThrows(ConsoleException.class, () -> sessions.open(user("late"), 0));
+        assertThrows(HttpError.class, () -> sessions.open(user("late"), 0));
         assertTrue(sessions.use(first, 0).isPresent());
+    }
+
+    @Test
+    void sessionsOutlastAMoveOfTheBrokersButNotAChangeOfTheirListener() throws IOException {
+        var client = new HashMap<>(Map.of("bootstrap.servers", "a:1", "security.protocol", "SASL_SSL"));
+        try (var port = ServerSocketChannel.open()) {
+            var access = new ConsoleAccess(
+                    new ConsoleHost(
+                            port,
+                            null,
+                            new LoginThrottle(() -> 0),
+                            Map.of(),
+                            () -> new ConsoleHost.Listener(client, List.of("PLAIN"))),
+                    () -> 0);
+            ConsoleAccess.Current first = access.current();
+            client.put("bootstrap.servers", "b:1");
+            assertSame(first, access.current());
+            assertEquals(client, first.client());
+            client.put("security.protocol", "SASL_PLAINTEXT");
+            assertNotSame(first.sessions(), access.current().sessions());
+        }
     }
 }

@@ -28,10 +28,10 @@ final class IntegrityReportTest {
     @Test
     void damageCountsForItsTopicAndItsBrokerOnly() {
         assertEquals(
-                Map.of("damaged", 1, "unchecked", 0),
+                new IntegrityReport.Counts(1, 0, 0, 0),
                 report.ofTopic(topic("a", 1, 2)).counts());
         assertEquals(
-                Map.of("damaged", 0, "unchecked", 0),
+                new IntegrityReport.Counts(0, 0, 0, 0),
                 report.ofTopic(topic("b", 1, 2)).counts());
         assertEquals(1, report.ofBrokers(List.of(2)).damaged().size());
         assertEquals(0, report.ofBrokers(List.of(1)).damaged().size());

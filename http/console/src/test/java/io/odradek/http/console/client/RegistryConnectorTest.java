@@ -25,7 +25,7 @@ final class RegistryConnectorTest {
     private static @Nullable String sent(String url, String option, boolean signsIn, Map<String, String> operators) {
         Map<String, String> client = new HashMap<>(operators);
         client.putAll(ANN);
-        String header = new RegistryConnector(Map.of(RegistryConnector.URL, url, option, "true"), signsIn)
+        String header = new RegistryConnector(Map.of(RegistryConnector.URL, url, option, "true"), () -> signsIn)
                 .settings(client)
                 .authorization();
         return header == null
@@ -39,7 +39,8 @@ final class RegistryConnectorTest {
         assertEquals("ann:a", sent(REMOTE, RegistryConnector.FORWARD, true, SERVICE));
         assertEquals("ann:a", sent("http://localhost:1", RegistryConnector.FORWARD, true, Map.of()));
         var token = Map.of("sasl.jaas.config", "Module required token=\"a.b.c\";");
-        var own = new RegistryConnector(Map.of(RegistryConnector.URL, REMOTE, RegistryConnector.OWN, "true"), true);
+        var own =
+                new RegistryConnector(Map.of(RegistryConnector.URL, REMOTE, RegistryConnector.OWN, "true"), () -> true);
         assertEquals("Bearer a.b.c", own.settings(token).authorization());
     }
 
@@ -66,7 +67,7 @@ final class RegistryConnectorTest {
 
     @Test
     void theRegistrysRefusalDoesNotEndTheSession() {
-        var error = new RegistryConnector(Map.of(RegistryConnector.URL, REMOTE), true)
+        var error = new RegistryConnector(Map.of(RegistryConnector.URL, REMOTE), () -> true)
                 .error(new SchemaClientException(SchemaClientException.Kind.UNAUTHENTICATED, "no"));
         assertEquals(502, error.status());
         assertTrue(String.valueOf(error.getMessage()).contains("forward.credentials=true"), error::getMessage);

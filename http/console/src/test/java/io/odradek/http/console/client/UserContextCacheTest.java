@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.odradek.http.console.http.ConsoleException;
+import io.odradek.http.server.HttpError;
 import java.time.Duration;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -24,7 +24,7 @@ final class UserContextCacheTest {
             UserContext idle = once(contexts, "idle");
             assertSame(idle, once(contexts, "idle"));
             IntStream.range(0, UserContextCache.MAX_OPEN).forEach(i -> once(contexts, "u" + i));
-            assertThrows(ConsoleException.class, idle::admin);
+            assertThrows(HttpError.class, idle::admin);
             assertSame(held.context(), once(contexts, "held"));
         }
     }
@@ -37,7 +37,7 @@ final class UserContextCacheTest {
                 assertTrue(attempts < 600, "still open");
                 Thread.sleep(50);
             }
-            assertThrows(ConsoleException.class, first::admin);
+            assertThrows(HttpError.class, first::admin);
         }
     }
 }

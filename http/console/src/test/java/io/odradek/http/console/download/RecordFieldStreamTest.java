@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.http.console.download.RecordFieldStream.Field;
-import io.odradek.http.console.http.ConsoleException;
+import io.odradek.http.server.HttpError;
 import io.odradek.log.batch.BatchFormat;
 import io.odradek.log.batch.MalformedRecordException;
 import io.odradek.log.batch.RejectReason;
@@ -59,7 +59,7 @@ final class RecordFieldStreamTest {
     }
 
     private int status(byte[] batch, long offset, Field field) {
-        return assertThrows(ConsoleException.class, () -> download(batch, offset, field))
+        return assertThrows(HttpError.class, () -> download(batch, offset, field))
                 .status();
     }
 

@@ -3,6 +3,7 @@ package io.odradek.http.console.http;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.odradek.http.server.HttpError;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -24,15 +25,15 @@ final class RequestParamsTest {
     void numbersUseAll64BitsAndNoMore() {
         var params = new RequestParams("max=9,223,372,036,854,775,807&over=9223372036854775808");
         assertEquals(Long.MAX_VALUE, params.number("max", 0, Long.MAX_VALUE));
-        assertThrows(ConsoleException.class, () -> params.number("over", Long.MIN_VALUE, Long.MAX_VALUE));
+        assertThrows(HttpError.class, () -> params.number("over", Long.MIN_VALUE, Long.MAX_VALUE));
     }
 
     @Test
     void invalidValuesAreRejected() {
         for (String query : List.of("", "n=-1", "n=1,2", "n=4294967296", "n=%zz", "n=1" + "&".repeat(40))) {
-            assertThrows(ConsoleException.class, () -> new RequestParams(query).index("n"), query);
+            assertThrows(HttpError.class, () -> new RequestParams(query).index("n"), query);
         }
-        assertThrows(ConsoleException.class, () -> new RequestParams("o=any").choice("o", AclOperation.class));
+        assertThrows(HttpError.class, () -> new RequestParams("o=any").choice("o", AclOperation.class));
     }
 
     @Test
@@ -41,6 +42,6 @@ final class RequestParamsTest {
                 IntStream.range(0, 54).boxed(),
                 i -> i % 2 == 0 ? "Even number" : "odd number",
                 new RequestParams("q=NUM+even&page=9"));
-        assertEquals(new ListPage<>(List.of(50, 52), 27, 1), listing);
+        assertEquals(new ListPage<>(List.of(50, 52), 27, 1, 25), listing);
     }
 }

@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.odradek.http.console.http.ConsoleException;
 import io.odradek.http.console.http.RequestParams;
+import io.odradek.http.server.HttpError;
 import io.odradek.log.batch.LogRecord;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -69,7 +69,7 @@ final class RecordDecodingTest {
                         PayloadFormat.UUID, List.of("1-1-1-1-1"))
                 .forEach((format, inputs) -> inputs.forEach(input -> assertEquals(
                         400,
-                        assertThrows(ConsoleException.class, () -> format.encode("key", input), input)
+                        assertThrows(HttpError.class, () -> format.encode("key", input), input)
                                 .status())));
     }
 

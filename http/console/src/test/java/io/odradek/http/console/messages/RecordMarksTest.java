@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
@@ -73,7 +74,8 @@ final class RecordMarksTest {
             }
             Map<Long, Object> marked = new TreeMap<>();
             allPages(topic, random.nextBoolean())
-                    .forEach(row -> marked.put(row.offset(), row.content().getOrDefault("transaction", "none")));
+                    .forEach(row ->
+                            marked.put(row.offset(), Objects.toString(shown(row).transaction(), "none")));
             assertEquals(expected, marked, "seed " + seed);
         }
     }
@@ -85,7 +87,7 @@ final class RecordMarksTest {
         topic.appendTransactional(2);
         topic.endTransaction(2, false);
         topic.refuseLast(0);
-        assertEquals("unknown", allPages(topic, false).get(1).content().get("transaction"));
+        assertEquals("unknown", shown(allPages(topic, false).get(1)).transaction());
     }
 
     @Test
@@ -110,7 +112,7 @@ final class RecordMarksTest {
                     assertEquals(
                             List.of("10-309"),
                             rows.stream()
-                                    .filter(row -> row.content().containsKey("corrupt"))
+                                    .filter(RecordExcerpt::isCorrupt)
                                     .map(row -> row.offset() + "-" + row.lastOffset())
                                     .toList(),
                             name);
@@ -126,7 +128,7 @@ final class RecordMarksTest {
         append(topic, 0, 5);
         topic.refuseLast(0);
         append(topic, 1, 500);
-        assertEquals(true, allPages(topic, true).getFirst().content().get("corrupt"));
+        assertEquals(true, allPages(topic, true).getFirst().isCorrupt());
     }
 
     @Test
@@ -155,8 +157,12 @@ final class RecordMarksTest {
         }
         topic.append(0, batch);
         var rows = allPages(topic, false);
-        assertEquals(NOW_MS + 1, rows.get(0).content().get("dueAt"));
-        assertNull(rows.get(1).content().get("dueAt"));
-        assertNull(rows.get(2).content().get("dueAt"));
+        assertEquals(NOW_MS + 1, shown(rows.get(0)).dueAt());
+        assertNull(shown(rows.get(1)).dueAt());
+        assertNull(shown(rows.get(2)).dueAt());
+    }
+
+    private static RecordExcerpt.Shown shown(RecordExcerpt row) {
+        return (RecordExcerpt.Shown) row.content();
     }
 }

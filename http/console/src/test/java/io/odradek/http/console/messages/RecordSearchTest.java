@@ -108,7 +108,9 @@ final class RecordSearchTest {
                 .found();
         assertEquals(
                 List.of(true, false),
-                found.stream().map(e -> e.content().containsKey("unread")).toList());
+                found.stream()
+                        .map(e -> e.content() instanceof RecordExcerpt.Unread)
+                        .toList());
         assertTrue(Json.write(found.getLast().json()).length() < 2 * ExcerptFactory.LISTED_BYTES);
     }
 

@@ -3,7 +3,7 @@ package io.odradek.http.console.pages;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.odradek.http.console.http.ConsoleException;
+import io.odradek.http.server.HttpError;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -25,14 +25,12 @@ final class PlanTextTest {
                 "0", "0:", "0: a", "-1: 1", "0: 1, 1", "0: 1\n0: 2", "0: 99999999999", "0: " + "1 ".repeat(200_000))) {
             assertEquals(
                     400,
-                    assertThrows(ConsoleException.class, () -> ReplicaPlan.parse(text))
-                            .status());
+                    assertThrows(HttpError.class, () -> ReplicaPlan.parse(text)).status());
         }
         String tooMany = "0: 1\n".repeat(ReplicaPlan.MAX_PARTITIONS + 1);
         assertEquals(
                 413,
-                assertThrows(ConsoleException.class, () -> ReplicaPlan.parse(tooMany))
-                        .status());
+                assertThrows(HttpError.class, () -> ReplicaPlan.parse(tooMany)).status());
     }
 
     @Test
@@ -40,7 +38,7 @@ final class PlanTextTest {
         var plan = Map.of(new TopicPartition("a.b-c_d", 3), Long.MAX_VALUE, new TopicPartition("e", 0), 0L);
         assertEquals(plan, OffsetPlan.parse(OffsetPlan.format(plan)));
         for (String text : List.of("", "a:0", "a:0:-1", "a:0:9223372036854775808")) {
-            assertThrows(ConsoleException.class, () -> OffsetPlan.parse(text), text);
+            assertThrows(HttpError.class, () -> OffsetPlan.parse(text), text);
         }
     }
 
@@ -50,7 +48,6 @@ final class PlanTextTest {
                 IntStream.range(0, 100_000).boxed().collect(Collectors.toMap(p -> new TopicPartition("t", p), _ -> 0L));
         assertEquals(
                 413,
-                assertThrows(ConsoleException.class, () -> OffsetPlan.format(plan))
-                        .status());
+                assertThrows(HttpError.class, () -> OffsetPlan.format(plan)).status());
     }
 }

@@ -1,10 +1,10 @@
 package io.odradek.http.proxy.client;
 
+import io.odradek.client.BearerTokenLogin;
 import io.odradek.client.ClientLibrary;
-import io.odradek.common.schemas.access.Caller;
-import io.odradek.common.schemas.access.ClientIdentities;
-import io.odradek.common.schemas.access.ClientIdentity;
-import io.odradek.http.proxy.login.IdentitySettings;
+import io.odradek.common.http.Caller;
+import io.odradek.common.http.ClientIdentities;
+import io.odradek.common.http.ClientIdentity;
 import java.time.Duration;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -35,7 +35,7 @@ public final class KafkaClients {
 
     /** A mutable map of the identity's settings and the overrides. It contains secrets. */
     public static Map<String, Object> settings(ClientIdentity identity, Map<String, ?> overrides) {
-        Map<String, Object> settings = IdentitySettings.of(identity);
+        Map<String, Object> settings = BearerTokenLogin.settings(identity);
         settings.put(CommonClientConfigs.METRIC_REPORTER_CLASSES_CONFIG, "");
         settings.put(CommonClientConfigs.ENABLE_METRICS_PUSH_CONFIG, false);
         settings.putAll(overrides);

@@ -1,7 +1,7 @@
 package io.odradek.http.proxy.client;
 
-import io.odradek.common.schemas.access.Caller;
-import io.odradek.common.schemas.access.ClientIdentity;
+import io.odradek.common.http.Caller;
+import io.odradek.common.http.ClientIdentity;
 import io.odradek.wire.compat.ClientIds;
 import java.time.Duration;
 import java.util.List;

@@ -3,8 +3,8 @@ package io.odradek.http.proxy.codec;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.core.JsonParser;
-import io.odradek.common.schemas.access.Operation;
-import io.odradek.common.schemas.access.Permission;
+import io.odradek.common.http.Operation;
+import io.odradek.common.http.Permission;
 import io.odradek.http.proxy.client.KafkaErrors;
 import io.odradek.http.server.Exchange;
 import io.odradek.http.server.HttpError;

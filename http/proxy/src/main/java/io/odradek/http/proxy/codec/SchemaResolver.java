@@ -1,7 +1,7 @@
 package io.odradek.http.proxy.codec;
 
-import io.odradek.common.schemas.access.Operation;
-import io.odradek.common.schemas.access.Permission;
+import io.odradek.common.http.Operation;
+import io.odradek.common.http.Permission;
 import io.odradek.http.proxy.client.KafkaErrors;
 import io.odradek.http.registry.ReasonFilter;
 import io.odradek.http.server.Exchange;

@@ -1,11 +1,12 @@
 package io.odradek.http.proxy.fetch;
 
-import io.odradek.client.AbortedBatches;
 import io.odradek.client.ClientLibrary;
+import io.odradek.log.batch.AbortedBatches;
 import io.odradek.log.batch.BatchCursor;
 import io.odradek.log.batch.BatchFormat;
 import io.odradek.log.batch.RecordBatchView;
 import io.odradek.wire.message.FetchResponse;
+import io.odradek.wire.message.FetchResponse.AbortedTransaction;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import org.apache.kafka.common.KafkaException;
@@ -24,7 +25,8 @@ final class PartitionScan {
         this.cursor = cursor;
         this.account = account;
         batches = new BatchCursor(ClientLibrary.records(data));
-        aborted = new AbortedBatches(data.abortedTransactions());
+        aborted = new AbortedBatches(
+                data.abortedTransactions(), AbortedTransaction::producerId, AbortedTransaction::firstOffset);
     }
 
     /** Returns false if the sink refused an entry. */

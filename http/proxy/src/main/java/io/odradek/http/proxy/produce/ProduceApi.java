@@ -1,6 +1,6 @@
 package io.odradek.http.proxy.produce;
 
-import io.odradek.common.schemas.access.Operation;
+import io.odradek.common.http.Operation;
 import io.odradek.http.proxy.client.FairBudget;
 import io.odradek.http.proxy.client.KafkaErrors;
 import io.odradek.http.proxy.client.PartitionLeaders;

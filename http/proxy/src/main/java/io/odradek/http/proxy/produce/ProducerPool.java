@@ -1,6 +1,6 @@
 package io.odradek.http.proxy.produce;
 
-import io.odradek.common.schemas.access.ClientIdentity;
+import io.odradek.common.http.ClientIdentity;
 import io.odradek.http.proxy.client.ClientPool;
 import io.odradek.http.proxy.client.FairBudget;
 import io.odradek.http.proxy.client.KafkaClients;

@@ -1,8 +1,8 @@
 package io.odradek.http.proxy.produce;
 
-import io.odradek.common.schemas.access.Operation;
-import io.odradek.common.schemas.access.Permission;
-import io.odradek.common.schemas.access.ResourceType;
+import io.odradek.common.http.Operation;
+import io.odradek.common.http.Permission;
+import io.odradek.common.http.ResourceType;
 import io.odradek.http.proxy.client.KafkaErrors;
 import io.odradek.http.proxy.client.PartitionLeaders;
 import io.odradek.http.proxy.shared.ProxyContext;

@@ -1,7 +1,7 @@
 package io.odradek.http.proxy.shared;
 
-import io.odradek.common.schemas.access.Operation;
-import io.odradek.common.schemas.access.ResourceType;
+import io.odradek.common.http.Operation;
+import io.odradek.common.http.ResourceType;
 import io.odradek.http.proxy.client.KafkaErrors;
 import io.odradek.http.server.Access;
 import io.odradek.http.server.Exchange;

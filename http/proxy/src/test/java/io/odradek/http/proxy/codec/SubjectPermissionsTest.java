@@ -1,20 +1,20 @@
 package io.odradek.http.proxy.codec;
 
-import static io.odradek.common.schemas.access.Operation.READ;
-import static io.odradek.common.schemas.access.Operation.WRITE;
+import static io.odradek.common.http.Operation.READ;
+import static io.odradek.common.http.Operation.WRITE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.odradek.common.schemas.access.AccessControl;
-import io.odradek.common.schemas.access.Authenticator;
-import io.odradek.common.schemas.access.Caller;
-import io.odradek.common.schemas.access.Credentials;
-import io.odradek.common.schemas.access.Operation;
-import io.odradek.common.schemas.access.Peer;
-import io.odradek.common.schemas.access.Permission;
-import io.odradek.common.schemas.access.RequestSummary;
+import io.odradek.common.http.AccessControl;
+import io.odradek.common.http.Authenticator;
+import io.odradek.common.http.Caller;
+import io.odradek.common.http.Credentials;
+import io.odradek.common.http.Operation;
+import io.odradek.common.http.Peer;
+import io.odradek.common.http.Permission;
+import io.odradek.common.http.RequestSummary;
 import io.odradek.http.server.Access;
 import io.odradek.http.server.Exchange;
 import io.odradek.http.server.HttpError;

@@ -1,10 +1,10 @@
 package io.odradek.testkit.node.fault;
 
-import io.odradek.common.schemas.access.AuthenticationException;
-import io.odradek.common.schemas.access.Authenticator;
-import io.odradek.common.schemas.access.Caller;
-import io.odradek.common.schemas.access.Credentials;
-import io.odradek.common.schemas.access.Peer;
+import io.odradek.common.http.AuthenticationException;
+import io.odradek.common.http.Authenticator;
+import io.odradek.common.http.Caller;
+import io.odradek.common.http.Credentials;
+import io.odradek.common.http.Peer;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.BooleanSupplier;

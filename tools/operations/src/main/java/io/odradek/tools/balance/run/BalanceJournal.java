@@ -2,7 +2,6 @@ package io.odradek.tools.balance.run;
 
 import io.odradek.tools.cli.CommandException;
 import io.odradek.tools.cli.Json;
-import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -110,11 +109,11 @@ public final class BalanceJournal {
     }
 
     void save(BalanceRun next) {
-        write("run", BalanceJournalJson.of(next));
+        write("run", new BalanceJournalJson.Run(next));
     }
 
     void save(InFlightChanges next) {
-        write("traces", BalanceJournalJson.of(next));
+        write("traces", new BalanceJournalJson.Changes(next));
     }
 
     /** Fails unless this balancer still holds the lease. */
@@ -132,24 +131,24 @@ public final class BalanceJournal {
     }
 
     private void append(String key, long inEpoch, Object value) {
-        log.append(new BalanceJournalLog.Entry(
-                key, Json.write(Json.object("epoch", inEpoch, "by", ownerId, "value", value))));
+        log.append(new BalanceJournalLog.Entry(key, Json.write(new BalanceJournalJson.Entry(inEpoch, ownerId, value))));
         writtenAtMs = clock.nowMs();
     }
 
     private void read() {
         for (BalanceJournalLog.Entry entry : log.poll()) {
             try {
-                apply(entry.key(), BalanceJournalJson.object(Json.parse(entry.json())));
+                Optional.ofNullable(Json.read(entry.json(), BalanceJournalJson.Entry.class))
+                        .ifPresent(read -> apply(entry.key(), read));
             } catch (CommandException | IllegalArgumentException _) {
                 // Not written by a balancer. All readers skip it, so they agree on the state.
             }
         }
     }
 
-    private void apply(String key, Map<?, ?> entry) {
-        long entryEpoch = BalanceJournalJson.number(entry, "epoch");
-        String writer = BalanceJournalJson.text(entry, "by");
+    private void apply(String key, BalanceJournalJson.Entry entry) {
+        long entryEpoch = entry.epoch();
+        String writer = entry.by();
         if (key.equals("stop")) {
             stopRequested |= entryEpoch == epoch;
             return;
@@ -162,10 +161,10 @@ public final class BalanceJournal {
         if (entryEpoch == epoch && writer.equals(holder)) {
             holderWrites++;
             switch (key) {
-                case "lease" -> held = entry.get("value") instanceof Boolean taken && taken;
-                case "run" -> run = BalanceJournalJson.run(BalanceJournalJson.object(entry.get("value")));
+                case "lease" -> held = entry.value() instanceof Boolean taken && taken;
+                case "run" -> run = entry.as(BalanceJournalJson.Run.class).load();
                 case "traces" ->
-                    inFlight = BalanceJournalJson.inFlightChanges(BalanceJournalJson.object(entry.get("value")));
+                    inFlight = entry.as(BalanceJournalJson.Changes.class).load();
                 default -> {} // A key from a later version.
             }
         }

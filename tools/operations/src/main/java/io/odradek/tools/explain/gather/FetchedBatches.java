@@ -1,7 +1,7 @@
 package io.odradek.tools.explain.gather;
 
-import io.odradek.client.AbortedBatches;
 import io.odradek.client.ClientLibrary;
+import io.odradek.log.batch.AbortedBatches;
 import io.odradek.log.batch.BatchCursor;
 import io.odradek.log.batch.BatchFormat;
 import io.odradek.log.batch.Compression;
@@ -11,6 +11,7 @@ import io.odradek.log.batch.RecordIterator;
 import io.odradek.log.batch.RejectReason;
 import io.odradek.tools.explain.facts.NextRecord;
 import io.odradek.wire.message.FetchResponse;
+import io.odradek.wire.message.FetchResponse.AbortedTransaction;
 import java.util.Optional;
 
 /** Walks the batches of one fetch response as a {@code read_committed} consumer does. Confined to one thread. */
@@ -24,7 +25,8 @@ final class FetchedBatches {
 
     FetchedBatches(FetchResponse.PartitionData data, long offset) {
         this.batches = new BatchCursor(ClientLibrary.records(data));
-        this.aborted = new AbortedBatches(data.abortedTransactions());
+        this.aborted = new AbortedBatches(
+                data.abortedTransactions(), AbortedTransaction::producerId, AbortedTransaction::firstOffset);
         this.nextOffset = offset;
     }
 

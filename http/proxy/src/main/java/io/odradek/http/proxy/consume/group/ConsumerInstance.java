@@ -1,9 +1,9 @@
 package io.odradek.http.proxy.consume.group;
 
-import io.odradek.common.schemas.access.ClientIdentity;
-import io.odradek.common.schemas.access.Operation;
-import io.odradek.common.schemas.access.Permission;
-import io.odradek.common.schemas.access.ResourceType;
+import io.odradek.common.http.ClientIdentity;
+import io.odradek.common.http.Operation;
+import io.odradek.common.http.Permission;
+import io.odradek.common.http.ResourceType;
 import io.odradek.http.proxy.fetch.Deadline;
 import io.odradek.http.server.HttpError;
 import java.time.Duration;

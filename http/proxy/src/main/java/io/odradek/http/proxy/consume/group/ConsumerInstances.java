@@ -1,6 +1,6 @@
 package io.odradek.http.proxy.consume.group;
 
-import io.odradek.common.schemas.access.ClientIdentity;
+import io.odradek.common.http.ClientIdentity;
 import io.odradek.http.proxy.client.KafkaClients;
 import io.odradek.http.proxy.consume.support.Readers;
 import io.odradek.http.proxy.consume.support.Slots;

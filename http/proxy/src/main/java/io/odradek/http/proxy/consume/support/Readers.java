@@ -1,13 +1,13 @@
 package io.odradek.http.proxy.consume.support;
 
-import io.odradek.common.schemas.access.Caller;
-import io.odradek.common.schemas.access.ClientIdentity;
+import io.odradek.client.BearerTokenLogin;
+import io.odradek.common.http.Caller;
+import io.odradek.common.http.ClientIdentity;
 import io.odradek.http.proxy.client.KafkaClients;
 import io.odradek.http.proxy.codec.EmbeddedFormat;
 import io.odradek.http.proxy.fetch.ConnectionPool;
 import io.odradek.http.proxy.fetch.FetchMemory;
 import io.odradek.http.proxy.fetch.Fetcher;
-import io.odradek.http.proxy.login.IdentitySettings;
 import io.odradek.http.proxy.shared.ProxyContext;
 import io.odradek.http.server.Exchange;
 import io.odradek.http.server.HttpError;
@@ -40,7 +40,7 @@ public final class Readers implements AutoCloseable {
         ClientIdentity identity = identity(caller);
         FetchMemory.Account account = memory.account(caller.principal());
         return KafkaClients.withClassLoader(
-                () -> connections.open(identity.key(), () -> IdentitySettings.of(identity), account, isolation));
+                () -> connections.open(identity.key(), () -> BearerTokenLogin.settings(identity), account, isolation));
     }
 
     public RecordRenderer renderer(Exchange exchange, EmbeddedFormat keyFormat, EmbeddedFormat valueFormat) {

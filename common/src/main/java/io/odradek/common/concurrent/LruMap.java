@@ -1,0 +1,39 @@
+package io.odradek.common.concurrent;
+
+import java.util.LinkedHashMap;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** A bounded map that evicts the least recently used entry. Thread-safe: each operation holds the lock briefly. */
+public final class LruMap<K, V> {
+    private final LinkedHashMap<K, V> entries = new LinkedHashMap<>(16, 0.75f, true);
+    private final int sizeMax;
+
+    public LruMap(int sizeMax) {
+        this.sizeMax = sizeMax;
+    }
+
+    public synchronized @Nullable V get(K key) {
+        return entries.get(key);
+    }
+
+    public synchronized void put(K key, V value) {
+        entries.put(key, value);
+        if (entries.size() > sizeMax) {
+            entries.pollFirstEntry();
+        }
+    }
+
+    public synchronized V computeIfAbsent(K key, Supplier<V> create) {
+        @Nullable V value = entries.get(key);
+        if (value == null) {
+            value = create.get();
+            put(key, value);
+        }
+        return value;
+    }
+
+    public synchronized void remove(K key) {
+        entries.remove(key);
+    }
+}

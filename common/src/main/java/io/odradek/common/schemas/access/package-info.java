@@ -1,8 +1,0 @@
-/**
- * What the HTTP server needs from the node to authenticate, authorize, audit and throttle requests. These types use only
- * the JDK. Implementations are called concurrently on virtual threads, and may block.
- */
-@NullMarked
-package io.odradek.common.schemas.access;
-
-import org.jspecify.annotations.NullMarked;
