@@ -52,13 +52,7 @@ public final class ControllerCore {
             Executor io,
             RandomGenerator random,
             HistorySink events,
-            Consumer<Throwable> fatal) {
-        /** For a controller that reports no state changes. */
-        public ControllerContext(
-                Disk disk, Shard shard, Executor io, RandomGenerator random, Consumer<Throwable> fatal) {
-            this(disk, shard, io, random, HistorySink.NONE, fatal);
-        }
-    }
+            Consumer<Throwable> fatal) {}
 
     private ControllerCore(ControllerLoop loop, RaftNode raft, ControlServiceGrpc.AsyncService service) {
         this.loop = loop;

@@ -1,6 +1,6 @@
 package io.odradek.controller;
 
-import io.odradek.controller.server.ControllerEndpoint;
+import io.odradek.config.HostPort;
 import io.odradek.controller.server.RaftPeerInfo;
 import io.odradek.raft.RaftConfig;
 import io.odradek.raft.RaftStatus;
@@ -24,8 +24,8 @@ public record QuorumConfig(
         RaftConfig.Quorum kind,
         UUID directoryId,
         List<RaftStatus.Voter> voters,
-        List<ControllerEndpoint> bootstrap,
-        ControllerEndpoint advertised,
+        List<HostPort> bootstrap,
+        HostPort advertised,
         String listenerName,
         boolean autoJoin) {
 
@@ -63,7 +63,7 @@ public record QuorumConfig(
                 Member.ANY_DIRECTORY,
                 voters.stream().map(Member::voter).toList(),
                 List.of(),
-                new ControllerEndpoint(self.host(), self.port()),
+                new HostPort(self.host(), self.port()),
                 listenerName,
                 false);
     }
@@ -72,8 +72,8 @@ public record QuorumConfig(
     public static QuorumConfig dynamic(
             UUID directoryId,
             List<Member> initial,
-            List<ControllerEndpoint> bootstrap,
-            ControllerEndpoint advertised,
+            List<HostPort> bootstrap,
+            HostPort advertised,
             String listenerName,
             boolean autoJoin) {
         return new QuorumConfig(

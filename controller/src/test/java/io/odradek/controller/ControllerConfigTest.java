@@ -3,6 +3,7 @@ package io.odradek.controller;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.protobuf.ByteString;
+import io.odradek.controller.runtime.ForwardChecks;
 import io.odradek.controller.state.context.BrokerSessionTimeouts;
 import io.odradek.log.dir.InitialFeatures;
 import io.odradek.log.dir.InitialUsers;
@@ -31,7 +32,8 @@ final class ControllerConfigTest {
                 properties,
                 InitialUsers.NONE,
                 ByteString.EMPTY,
-                features);
+                features,
+                ForwardChecks.NONE);
     }
 
     @Test

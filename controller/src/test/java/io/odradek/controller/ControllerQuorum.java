@@ -2,9 +2,12 @@ package io.odradek.controller;
 
 import static io.odradek.testing.Eventually.await;
 
+import com.google.protobuf.ByteString;
 import io.odradek.controller.QuorumConfig.Member;
+import io.odradek.controller.runtime.ForwardChecks;
 import io.odradek.controller.server.ControlAccess;
 import io.odradek.controller.state.context.BrokerSessionTimeouts;
+import io.odradek.log.dir.InitialFeatures;
 import io.odradek.log.dir.InitialUsers;
 import io.odradek.log.io.NioDisk;
 import io.odradek.testing.FreePort;
@@ -49,7 +52,10 @@ final class ControllerQuorum implements AutoCloseable {
                 1000,
                 new BrokerSessionTimeouts(SESSION_TIMEOUT_MS, SESSION_TIMEOUT_MS),
                 Map.of("min.insync.replicas", "2"),
-                InitialUsers.NONE);
+                InitialUsers.NONE,
+                ByteString.EMPTY,
+                InitialFeatures.NONE,
+                ForwardChecks.NONE);
         nodes.put(id, ControllerNode.start(config, new NioDisk(), ControlAccess.OPEN, fatal::add));
     }
 

@@ -1,6 +1,6 @@
 package io.odradek.common.http;
 
-import io.odradek.common.concurrent.LruMap;
+import io.odradek.common.runtime.LruMap;
 import java.net.InetAddress;
 import java.util.HexFormat;
 import java.util.function.LongSupplier;

@@ -1,6 +1,6 @@
 /**
  * Reads text files that users edit, such as {@code server.properties}, in the encodings that common editors and
- * spreadsheets save.
+ * spreadsheets save. Read {@link TextFile}, then {@link PropertiesFile}.
  */
 @NullMarked
 package io.odradek.common.text;

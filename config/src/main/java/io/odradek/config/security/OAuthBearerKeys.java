@@ -98,9 +98,4 @@ public final class OAuthBearerKeys {
                             CALLBACK_HANDLER),
                     LoginKeys.ALL.stream())
             .toList();
-
-    /** The names of all these keys. */
-    public static List<String> names() {
-        return ALL.stream().map(ConfigKey::name).toList();
-    }
 }

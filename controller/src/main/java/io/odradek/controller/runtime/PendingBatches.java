@@ -60,8 +60,4 @@ final class PendingBatches {
         batches.clear();
         all.forEach(b -> b.waiters().forEach(w -> w.onLeadershipLost().accept(leaderId)));
     }
-
-    int size() {
-        return batches.size();
-    }
 }

@@ -2,6 +2,7 @@ package io.odradek.controller.server;
 
 import io.grpc.ChannelCredentials;
 import io.grpc.netty.shaded.io.netty.channel.EventLoopGroup;
+import io.odradek.config.HostPort;
 import io.odradek.controller.image.ControllerLevel;
 import io.odradek.controller.runtime.BrokerLivenessMonitor;
 import io.odradek.log.shard.Shard;
@@ -51,12 +52,12 @@ public final class GrpcRaftTransport implements RaftTransport {
     private final Map<Integer, RaftPeerLink> links = new HashMap<>();
 
     /** The voters that Raft last passed to {@link #reach}. */
-    private final Map<Integer, ControllerEndpoint> voterAddresses = new HashMap<>();
+    private final Map<Integer, HostPort> voterAddresses = new HashMap<>();
 
     /** The identities that peers advertised on their current streams. */
     private final Map<Integer, RaftPeerInfo> advertised = new TreeMap<>();
 
-    private final Map<Integer, ControllerEndpoint> bootstrap = new TreeMap<>();
+    private final Map<Integer, HostPort> bootstrap = new TreeMap<>();
 
     /** Each peer's current incoming stream. */
     private final Map<Integer, IncomingStream> incoming = new HashMap<>();
@@ -82,7 +83,7 @@ public final class GrpcRaftTransport implements RaftTransport {
     public GrpcRaftTransport(
             Self self,
             List<Voter> voters,
-            List<ControllerEndpoint> bootstrapServers,
+            List<HostPort> bootstrapServers,
             Shard shard,
             EventLoopGroup loops,
             BrokerLivenessMonitor livenessMonitor,
@@ -93,7 +94,7 @@ public final class GrpcRaftTransport implements RaftTransport {
         this.livenessMonitor = livenessMonitor;
         this.credentials = credentials;
         setVoters(voters);
-        for (ControllerEndpoint address : new LinkedHashSet<>(bootstrapServers)) {
+        for (HostPort address : new LinkedHashSet<>(bootstrapServers)) {
             if (self.info().stream().noneMatch(own -> own.address().equals(address))) {
                 bootstrap.put(-1 - bootstrap.size(), address);
             }
@@ -126,7 +127,7 @@ public final class GrpcRaftTransport implements RaftTransport {
         voterAddresses.clear();
         for (Voter voter : voters) {
             if (voter.id() != self.nodeId()) {
-                voterAddresses.put(voter.id(), ControllerEndpoint.of(voter));
+                voterAddresses.put(voter.id(), new HostPort(voter.host(), voter.port()));
             }
         }
     }
@@ -199,8 +200,8 @@ public final class GrpcRaftTransport implements RaftTransport {
 
     /** Creates or updates the link to {@code peer} with all its known addresses. */
     private void relink(int peer) {
-        List<ControllerEndpoint> addresses = new ArrayList<>();
-        @Nullable ControllerEndpoint known = peer < 0 ? bootstrap.get(peer) : voterAddresses.get(peer);
+        List<HostPort> addresses = new ArrayList<>();
+        @Nullable HostPort known = peer < 0 ? bootstrap.get(peer) : voterAddresses.get(peer);
         if (known != null) {
             addresses.add(known);
         }
@@ -282,7 +283,7 @@ public final class GrpcRaftTransport implements RaftTransport {
     }
 
     /** An invalid address is neither used nor written to the voter set. */
-    private static boolean isValidAddress(int peer, ControllerEndpoint address) {
+    private static boolean isValidAddress(int peer, HostPort address) {
         Optional<String> problem = Names.flaw(address.host(), address.port());
         problem.ifPresent(reason -> LOG.warn(
                 "Ignoring the address of controller {}, {}, which is invalid: {}. Correct its"

@@ -1,6 +1,7 @@
 package io.odradek.controller.server;
 
 import io.grpc.stub.StreamObserver;
+import io.odradek.config.HostPort;
 import io.odradek.log.shard.Shard;
 import io.odradek.raft.Raft;
 import io.odradek.raft.RaftStatus;
@@ -17,11 +18,7 @@ import java.util.concurrent.CompletableFuture;
  * @param advertised this controller's own address
  */
 public record LocalController(
-        String clusterId,
-        ControllerEndpoint advertised,
-        Shard shard,
-        Raft raft,
-        ControlServiceGrpc.AsyncService service) {
+        String clusterId, HostPort advertised, Shard shard, Raft raft, ControlServiceGrpc.AsyncService service) {
 
     /**
      * The controllers whose addresses this one knows.
@@ -29,15 +26,16 @@ public record LocalController(
      * @param leaderId -1 if unknown
      * @param controllers the voters, and this controller even if it is an observer, by node id
      */
-    public record Quorum(int leaderId, SortedMap<Integer, ControllerEndpoint> controllers) {}
+    public record Quorum(int leaderId, SortedMap<Integer, HostPort> controllers) {}
 
     public CompletableFuture<Quorum> quorum() {
         return CompletableFuture.supplyAsync(
                 () -> {
                     RaftStatus status = raft.status();
-                    SortedMap<Integer, ControllerEndpoint> controllers = new TreeMap<>();
+                    SortedMap<Integer, HostPort> controllers = new TreeMap<>();
                     controllers.put(status.nodeId(), advertised);
-                    status.voters().forEach(voter -> controllers.put(voter.id(), ControllerEndpoint.of(voter)));
+                    status.voters()
+                            .forEach(voter -> controllers.put(voter.id(), new HostPort(voter.host(), voter.port())));
                     return new Quorum(status.leaderId(), controllers);
                 },
                 shard::execute);

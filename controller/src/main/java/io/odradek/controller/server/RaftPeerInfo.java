@@ -1,6 +1,7 @@
 package io.odradek.controller.server;
 
 import com.google.protobuf.ByteString;
+import io.odradek.config.HostPort;
 import io.odradek.raft.RaftStatus.Voter;
 import io.odradek.wire.control.raft.Sender;
 import java.nio.ByteBuffer;
@@ -13,7 +14,7 @@ import java.util.UUID;
  * @param address its advertised address
  * @param autoJoin whether it should become a voter automatically (KIP-1186)
  */
-public record RaftPeerInfo(UUID directoryId, ControllerEndpoint address, boolean autoJoin) {
+public record RaftPeerInfo(UUID directoryId, HostPort address, boolean autoJoin) {
 
     Voter asVoter(int id) {
         return new Voter(id, directoryId, address.host(), address.port());
@@ -30,9 +31,7 @@ public record RaftPeerInfo(UUID directoryId, ControllerEndpoint address, boolean
 
     static RaftPeerInfo of(Sender sender) {
         return new RaftPeerInfo(
-                uuid(sender.getDirectoryId()),
-                new ControllerEndpoint(sender.getHost(), sender.getPort()),
-                sender.getWantsVote());
+                uuid(sender.getDirectoryId()), new HostPort(sender.getHost(), sender.getPort()), sender.getWantsVote());
     }
 
     /** Empty for {@link Voter#NO_DIRECTORY}, which marks a voter that is identified by node id only. */

@@ -11,6 +11,7 @@ import io.grpc.netty.shaded.io.netty.channel.socket.nio.NioSocketChannel;
 import io.grpc.stub.ClientCallStreamObserver;
 import io.grpc.stub.ClientResponseObserver;
 import io.odradek.common.retry.Backoff;
+import io.odradek.config.HostPort;
 import io.odradek.log.shard.Shard;
 import io.odradek.wire.control.raft.DeliverAck;
 import io.odradek.wire.control.raft.RaftEnvelope;
@@ -56,7 +57,7 @@ final class RaftPeerLink {
     private final ArrayDeque<RaftEnvelope> queue = new ArrayDeque<>();
     private long queuedBytes;
     private final Backoff backoff = Backoff.exponential(BACKOFF_FIRST_NANOS, BACKOFF_MAX_NANOS);
-    private List<ControllerEndpoint> addresses;
+    private List<HostPort> addresses;
     private int addressIndex;
     private String lastWarning = "";
     private boolean unreachable;
@@ -69,12 +70,7 @@ final class RaftPeerLink {
      * @param peer its node id, or a negative id for a bootstrap server
      * @param addresses its possible addresses, at least one
      */
-    RaftPeerLink(
-            int peer,
-            List<ControllerEndpoint> addresses,
-            Shard shard,
-            EventLoopGroup loops,
-            GrpcRaftTransport transport) {
+    RaftPeerLink(int peer, List<HostPort> addresses, Shard shard, EventLoopGroup loops, GrpcRaftTransport transport) {
         this.peer = peer;
         this.addresses = addresses;
         this.shard = shard;
@@ -84,7 +80,7 @@ final class RaftPeerLink {
 
     void connect() {
         if (!closed) {
-            ControllerEndpoint address = addresses.get(addressIndex % addresses.size());
+            HostPort address = addresses.get(addressIndex % addresses.size());
             ConnectionAttempt attempt = new ConnectionAttempt(address, channel(address));
             current = attempt;
             attempt.start();
@@ -92,7 +88,7 @@ final class RaftPeerLink {
     }
 
     /** Updates the peer's addresses, and closes a connection to an address that is no longer among them. */
-    void updateAddresses(List<ControllerEndpoint> newAddresses) {
+    void updateAddresses(List<HostPort> newAddresses) {
         if (newAddresses.equals(addresses)) {
             return;
         }
@@ -104,7 +100,7 @@ final class RaftPeerLink {
         }
     }
 
-    private ManagedChannel channel(ControllerEndpoint address) {
+    private ManagedChannel channel(HostPort address) {
         ChannelCredentials credentials = transport.credentials();
         return ControlTarget.channel(
                         address.host(), address.port(), target -> NettyChannelBuilder.forTarget(target, credentials))
@@ -208,7 +204,7 @@ final class RaftPeerLink {
     }
 
     /** Warns at intervals, regardless of the retry rate. */
-    private void warnIfStillUnreachable(ControllerEndpoint address, String reason) {
+    private void warnIfStillUnreachable(HostPort address, String reason) {
         long now = shard.nanoTime();
         if (!unreachable) {
             unreachable = true;
@@ -257,13 +253,13 @@ final class RaftPeerLink {
 
     /** One connection attempt and its gRPC stream. */
     private final class ConnectionAttempt implements ClientResponseObserver<RaftEnvelope, DeliverAck> {
-        private final ControllerEndpoint address;
+        private final HostPort address;
         private final ManagedChannel channel;
         private @Nullable ClientCallStreamObserver<RaftEnvelope> stream;
         private boolean connected;
         private boolean senderInfoSent;
 
-        ConnectionAttempt(ControllerEndpoint address, ManagedChannel channel) {
+        ConnectionAttempt(HostPort address, ManagedChannel channel) {
             this.address = address;
             this.channel = channel;
         }

@@ -8,6 +8,7 @@ import io.grpc.InsecureServerCredentials;
 import io.grpc.netty.shaded.io.netty.channel.EventLoopGroup;
 import io.grpc.netty.shaded.io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.grpc.netty.shaded.io.netty.channel.nio.NioIoHandler;
+import io.odradek.config.HostPort;
 import io.odradek.controller.runtime.BrokerLivenessMonitor;
 import io.odradek.controller.runtime.ControllerLoop;
 import io.odradek.controller.runtime.ControllerThreads;
@@ -55,7 +56,7 @@ final class GrpcRaftTransportTest {
         final GrpcRaftTransport transport;
         private @Nullable ControlServer server;
 
-        Node(int id, String clusterId, int port, List<ControllerEndpoint> bootstrap) throws IOException {
+        Node(int id, String clusterId, int port, List<HostPort> bootstrap) throws IOException {
             this.id = id;
             this.port = port;
             this.directory = new UUID(id, port);
@@ -69,7 +70,7 @@ final class GrpcRaftTransportTest {
                     new GrpcRaftTransport.Self(
                             id,
                             clusterId,
-                            Optional.of(new RaftPeerInfo(directory, new ControllerEndpoint("127.0.0.1", port), false))),
+                            Optional.of(new RaftPeerInfo(directory, new HostPort("127.0.0.1", port), false))),
                     List.of(),
                     bootstrap,
                     shard,
@@ -126,14 +127,14 @@ final class GrpcRaftTransportTest {
         }
     }
 
-    private Node node(int id, String clusterId, int port, ControllerEndpoint... bootstrap) throws IOException {
+    private Node node(int id, String clusterId, int port, HostPort... bootstrap) throws IOException {
         Node node = new Node(id, clusterId, port, List.of(bootstrap));
         nodes.add(node);
         return node;
     }
 
-    private static ControllerEndpoint at(Node node) {
-        return new ControllerEndpoint("127.0.0.1", node.port);
+    private static HostPort at(Node node) {
+        return new HostPort("127.0.0.1", node.port);
     }
 
     @AfterEach
@@ -163,7 +164,7 @@ final class GrpcRaftTransportTest {
     @Test
     void itsOwnAddressIsNoBootstrapServer() throws Exception {
         int port = FreePort.next();
-        Node alone = node(1, "c", port, new ControllerEndpoint("127.0.0.1", port));
+        Node alone = node(1, "c", port, new HostPort("127.0.0.1", port));
         assertEquals(0, alone.transport.bootstrap().size());
     }
 
@@ -201,22 +202,22 @@ final class GrpcRaftTransportTest {
     void invalidPeerAddressesDoNotStopTheNode() throws Exception {
         Node healthy = node(1, "c", FreePort.next());
         Node peer = node(2, "c", FreePort.next());
-        List<ControllerEndpoint> invalid = List.of(
-                new ControllerEndpoint("kafka_4.invalid", 9093),
-                new ControllerEndpoint("", 9093),
-                new ControllerEndpoint("  ", 9093),
-                new ControllerEndpoint("two words", 9093),
-                new ControllerEndpoint("a/path?and#more%", 9093),
-                new ControllerEndpoint("localhost.", 1),
-                new ControllerEndpoint("127.0.0.1", 0),
-                new ControllerEndpoint("127.0.0.1", 70_000),
-                new ControllerEndpoint("127.0.0.1", -1),
-                new ControllerEndpoint("[::1]", 1),
-                new ControllerEndpoint("::1", 1),
-                new ControllerEndpoint("::1::", 1),
-                new ControllerEndpoint("[", 1));
+        List<HostPort> invalid = List.of(
+                new HostPort("kafka_4.invalid", 9093),
+                new HostPort("", 9093),
+                new HostPort("  ", 9093),
+                new HostPort("two words", 9093),
+                new HostPort("a/path?and#more%", 9093),
+                new HostPort("localhost.", 1),
+                new HostPort("127.0.0.1", 0),
+                new HostPort("127.0.0.1", 70_000),
+                new HostPort("127.0.0.1", -1),
+                new HostPort("[::1]", 1),
+                new HostPort("::1", 1),
+                new HostPort("::1::", 1),
+                new HostPort("[", 1));
         List<Voter> voters = new ArrayList<>();
-        for (ControllerEndpoint address : invalid) {
+        for (HostPort address : invalid) {
             int id = 10 + voters.size();
             voters.add(new Voter(id, new UUID(id, 0), address.host(), address.port()));
         }

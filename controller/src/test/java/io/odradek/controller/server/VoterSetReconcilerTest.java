@@ -2,6 +2,7 @@ package io.odradek.controller.server;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.odradek.config.HostPort;
 import io.odradek.raft.RaftStatus;
 import io.odradek.raft.RaftStatus.Replica;
 import io.odradek.raft.RaftStatus.Voter;
@@ -25,7 +26,7 @@ final class VoterSetReconcilerTest {
     }
 
     private static RaftPeerInfo info(UUID disk, String host, boolean autoJoin) {
-        return new RaftPeerInfo(disk, new ControllerEndpoint(host, 9093), autoJoin);
+        return new RaftPeerInfo(disk, new HostPort(host, 9093), autoJoin);
     }
 
     private static Replica observer(int id, UUID disk) {

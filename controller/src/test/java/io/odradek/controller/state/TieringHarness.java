@@ -182,7 +182,8 @@ public final class TieringHarness {
         return TieringOperation.newBuilder()
                 .setPinBackup(PinBackup.newBuilder()
                         .setStoreId(STORE)
-                        .setBackup(new BackupPin(imageOffset, 1, "backups/" + imageOffset).toProto()));
+                        .setBackup(new BackupPin(imageOffset, 1, "backups/" + imageOffset, imageOffset, List.of())
+                                .toProto()));
     }
 
     public static ManifestRef manifest(String key, long base, long end) {

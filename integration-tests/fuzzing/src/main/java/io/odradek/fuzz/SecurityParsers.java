@@ -93,7 +93,7 @@ final class SecurityParsers {
 
     private static void bearer(byte[] input) {
         var _ = new OAuthBearerMechanism(
-                        new JwtValidationRules(Set.of(), "", "sub", 30), ISSUER, InstantSource.system())
+                        new JwtValidationRules(Set.of(), "", "sub", "scope", 30), ISSUER, InstantSource.system())
                 .begin()
                 .next(ByteString.copyFrom(input));
     }

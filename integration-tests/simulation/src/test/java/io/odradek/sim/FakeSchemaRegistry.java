@@ -1,7 +1,7 @@
 package io.odradek.sim;
 
 import io.odradek.broker.validation.SchemaValidation;
-import io.odradek.broker.validation.ValidationLimits;
+import io.odradek.broker.validation.SchemaValidation.ValidationLimits;
 import io.odradek.common.schemas.validation.RecordValidator;
 import io.odradek.common.schemas.validation.SchemaCheck;
 import io.odradek.common.schemas.validation.SchemaRule;

@@ -32,7 +32,7 @@ import java.util.stream.Stream;
 record ArchitectureRules(String root) {
     /** The other packages that each top-level package may depend on. */
     static final Map<String, List<String>> ALLOWED_DEPENDENCIES = Map.of(
-            "common", List.of("log.io"),
+            "common", List.of("log.io", "log.shard"),
             "log", List.of("common"),
             "wire", List.of(),
             "raft", List.of("log", "common"),

@@ -400,7 +400,7 @@ final class RecoverTest {
     void theBackupIsNamedBeforeALossIsAccepted() throws IOException {
         List<MetadataRecord> tiering = new ArrayList<>(TieringRecords.enable(5));
         tiering.add(TieringRecords.storeId("s"));
-        tiering.add(TieringRecords.backup(new BackupPin(7, 60_000, "backups/7")));
+        tiering.add(TieringRecords.backup(new BackupPin(7, 60_000, "backups/7", 7, List.of())));
         one.metadataCopy(30, metadata(topic("t", List.of(1), List.of(1)), tiering));
         one.log("a/t-0", "t", 1000, 3, 5);
         one.checkpoints(CheckpointFile.HIGH_WATERMARKS).write(Map.of(new Partition("t", 0), 50L));

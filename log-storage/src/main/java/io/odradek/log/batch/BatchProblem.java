@@ -1,5 +1,6 @@
 package io.odradek.log.batch;
 
+import io.odradek.log.batch.BatchValidator.InvalidRecordFinder;
 import java.util.List;
 
 /**

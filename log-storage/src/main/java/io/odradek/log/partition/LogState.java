@@ -1,8 +1,12 @@
 package io.odradek.log.partition;
 
 import io.odradek.log.journal.Journal;
+import io.odradek.log.segment.Segment;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -103,5 +107,15 @@ final class LogState {
         if (gate != null) {
             gate.retry();
         }
+    }
+
+    /** The parts of a log, other than the active segment, that are not durable yet. Confined to its log. */
+    static final class DirtyState {
+
+        /** Sealed since the last flush: data and indexes must be synced. */
+        final List<Segment> sealed = new ArrayList<>(0);
+
+        /** Directories with entries that are not fsynced yet. */
+        final Set<Path> directories = new SmallSet<>();
     }
 }

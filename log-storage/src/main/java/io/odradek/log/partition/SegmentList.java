@@ -5,6 +5,7 @@ import io.odradek.log.clean.DeliveryScan;
 import io.odradek.log.io.Disk;
 import io.odradek.log.io.Invariants;
 import io.odradek.log.io.NonBlockingReader;
+import io.odradek.log.partition.LogReader.AbortedSummary;
 import io.odradek.log.segment.Segment;
 import io.odradek.log.segment.SegmentFiles;
 import io.odradek.log.segment.SegmentLoader;

@@ -30,7 +30,6 @@ final class SegmentSwap {
     private final Disk disk;
     private final Path directory;
     private final List<Long> bases;
-    private final long end;
     private final Path announcement;
     private boolean renamed;
     private volatile boolean withdrawn;
@@ -43,17 +42,8 @@ final class SegmentSwap {
         this.disk = disk;
         this.directory = directory;
         this.bases = List.copyOf(bases);
-        this.end = end;
         this.announcement =
                 directory.resolve(String.format(Locale.ROOT, "%020d-%020d%s", bases.getFirst(), end, SUFFIX));
-    }
-
-    List<Long> bases() {
-        return bases;
-    }
-
-    long end() {
-        return end;
     }
 
     void announce() throws IOException {

@@ -71,10 +71,6 @@ public final class Block {
         return footer;
     }
 
-    public int index() {
-        return index;
-    }
-
     public BlockInfo info() {
         return footer.blocks().get(index);
     }

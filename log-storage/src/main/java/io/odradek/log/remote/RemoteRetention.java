@@ -32,17 +32,6 @@ public final class RemoteRetention {
         });
     }
 
-    /**
-     * Returns an offset below which all records were uploaded before {@code timeMs}. Local retention uses it for records
-     * whose timestamps are in the future, which would otherwise stay on the local disk.
-     */
-    public static CompletableFuture<Long> uploadedBefore(RemoteLog log, long timeMs) {
-        if (log.manifest().firstObject().uploadedMs() >= timeMs) {
-            return CompletableFuture.completedFuture(log.logStartOffset());
-        }
-        return firstRetained(log, range -> range.uploadedMs() >= timeMs);
-    }
-
     private static CompletableFuture<Long> firstRetained(RemoteLog log, Predicate<RangeSummary> retains) {
         return new ManifestCursor(log.source(), log.manifest(), 0, retains)
                 .next()

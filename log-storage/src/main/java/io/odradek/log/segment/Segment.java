@@ -189,11 +189,6 @@ public final class Segment {
                 offsetIndex().count() * OffsetIndex.ENTRY_BYTES, timeIndex().count() * TimeIndex.ENTRY_BYTES);
     }
 
-    /** The last offset of the first batch that has {@link #maxTimestamp}. */
-    public long offsetOfMaxTimestamp() {
-        return offsetOfMaxTimestamp;
-    }
-
     /** The largest timestamp of the first batch that has records, or -1. */
     public long firstTimestamp() throws IOException {
         if (!firstIsKnown && !firstIsPending && size > 0) {

@@ -236,7 +236,7 @@ final class ModelTier {
         var head = new GarbageScan.Head(DIRECTORY, manifest, generation, epoch);
         long from = random.nextLong(manifest.endOffset() + 1);
         GarbageScan scan = whole
-                ? new GarbageScan(store, source, head)
+                ? new GarbageScan(store, source, head, 0, Long.MAX_VALUE)
                 : new GarbageScan(store, source, head, from, from + random.nextInt(20));
         while (!scan.isDone()) {
             scan.next().join().stream().map(ObjectStore.Entry::key).forEach(garbage::add);

@@ -54,7 +54,6 @@ final class ManifestTest {
         assertEquals(400_000, within(3, () -> retain(log, new Retention(600_000, -1))));
         assertEquals(999_000, within(3, () -> retain(log, new Retention(600_000, 10_500))));
         assertEquals(1_000_000, within(0, () -> retain(log, new Retention(-1, 500))));
-        assertEquals(500_000, within(3, () -> RemoteRetention.uploadedBefore(log, 500_000)));
         assertEquals(100_000, all(big).size());
 
         long before = requests();
@@ -138,18 +137,20 @@ final class ManifestTest {
         }
         store.faults().pageSize(2);
         var head = new GarbageScan.Head("d/", manifest, 5, 3);
-        var scan = new GarbageScan(store, source, head);
+        var scan = new GarbageScan(store, source, head, 0, Long.MAX_VALUE);
         assertEquals(garbage, garbage(scan));
         assertEquals(1, scan.undecided());
         assertEquals(garbage.subList(0, 1), garbage(new GarbageScan(store, source, head, 10, 50)));
         assertEquals(
                 List.of(key("e/", 10, 1, 1)),
-                garbage(new GarbageScan(store, source, GarbageScan.Head.inherited("e/", manifest))));
+                garbage(new GarbageScan(store, source, GarbageScan.Head.inherited("e/", manifest), 0, Long.MAX_VALUE)));
 
         store.bucket().remove(store.bucket().keys("d/00000000000000000020").getFirst());
         assertThrows(
                 CompletionException.class,
-                () -> new GarbageScan(store, source, head).next().join());
+                () -> new GarbageScan(store, source, head, 0, Long.MAX_VALUE)
+                        .next()
+                        .join());
     }
 
     @Test

@@ -1,6 +1,7 @@
 /**
  * The Raft algorithm as a pure state machine: state and one input in, outputs out, with one class per concern. Contains
- * no clock, thread, file or random source; time and randomness are arguments.
+ * no clock, thread, file or random source; time and randomness are arguments. Read {@link RaftCore}, then
+ * {@link LeaderElection} and {@link LeaderReplication}.
  */
 @NullMarked
 package io.odradek.raft.core;

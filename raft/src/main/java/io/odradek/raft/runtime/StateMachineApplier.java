@@ -61,10 +61,6 @@ final class StateMachineApplier {
         this.step = step;
     }
 
-    long appliedIndex() {
-        return appliedIndex;
-    }
-
     /** Whether the state machine has been told that it leads {@code term}. */
     boolean leads(int term) {
         return leads && electedTerm == term;

@@ -140,10 +140,6 @@ final class RaftLogSegment {
         return header.putInt((int) crc.getValue()).flip();
     }
 
-    Path path() {
-        return path;
-    }
-
     long baseIndex() {
         return baseIndex;
     }

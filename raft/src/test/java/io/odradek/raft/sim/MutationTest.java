@@ -77,9 +77,9 @@ final class MutationTest {
     void theExpectedCheckerFindsTheMutantAndTheSeedPassesWithoutIt(Mutant mutant, @TempDir Path directory)
             throws Exception {
         try (var loader = mutant.compile(directory)) {
-            var mutated =
-                    (LongConsumer) loader.loadClass(Mutant.class.getName()).getEnumConstants()[mutant.ordinal()];
-            long found = mutant.pinned().find(mutant.name(), 400, mutated);
+            var mutated = loader.loadClass(Mutant.class.getName()).getField(mutant.name());
+            mutated.setAccessible(true);
+            long found = mutant.pinned().find(mutant.name(), 400, (LongConsumer) mutated.get(null));
             assertDoesNotThrow(() -> mutant.accept(found));
         }
     }

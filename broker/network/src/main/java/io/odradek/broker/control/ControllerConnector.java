@@ -6,10 +6,14 @@ import io.grpc.Status;
 import io.grpc.netty.shaded.io.grpc.netty.GrpcHttp2ConnectionHandler;
 import io.grpc.netty.shaded.io.grpc.netty.InternalNettyChannelCredentials;
 import io.grpc.netty.shaded.io.grpc.netty.InternalProtocolNegotiator;
+import io.grpc.netty.shaded.io.netty.buffer.ByteBuf;
+import io.grpc.netty.shaded.io.netty.buffer.Unpooled;
 import io.grpc.netty.shaded.io.netty.channel.Channel;
 import io.grpc.netty.shaded.io.netty.channel.ChannelHandler;
 import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
 import io.grpc.netty.shaded.io.netty.channel.ChannelInboundHandlerAdapter;
+import io.grpc.netty.shaded.io.netty.channel.ChannelOutboundHandlerAdapter;
+import io.grpc.netty.shaded.io.netty.channel.ChannelPromise;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import io.grpc.netty.shaded.io.netty.util.AsciiString;
 import io.odradek.broker.sasl.SaslLogin;
@@ -96,6 +100,23 @@ public final class ControllerConnector implements InternalProtocolNegotiator.Pro
             } else if (isLastStep) {
                 context.fireUserEventTriggered(new GrpcHandshakeGate.Ready(Attributes.EMPTY));
             }
+        }
+    }
+
+    /** Writes {@link SaslFrame}s, and wraps gRPC's bytes in data frames. Confined to its event loop. */
+    static final class SaslFrameEncoder extends ChannelOutboundHandlerAdapter {
+        @Override
+        public void write(ChannelHandlerContext context, Object message, ChannelPromise promise) {
+            ByteBuf payload = message instanceof SaslFrame frame
+                    ? Unpooled.wrappedBuffer(frame.payload().toByteArray())
+                    : (ByteBuf) message;
+            SaslFrame.Type type = message instanceof SaslFrame frame ? frame.type() : SaslFrame.Type.DATA;
+            // If the header cannot be written, neither can the payload, whose promise reports it.
+            var _ = context.write(context.alloc()
+                    .ioBuffer(SaslFrame.HEADER_BYTES)
+                    .writeByte(type.code)
+                    .writeInt(payload.readableBytes()));
+            var _ = context.write(payload, promise);
         }
     }
 }

@@ -5,12 +5,18 @@ import io.grpc.ServerCredentials;
 import io.grpc.netty.shaded.io.grpc.netty.GrpcHttp2ConnectionHandler;
 import io.grpc.netty.shaded.io.grpc.netty.InternalNettyServerCredentials;
 import io.grpc.netty.shaded.io.grpc.netty.InternalProtocolNegotiator;
+import io.grpc.netty.shaded.io.netty.buffer.ByteBuf;
 import io.grpc.netty.shaded.io.netty.channel.Channel;
 import io.grpc.netty.shaded.io.netty.channel.ChannelHandler;
+import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
+import io.grpc.netty.shaded.io.netty.channel.ChannelInboundHandlerAdapter;
 import io.grpc.netty.shaded.io.netty.handler.ssl.OptionalSslHandler;
+import io.grpc.netty.shaded.io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import io.grpc.netty.shaded.io.netty.util.AsciiString;
+import io.odradek.broker.control.ControllerConnector.SaslFrameEncoder;
 import io.odradek.broker.net.handler.SerialConnection;
 import io.odradek.broker.sasl.SaslMechanism;
+import io.odradek.broker.tls.ClientSignatureScanner;
 import io.odradek.broker.tls.ControllerTls;
 import io.odradek.wire.plugin.PrincipalBuilderPlugin;
 import java.net.InetAddress;
@@ -19,6 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
+import javax.net.ssl.SSLHandshakeException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -103,4 +110,29 @@ public record ControllerListener(
 
     @Override
     public void close() {}
+
+    /** Fails a TLS handshake that the peer signs with SHA-1, for the copy of Netty inside gRPC. Confined to its event loop. */
+    static final class PeerSignatureFilter extends ChannelInboundHandlerAdapter {
+        private final ClientSignatureScanner scanner = new ClientSignatureScanner();
+
+        @Override
+        public void channelRead(ChannelHandlerContext context, Object message) {
+            ByteBuf bytes = (ByteBuf) message;
+            switch (scanner.scan(bytes.nioBuffer())) {
+                case UNDECIDED -> context.fireChannelRead(bytes);
+                case PASSED -> {
+                    context.fireChannelRead(bytes);
+                    if (!context.isRemoved()) {
+                        context.pipeline().remove(this);
+                    }
+                }
+                case WEAK -> {
+                    bytes.release();
+                    context.fireUserEventTriggered(new SslHandshakeCompletionEvent(
+                            new SSLHandshakeException(ClientSignatureScanner.REJECTION_REASON)));
+                    var _ = context.close();
+                }
+            }
+        }
+    }
 }

@@ -8,6 +8,7 @@ import io.netty.channel.EventLoop;
 import io.netty.handler.ssl.NotSslRecordException;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
+import io.odradek.broker.net.ResponseQueue.ResponseWriteException;
 import io.odradek.broker.net.handler.ClientSoftware;
 import io.odradek.broker.net.handler.ServerAuthenticator;
 import io.odradek.broker.sasl.AuthFailureMessages;

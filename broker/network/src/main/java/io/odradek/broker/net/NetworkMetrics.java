@@ -94,11 +94,6 @@ public final class NetworkMetrics {
         responseBytes = responses;
     }
 
-    /** Returns the number of completed requests. */
-    public long requests(ApiKey key) {
-        return times(key).count();
-    }
-
     /** Registers all metrics in {@code registry}, named after Kafka's MBeans. */
     public void bindTo(MeterRegistry registry) {
         Gauge.builder("kafka.network.connections", connections, LongAdder::sum)

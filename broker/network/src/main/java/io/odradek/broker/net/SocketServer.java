@@ -152,16 +152,10 @@ public final class SocketServer implements AutoCloseable {
 
     /** A listening socket. */
     public static final class BoundListener {
-        private final String listener;
         private final Channel channel;
 
-        private BoundListener(String listener, Channel channel) {
-            this.listener = listener;
+        private BoundListener(Channel channel) {
             this.channel = channel;
-        }
-
-        public String listener() {
-            return listener;
         }
 
         /** Returns the actual port, which the OS chose if port 0 was requested. */
@@ -232,7 +226,7 @@ public final class SocketServer implements AutoCloseable {
                     bound.cause());
         }
         listening.add(bound.channel());
-        BoundListener opened = new BoundListener(listener, bound.channel());
+        BoundListener opened = new BoundListener(bound.channel());
         shards.interceptor().onListening(listener, opened.port());
         return opened;
     }

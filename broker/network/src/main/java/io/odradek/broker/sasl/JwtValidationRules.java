@@ -12,8 +12,4 @@ import java.util.Set;
  * @param skewSeconds the allowed clock skew
  */
 public record JwtValidationRules(
-        Set<String> audiences, String issuer, String userClaim, String scopeClaim, int skewSeconds) {
-    public JwtValidationRules(Set<String> audiences, String issuer, String userClaim, int skewSeconds) {
-        this(audiences, issuer, userClaim, "scope", skewSeconds);
-    }
-}
+        Set<String> audiences, String issuer, String userClaim, String scopeClaim, int skewSeconds) {}

@@ -44,8 +44,8 @@ final class OAuthBearerMechanismTest {
     private final Issuer issuer = new Issuer();
     private final List<Thread> threads = new ArrayList<>();
     private final JwksCache keys = keys();
-    private final SaslMechanism mechanism =
-            new OAuthBearerMechanism(new JwtValidationRules(Set.of("odradek"), "issuer", "sub", 30), keys, () -> NOW);
+    private final SaslMechanism mechanism = new OAuthBearerMechanism(
+            new JwtValidationRules(Set.of("odradek"), "issuer", "sub", "scope", 30), keys, () -> NOW);
 
     private static final class Issuer implements JwksCache.Source {
         volatile List<ECKey> keys = List.of(KNOWN);
@@ -213,7 +213,7 @@ final class OAuthBearerMechanismTest {
     @Test
     void emptyKeySetDoesNotReplaceKnownKeys() throws Exception {
         SaslMechanism often =
-                new OAuthBearerMechanism(new JwtValidationRules(Set.of(), "", "sub", 30), keys(1), () -> NOW);
+                new OAuthBearerMechanism(new JwtValidationRules(Set.of(), "", "sub", "scope", 30), keys(1), () -> NOW);
         ByteString hello = message(signed(claims().build(), KNOWN));
         while (often.begin().next(hello) instanceof SaslResult.Deferred) {
             Thread.sleep(5);
@@ -245,7 +245,7 @@ final class OAuthBearerMechanismTest {
         issuer.keys = List.of();
         JwksCache late = keys();
         SaslMechanism waiting =
-                new OAuthBearerMechanism(new JwtValidationRules(Set.of(), "", "sub", 30), late, () -> NOW);
+                new OAuthBearerMechanism(new JwtValidationRules(Set.of(), "", "sub", "scope", 30), late, () -> NOW);
         ByteString hello = message(signed(claims().build(), NEXT));
         assertInstanceOf(SaslResult.Deferred.class, waiting.begin().next(hello));
         issuer.keys = List.of(KNOWN, NEXT);

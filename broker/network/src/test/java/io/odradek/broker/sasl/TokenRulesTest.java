@@ -36,7 +36,7 @@ final class TokenRulesTest {
         Thread reader = Thread.ofVirtual().start(known::refreshForever);
         try {
             var mechanism = new OAuthBearerMechanism(
-                    new JwtValidationRules(Set.of("kafka"), "idp", "sub", 30),
+                    new JwtValidationRules(Set.of("kafka"), "idp", "sub", "scope", 30),
                     known,
                     () -> Instant.ofEpochSecond(1000));
             ByteString message = ByteString.copyFromUtf8("n,,\u0001auth=Bearer " + token + "\u0001\u0001");

@@ -1,5 +1,6 @@
 package io.odradek.broker.convert;
 
+import io.odradek.broker.net.MemoryRegion;
 import io.odradek.broker.net.OutboundRecords;
 import java.nio.ByteBuffer;
 import java.util.function.IntPredicate;
@@ -39,7 +40,8 @@ public final class ConvertedRecords implements OutboundRecords {
     @Override
     public Object toMessage(IntPredicate reserveCopy) {
         released = true;
-        return new HeapFileRegion(records, () -> conversions.release(chargeOf(records)));
+        ByteBuffer bytes = records.slice();
+        return new MemoryRegion(() -> bytes, bytes.limit(), 64 << 10, () -> conversions.release(chargeOf(records)));
     }
 
     @Override

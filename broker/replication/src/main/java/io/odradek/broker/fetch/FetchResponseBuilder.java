@@ -2,6 +2,7 @@ package io.odradek.broker.fetch;
 
 import io.odradek.broker.convert.ConversionExecutor;
 import io.odradek.broker.convert.LegacyErrorCodes;
+import io.odradek.broker.fetch.FetchDownConverter.UnconvertedSlice;
 import io.odradek.broker.replica.request.PartitionReadResult;
 import io.odradek.broker.replica.rules.EpochEnd;
 import io.odradek.controller.image.BrokerImage;

@@ -1,6 +1,7 @@
 package io.odradek.broker.fetch;
 
 import io.odradek.broker.convert.ConversionExecutor;
+import io.odradek.broker.fetch.FetchSessionPartitions.ResolvedPartition;
 import io.odradek.broker.metadata.MetadataView;
 import io.odradek.broker.net.handler.RequestContext;
 import io.odradek.broker.net.handler.Responder;

@@ -79,16 +79,8 @@ final class FetchSessionPartition {
         return unresolved;
     }
 
-    boolean resolved() {
-        return watch != null;
-    }
-
     long position() {
         return position;
-    }
-
-    int leaderEpoch() {
-        return leaderEpoch;
     }
 
     int bytesMax() {

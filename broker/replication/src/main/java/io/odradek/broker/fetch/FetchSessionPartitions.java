@@ -150,4 +150,7 @@ final class FetchSessionPartitions {
         @Nullable FetchSessionPartition partition = byName.get(clientKey);
         return partition != null && partition.watch() == watch ? partition : null;
     }
+
+    /** The result of looking up a fetched partition in the metadata: its topic id and owning event loop, or an error. */
+    record ResolvedPartition(UUID topicId, int shard, ErrorCode error) {}
 }

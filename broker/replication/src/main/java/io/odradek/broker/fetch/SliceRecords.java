@@ -2,6 +2,7 @@ package io.odradek.broker.fetch;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.PooledByteBufAllocator;
+import io.odradek.broker.net.MemoryRegion;
 import io.odradek.broker.net.OutboundRecords;
 import io.odradek.log.partition.LogSlice;
 import java.io.IOException;
@@ -81,7 +82,7 @@ final class SliceRecords implements OutboundRecords {
         int bytes = slice.sizeInBytes();
         if (slice.isInMemory() && (bytes > COPIED_BYTES_MAX || slice.buffer() == null || !reserveCopy.test(bytes))) {
             released = true;
-            return new MemorySliceRegion(slice);
+            return new MemoryRegion(slice::buffer, slice.sizeInBytes(), 256 << 10, () -> LogSlices.close(slice));
         }
         FileChannel file = slice.sendable();
         if (file != null && (bytes > COPIED_BYTES_MAX || !reserveCopy.test(bytes))) {

@@ -46,11 +46,6 @@ public final class ManifestJobRun {
         return base.head();
     }
 
-    /** A metadata offset whose image includes {@link #head}. */
-    public long headOffset() {
-        return base.metadataOffset();
-    }
-
     public int leaderEpoch() {
         return leaderEpoch;
     }

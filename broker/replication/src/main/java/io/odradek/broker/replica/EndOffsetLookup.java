@@ -3,7 +3,7 @@ package io.odradek.broker.replica;
 import io.odradek.broker.net.peer.InterBrokerRequestSender;
 import io.odradek.broker.replica.partition.PartitionAccess;
 import io.odradek.broker.replica.rules.PartitionKey;
-import io.odradek.common.concurrent.Futures;
+import io.odradek.common.runtime.Futures;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.PartitionImage;
 import io.odradek.wire.codec.Response;

@@ -14,9 +14,4 @@ public record HostLimits(long openFiles, long memoryBytes, long heapBytes, IdleS
     public HostLimits(long openFiles, long memoryBytes, long heapBytes) {
         this(openFiles, memoryBytes, heapBytes, IdleSettings.DEFAULT);
     }
-
-    /** Assumes the default heap of 1 GiB, regardless of this JVM's. */
-    public HostLimits(long openFiles, long memoryBytes) {
-        this(openFiles, memoryBytes, 1L << 30);
-    }
 }

@@ -31,17 +31,4 @@ public record ReplicaContext(
         HistorySink events,
         Consumer<String> fatal,
         @Nullable TierServices tier,
-        UsageTracker usage) {
-
-    /** For replicas that report no state changes, and have no tiered storage. */
-    public ReplicaContext(
-            Disk disk,
-            PartitionShards shards,
-            Shard control,
-            Executor io,
-            ControlTransport transport,
-            PeerTransport peers,
-            Consumer<String> fatal) {
-        this(disk, shards, control, io, transport, peers, HistorySink.NONE, fatal, null, new UsageTracker());
-    }
-}
+        UsageTracker usage) {}

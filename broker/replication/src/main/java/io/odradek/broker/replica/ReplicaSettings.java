@@ -2,7 +2,7 @@ package io.odradek.broker.replica;
 
 import io.odradek.broker.limit.HeapBudget;
 import io.odradek.broker.replica.follow.ReplicaFetchSettings;
-import io.odradek.broker.replica.repair.ScrubSettings;
+import io.odradek.broker.replica.repair.LogScrubber.ScrubSettings;
 import io.odradek.broker.replica.rules.Durability;
 import io.odradek.broker.replica.rules.ReplicationPolicy;
 import io.odradek.broker.replica.schedule.IdleSettings;

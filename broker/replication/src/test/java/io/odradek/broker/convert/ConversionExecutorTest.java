@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.netty.channel.FileRegion;
+import io.odradek.broker.net.MemoryRegion;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -88,7 +89,7 @@ final class ConversionExecutorTest {
             @Override
             public void close() {}
         };
-        HeapFileRegion region = new HeapFileRegion(ByteBuffer.wrap(bytes, 1, 299_998), () -> {});
+        var region = new MemoryRegion(() -> ByteBuffer.wrap(bytes).slice(1, 299_998), 299_998, 64 << 10, () -> {});
         while (region.transferred() < region.count()) {
             assertTrue(region.transferTo(narrow, region.transferred()) > 0);
         }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.broker.metadata.FakeTransport;
 import io.odradek.broker.metadata.MetadataView;
+import io.odradek.broker.metadata.UsageTracker;
 import io.odradek.broker.replica.HostLimits;
 import io.odradek.broker.replica.PartitionShards;
 import io.odradek.broker.replica.ReplicaContext;
@@ -14,6 +15,7 @@ import io.odradek.broker.replica.request.DeleteRecordsSink;
 import io.odradek.broker.replica.request.ShardAppendRequest;
 import io.odradek.broker.replica.rules.PartitionKey;
 import io.odradek.broker.support.ManualShard;
+import io.odradek.common.history.HistorySink;
 import io.odradek.config.node.BrokerConfig;
 import io.odradek.config.node.ConfiguredLogDirs;
 import io.odradek.controller.image.BrokerImage;
@@ -78,13 +80,16 @@ final class TwoShardBroker {
                 (host, _, _, _) -> {
                     throw new AssertionError("a leader connects to " + host);
                 },
+                HistorySink.NONE,
                 reason -> {
                     throw new AssertionError(reason);
-                });
+                },
+                null,
+                new UsageTracker());
         service = ReplicaManager.start(
                 context,
                 ConfiguredLogDirs.of(LOGS, new UUID(1, 2)),
-                ReplicaSettings.of(config, 1, incarnation, "PLAINTEXT", new HostLimits(100, 1 << 30)),
+                ReplicaSettings.of(config, 1, incarnation, "PLAINTEXT", new HostLimits(100, 1 << 30, 1L << 30)),
                 TopicConfigs.ofBroker(config.given(), 1));
         view.addListener(service);
         sessions = new FetchSessionCache(0, service, view, new SplittableRandom(2), this::io, 100, 1 << 20);

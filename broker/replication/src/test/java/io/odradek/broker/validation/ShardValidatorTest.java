@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.broker.replica.request.PartitionAppendResult;
 import io.odradek.broker.replica.stats.ValidationCounts.Obstacle;
+import io.odradek.broker.validation.SchemaValidation.ValidationLimits;
 import io.odradek.common.schemas.validation.Violation;
 import io.odradek.log.batch.BatchBuilder;
 import io.odradek.log.batch.BatchFormat;

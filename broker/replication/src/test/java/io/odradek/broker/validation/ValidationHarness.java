@@ -1,6 +1,7 @@
 package io.odradek.broker.validation;
 
 import io.odradek.broker.replica.rules.PartitionKey;
+import io.odradek.broker.validation.SchemaValidation.ValidationLimits;
 import io.odradek.common.schemas.validation.RecordValidator;
 import io.odradek.common.schemas.validation.RegistryBusyException;
 import io.odradek.common.schemas.validation.SchemaCheck;

@@ -6,6 +6,9 @@ import io.odradek.broker.net.handler.HandlerRegistry;
 import io.odradek.broker.net.handler.RequestContext;
 import io.odradek.broker.net.handler.Responder;
 import io.odradek.controller.image.ClusterImage;
+import io.odradek.controller.image.FeatureLevels;
+import io.odradek.controller.image.SchemaValidationLevel;
+import io.odradek.controller.image.TieringImage;
 import io.odradek.wire.api.ApiKey;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.codec.Response;
@@ -66,16 +69,6 @@ public final class ApiVersionsHandler implements ApiHandler<ApiVersionsRequest> 
     }
 
     @Override
-    public short minVersion() {
-        return 0;
-    }
-
-    @Override
-    public short maxVersion() {
-        return 5;
-    }
-
-    @Override
     public void handle(RequestContext context, ApiVersionsRequest request, Responder responder) {
         if (context.apiVersion() >= 3
                 && !(SOFTWARE.matcher(request.clientSoftwareName()).matches()
@@ -132,5 +125,28 @@ public final class ApiVersionsHandler implements ApiHandler<ApiVersionsRequest> 
     public Optional<Response> failure(
             RequestContext context, ApiVersionsRequest request, ErrorCode error, String message) {
         return Optional.of(error(error));
+    }
+
+    /** {@link FeatureLevels#SUPPORTED} in the form that ApiVersions returns. */
+    static final class SupportedFeatures {
+        private SupportedFeatures() {}
+
+        record Range(String name, short min, short max) {}
+
+        private static final List<Range> ALL = FeatureLevels.SUPPORTED.entrySet().stream()
+                .map(e -> new Range(e.getKey(), (short) e.getValue().min(), (short)
+                        e.getValue().max()))
+                .toList();
+
+        /** Tiered storage is listed only if some broker has an object store, and schema validation only while it is on. */
+        static List<Range> of(ClusterImage image) {
+            boolean tiering = FeatureLevels.hasTieredStorage(image)
+                    || !image.tiering().supportingBrokers().isEmpty();
+            boolean validation = SchemaValidationLevel.isEnabled(image);
+            return ALL.stream()
+                    .filter(range -> tiering || !range.name().equals(TieringImage.FEATURE))
+                    .filter(range -> validation || !range.name().equals(SchemaValidationLevel.FEATURE))
+                    .toList();
+        }
     }
 }

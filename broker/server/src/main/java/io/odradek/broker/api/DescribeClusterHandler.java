@@ -17,30 +17,12 @@ import java.util.Optional;
  * Handles DescribeCluster (KIP-700): returns the cluster id and the brokers, including fenced brokers if requested
  * (KIP-1073).
  */
-public final class DescribeClusterHandler implements ApiHandler<DescribeClusterRequest> {
+public record DescribeClusterHandler(MetadataView metadata, int nodeId) implements ApiHandler<DescribeClusterRequest> {
     private static final byte BROKERS = 1;
-
-    private final MetadataView metadata;
-    private final int nodeId;
-
-    public DescribeClusterHandler(MetadataView metadata, int nodeId) {
-        this.metadata = metadata;
-        this.nodeId = nodeId;
-    }
 
     @Override
     public ApiKey key() {
         return ApiKey.DESCRIBE_CLUSTER;
-    }
-
-    @Override
-    public short minVersion() {
-        return 0;
-    }
-
-    @Override
-    public short maxVersion() {
-        return 2;
     }
 
     @Override

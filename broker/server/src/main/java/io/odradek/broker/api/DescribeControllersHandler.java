@@ -35,16 +35,6 @@ public record DescribeControllersHandler(String clusterId, Supplier<CompletableF
     }
 
     @Override
-    public short minVersion() {
-        return 0;
-    }
-
-    @Override
-    public short maxVersion() {
-        return 2;
-    }
-
-    @Override
     public void handle(RequestContext context, DescribeClusterRequest request, Responder responder) {
         if (request.endpointType() == CONTROLLERS) {
             describe(context, request, responder, ELECTION_CHECKS);

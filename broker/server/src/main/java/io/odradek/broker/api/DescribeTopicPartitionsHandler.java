@@ -45,16 +45,6 @@ public final class DescribeTopicPartitionsHandler implements ApiHandler<Describe
     }
 
     @Override
-    public short minVersion() {
-        return 0;
-    }
-
-    @Override
-    public short maxVersion() {
-        return 0;
-    }
-
-    @Override
     public void handle(RequestContext context, DescribeTopicPartitionsRequest request, Responder responder) {
         ListenerClusterView view = new ListenerClusterView(metadata.current(), context.listener());
         DescribeTopicPartitionsRequest.@Nullable Cursor cursor = request.cursor();

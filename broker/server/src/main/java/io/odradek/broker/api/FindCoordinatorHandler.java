@@ -65,16 +65,6 @@ public final class FindCoordinatorHandler implements ApiHandler<FindCoordinatorR
     }
 
     @Override
-    public short minVersion() {
-        return 0;
-    }
-
-    @Override
-    public short maxVersion() {
-        return 6;
-    }
-
-    @Override
     public void handle(RequestContext context, FindCoordinatorRequest request, Responder responder) {
         InternalTopicCreator.@Nullable TopicSpec spec = specs.get(request.keyType());
         boolean failedBefore = spec != null

@@ -36,10 +36,6 @@ public final class MetadataHandler implements ApiHandler<MetadataRequest> {
     private final int nodeId;
     private final Consumer<String> onTopicRequested;
 
-    public MetadataHandler(MetadataView metadata, AutoTopicCreator autoTopicCreator, int nodeId) {
-        this(metadata, autoTopicCreator, nodeId, _ -> {});
-    }
-
     /** @param onTopicRequested receives each topic that a request names, on the request's event loop */
     public MetadataHandler(
             MetadataView metadata, AutoTopicCreator autoTopicCreator, int nodeId, Consumer<String> onTopicRequested) {
@@ -52,16 +48,6 @@ public final class MetadataHandler implements ApiHandler<MetadataRequest> {
     @Override
     public ApiKey key() {
         return ApiKey.METADATA;
-    }
-
-    @Override
-    public short minVersion() {
-        return 0;
-    }
-
-    @Override
-    public short maxVersion() {
-        return 13;
     }
 
     @Override

@@ -53,21 +53,9 @@ public record OwnApi<Q extends Request>(
 
         private Response extend(Response response) {
             var others = (ApiVersionsResponse) response;
-            return others.toBuilder()
-                    .apiKeys(Stream.concat(others.apiKeys().stream(), own.stream())
-                            .toList())
-                    .build();
+            return others.withApiKeys(
+                    Stream.concat(others.apiKeys().stream(), own.stream()).toList());
         }
-    }
-
-    @Override
-    public short minVersion() {
-        return key.minVersion();
-    }
-
-    @Override
-    public short maxVersion() {
-        return key.maxVersion();
     }
 
     @Override

@@ -50,36 +50,26 @@ public record StaleMetadataHandler<Q extends Request>(ApiHandler<Q> delegate, Bo
     private static Response withRetriableErrors(Response response) {
         return switch (response) {
             case MetadataResponse it ->
-                it.toBuilder()
-                        .topics(it.topics().stream()
-                                .map(topic -> isUnknownTopic(topic.errorCode())
-                                        ? topic.toBuilder()
-                                                .errorCode(UNAVAILABLE)
-                                                .build()
-                                        : topic)
-                                .toList())
-                        .build();
+                it.withTopics(it.topics().stream()
+                        .map(topic -> isUnknownTopic(topic.errorCode())
+                                ? topic.toBuilder().errorCode(UNAVAILABLE).build()
+                                : topic)
+                        .toList());
             case DescribeTopicPartitionsResponse it ->
-                it.toBuilder()
-                        .topics(it.topics().stream()
-                                .map(topic -> isUnknownTopic(topic.errorCode())
-                                        ? topic.toBuilder()
-                                                .errorCode(UNAVAILABLE)
-                                                .build()
-                                        : topic)
-                                .toList())
-                        .build();
+                it.withTopics(it.topics().stream()
+                        .map(topic -> isUnknownTopic(topic.errorCode())
+                                ? topic.toBuilder().errorCode(UNAVAILABLE).build()
+                                : topic)
+                        .toList());
             case DescribeConfigsResponse it ->
-                it.toBuilder()
-                        .results(it.results().stream()
-                                .map(result -> isUnknownTopic(result.errorCode())
-                                        ? result.toBuilder()
-                                                .errorCode(UNAVAILABLE)
-                                                .errorMessage("This broker's metadata may be out of date; retry.")
-                                                .build()
-                                        : result)
-                                .toList())
-                        .build();
+                it.withResults(it.results().stream()
+                        .map(result -> isUnknownTopic(result.errorCode())
+                                ? result.toBuilder()
+                                        .errorCode(UNAVAILABLE)
+                                        .errorMessage("This broker's metadata may be out of date; retry.")
+                                        .build()
+                                : result)
+                        .toList());
             default -> response;
         };
     }

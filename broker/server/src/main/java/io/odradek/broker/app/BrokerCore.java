@@ -34,7 +34,7 @@ import io.odradek.broker.metadata.MetadataView;
 import io.odradek.broker.metadata.ReplacedQuorumGuard;
 import io.odradek.broker.metadata.RequestIdGenerator;
 import io.odradek.broker.metadata.UsageTracker;
-import io.odradek.broker.metrics.GroupEventCounters;
+import io.odradek.broker.metrics.CoordinatorMetrics.GroupEventCounters;
 import io.odradek.broker.net.handler.ApiHandler;
 import io.odradek.broker.net.handler.HandlerRegistry;
 import io.odradek.broker.net.handler.RequestContext;

@@ -36,7 +36,7 @@ import io.odradek.broker.schemas.security.BrokerSecurity;
 import io.odradek.broker.schemas.security.KafkaListener;
 import io.odradek.broker.tls.ListenerTls;
 import io.odradek.broker.validation.SchemaValidation;
-import io.odradek.broker.validation.ValidationLimits;
+import io.odradek.broker.validation.SchemaValidation.ValidationLimits;
 import io.odradek.common.history.HistorySink;
 import io.odradek.common.http.LoginThrottle;
 import io.odradek.common.objectstore.ObjectStore;

@@ -9,7 +9,6 @@ import io.odradek.config.NodeKeys;
 import io.odradek.config.node.BrokerConfig;
 import io.odradek.config.node.NodeTopology;
 import io.odradek.controller.QuorumConfig;
-import io.odradek.controller.server.ControllerEndpoint;
 import io.odradek.log.dir.InitialVoters;
 import io.odradek.log.io.Disk;
 import io.odradek.log.shard.Shard;
@@ -87,9 +86,9 @@ record QuorumBootstrap(boolean dynamic, List<QuorumConfig.Member> voters, List<H
                 directoryId,
                 voters,
                 configured(plan).stream()
-                        .map(a -> new ControllerEndpoint(a.host(), a.port()))
+                        .map(a -> new HostPort(a.host(), a.port()))
                         .toList(),
-                new ControllerEndpoint(own.host(), own.port()),
+                new HostPort(own.host(), own.port()),
                 listener,
                 autoJoin);
     }

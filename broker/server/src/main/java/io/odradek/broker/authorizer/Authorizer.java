@@ -1,9 +1,8 @@
 package io.odradek.broker.authorizer;
 
 import io.odradek.broker.authorizer.acl.AclIndex;
-import io.odradek.broker.authorizer.acl.AclIndexCache;
 import io.odradek.broker.authorizer.acl.AclOperation;
-import io.odradek.broker.metadata.MetadataView;
+import io.odradek.broker.authorizer.acl.NodeAcls.AclIndexCache;
 import io.odradek.broker.net.handler.RequestContext;
 import io.odradek.broker.quota.RegisteredBrokers;
 import io.odradek.controller.image.ClusterImage;
@@ -47,11 +46,6 @@ public final class Authorizer {
     private final @Nullable PluginAuthorizer plugin;
     private final AclIndexCache indexes = new AclIndexCache();
     private final RegisteredBrokers brokerIds = new RegisteredBrokers();
-
-    /** Enforces the ACLs of the metadata. */
-    public Authorizer(Policy policy, MetadataView metadata) {
-        this(policy, Mode.ENFORCE, metadata::current, null);
-    }
 
     /** @param plugin decides instead of ACLs and super users; null for none */
     public Authorizer(Policy policy, Mode mode, Supplier<ClusterImage> metadata, @Nullable PluginAuthorizer plugin) {

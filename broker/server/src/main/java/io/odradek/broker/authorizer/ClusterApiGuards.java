@@ -105,10 +105,9 @@ final class ClusterApiGuards {
                 .requiresPerPart(
                         DescribeConfigsRequest::resources,
                         (_, r) -> toDescribe(r),
-                        (request, subset) ->
-                                request.toBuilder().resources(subset).build(),
+                        DescribeConfigsRequest::withResources,
                         DescribeConfigsResponse::results,
-                        (response, all) -> response.toBuilder().results(all).build())
+                        DescribeConfigsResponse::withResults)
                 .filtersResponse((_, response, permissions) -> DeletedTopicGuards.filter(response, permissions));
     }
 
@@ -123,10 +122,9 @@ final class ClusterApiGuards {
                 .requiresPerPart(
                         AlterConfigsRequest::resources,
                         (_, r) -> ofResource(ALTER_CONFIGS, r.resourceType(), r.resourceName()),
-                        (request, subset) ->
-                                request.toBuilder().resources(subset).build(),
+                        AlterConfigsRequest::withResources,
                         AlterConfigsResponse::responses,
-                        (response, all) -> response.toBuilder().responses(all).build());
+                        AlterConfigsResponse::withResponses);
     }
 
     private static ApiGuard<?, ?> incrementalAlterConfigs() {
@@ -135,9 +133,8 @@ final class ClusterApiGuards {
                 .requiresPerPart(
                         IncrementalAlterConfigsRequest::resources,
                         (_, r) -> ofResource(ALTER_CONFIGS, r.resourceType(), r.resourceName()),
-                        (request, subset) ->
-                                request.toBuilder().resources(subset).build(),
+                        IncrementalAlterConfigsRequest::withResources,
                         IncrementalAlterConfigsResponse::responses,
-                        (response, all) -> response.toBuilder().responses(all).build());
+                        IncrementalAlterConfigsResponse::withResponses);
     }
 }

@@ -63,22 +63,17 @@ final class DeletedTopicGuards {
 
     /** Removes from a listing the topics that the client may not describe. */
     static DescribeConfigsResponse filter(DescribeConfigsResponse response, ClientPermissions permissions) {
-        return response.toBuilder()
-                .results(response.results().stream()
-                        .map(result -> isListing(result.resourceType(), result.resourceName())
-                                ? filter(result, permissions)
-                                : result)
-                        .toList())
-                .build();
+        return response.withResults(response.results().stream()
+                .map(result ->
+                        isListing(result.resourceType(), result.resourceName()) ? filter(result, permissions) : result)
+                .toList());
     }
 
     private static DescribeConfigsResult filter(DescribeConfigsResult listing, ClientPermissions permissions) {
-        return listing.toBuilder()
-                .configs(listing.configs().stream()
-                        .filter(entry -> DeletedTopicAddress.parse(entry.name())
-                                .map(topic -> permissions.has(AclOperation.DESCRIBE.topic(topic.name())))
-                                .orElse(true))
-                        .toList())
-                .build();
+        return listing.withConfigs(listing.configs().stream()
+                .filter(entry -> DeletedTopicAddress.parse(entry.name())
+                        .map(topic -> permissions.has(AclOperation.DESCRIBE.topic(topic.name())))
+                        .orElse(true))
+                .toList());
     }
 }

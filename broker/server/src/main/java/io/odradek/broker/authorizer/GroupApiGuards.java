@@ -91,11 +91,9 @@ final class GroupApiGuards {
                 .requiresPerPart(
                         FindCoordinatorRequest::coordinatorKeys,
                         (request, key) -> coordinator(request.keyType(), key),
-                        (request, subset) ->
-                                request.toBuilder().coordinatorKeys(subset).build(),
+                        FindCoordinatorRequest::withCoordinatorKeys,
                         FindCoordinatorResponse::coordinators,
-                        (response, all) ->
-                                response.toBuilder().coordinators(all).build());
+                        FindCoordinatorResponse::withCoordinators);
     }
 
     private static AclAction coordinator(byte type, String key) {
@@ -112,9 +110,9 @@ final class GroupApiGuards {
                 .requiresPerPart(
                         OffsetCommitRequest::topics,
                         (_, topic) -> READ.topicIfKnown(ids.name(topic.name(), topic.topicId())),
-                        (request, subset) -> request.toBuilder().topics(subset).build(),
+                        OffsetCommitRequest::withTopics,
                         OffsetCommitResponse::topics,
-                        (response, all) -> response.toBuilder().topics(all).build());
+                        OffsetCommitResponse::withTopics);
     }
 
     private ApiGuard<?, ?> commitInTransaction() {
@@ -124,9 +122,9 @@ final class GroupApiGuards {
                 .requiresPerPart(
                         TxnOffsetCommitRequest::topics,
                         (_, topic) -> READ.topicIfKnown(ids.name(topic.name(), topic.topicId())),
-                        (request, subset) -> request.toBuilder().topics(subset).build(),
+                        TxnOffsetCommitRequest::withTopics,
                         TxnOffsetCommitResponse::topics,
-                        (response, all) -> response.toBuilder().topics(all).build());
+                        TxnOffsetCommitResponse::withTopics);
     }
 
     private static ApiGuard<?, ?> deleteOffsets() {
@@ -135,9 +133,9 @@ final class GroupApiGuards {
                 .requiresPerPart(
                         OffsetDeleteRequest::topics,
                         (_, topic) -> READ.topic(topic.name()),
-                        (request, subset) -> request.toBuilder().topics(subset).build(),
+                        OffsetDeleteRequest::withTopics,
                         OffsetDeleteResponse::topics,
-                        (response, all) -> response.toBuilder().topics(all).build());
+                        OffsetDeleteResponse::withTopics);
     }
 
     private static ApiGuard<?, ?> deleteGroups() {
@@ -145,20 +143,16 @@ final class GroupApiGuards {
                 .requiresPerPart(
                         DeleteGroupsRequest::groupsNames,
                         (_, id) -> DELETE.group(id),
-                        (request, subset) ->
-                                request.toBuilder().groupsNames(subset).build(),
+                        DeleteGroupsRequest::withGroupsNames,
                         DeleteGroupsResponse::results,
-                        (response, all) -> response.toBuilder().results(all).build());
+                        DeleteGroupsResponse::withResults);
     }
 
     private static ApiGuard<?, ?> list() {
         return new ApiGuard<ListGroupsRequest, ListGroupsResponse>(ApiKey.LIST_GROUPS)
-                .filtersResponse((_, response, permissions) -> response.toBuilder()
-                        .groups(response.groups().stream()
-                                .filter(group ->
-                                        permissions.has(DESCRIBE.cluster().or(DESCRIBE.group(group.groupId()))))
-                                .toList())
-                        .build());
+                .filtersResponse((_, response, permissions) -> response.withGroups(response.groups().stream()
+                        .filter(group -> permissions.has(DESCRIBE.cluster().or(DESCRIBE.group(group.groupId()))))
+                        .toList()));
     }
 
     private static ApiGuard<?, ?> describe() {
@@ -166,17 +160,15 @@ final class GroupApiGuards {
                 .requiresPerPart(
                         DescribeGroupsRequest::groups,
                         (_, id) -> DESCRIBE.group(id),
-                        (request, subset) -> request.toBuilder().groups(subset).build(),
+                        DescribeGroupsRequest::withGroups,
                         DescribeGroupsResponse::groups,
-                        (response, all) -> response.toBuilder().groups(all).build())
-                .filtersResponse((_, response, permissions) -> response.toBuilder()
-                        .groups(response.groups().stream()
-                                .map(group -> group.toBuilder()
-                                        .authorizedOperations(permissions.authorizedOperations(
-                                                group.authorizedOperations(), AclResourceType.GROUP, group.groupId()))
-                                        .build())
-                                .toList())
-                        .build());
+                        DescribeGroupsResponse::withGroups)
+                .filtersResponse((_, response, permissions) -> response.withGroups(response.groups().stream()
+                        .map(group -> group.toBuilder()
+                                .authorizedOperations(permissions.authorizedOperations(
+                                        group.authorizedOperations(), AclResourceType.GROUP, group.groupId()))
+                                .build())
+                        .toList()));
     }
 
     private static ApiGuard<?, ?> describeConsumers() {
@@ -184,15 +176,12 @@ final class GroupApiGuards {
                 .requiresPerPart(
                         ConsumerGroupDescribeRequest::groupIds,
                         (_, id) -> DESCRIBE.group(id),
-                        (request, subset) ->
-                                request.toBuilder().groupIds(subset).build(),
+                        ConsumerGroupDescribeRequest::withGroupIds,
                         ConsumerGroupDescribeResponse::groups,
-                        (response, all) -> response.toBuilder().groups(all).build())
-                .filtersResponse((_, response, permissions) -> response.toBuilder()
-                        .groups(response.groups().stream()
-                                .map(group -> filtered(group, permissions))
-                                .toList())
-                        .build());
+                        ConsumerGroupDescribeResponse::withGroups)
+                .filtersResponse((_, response, permissions) -> response.withGroups(response.groups().stream()
+                        .map(group -> filtered(group, permissions))
+                        .toList()));
     }
 
     /** A group's description is withheld if the client may not describe one of its topics. */

@@ -31,9 +31,9 @@ record OffsetFetchGuard(TopicNameResolver ids) {
                 .requiresPerPart(
                         OffsetFetchRequest::groups,
                         (_, group) -> DESCRIBE.group(group.groupId()),
-                        (request, some) -> request.toBuilder().groups(some).build(),
+                        (request, some) -> request.withGroups(some),
                         OffsetFetchResponse::groups,
-                        (response, all) -> response.toBuilder().groups(all).build())
+                        OffsetFetchResponse::withGroups)
                 .filtersResponse(this::filter);
     }
 
@@ -48,7 +48,7 @@ record OffsetFetchGuard(TopicNameResolver ids) {
                     topics.add(denied(topic));
                 }
             }
-            return response.toBuilder().topics(topics).build();
+            return response.withTopics(topics);
         }
         Set<String> allTopics = new HashSet<>();
         for (OffsetFetchRequestGroup group : request.groups()) {
@@ -56,11 +56,9 @@ record OffsetFetchGuard(TopicNameResolver ids) {
                 allTopics.add(group.groupId());
             }
         }
-        return response.toBuilder()
-                .groups(response.groups().stream()
-                        .map(group -> filter(group, allTopics.contains(group.groupId()), permissions))
-                        .toList())
-                .build();
+        return response.withGroups(response.groups().stream()
+                .map(group -> filter(group, allTopics.contains(group.groupId()), permissions))
+                .toList());
     }
 
     private OffsetFetchResponseGroup filter(
@@ -74,7 +72,7 @@ record OffsetFetchGuard(TopicNameResolver ids) {
                 topics.add(denied(topic));
             }
         }
-        return group.toBuilder().topics(topics).build();
+        return group.withTopics(topics);
     }
 
     private static OffsetFetchResponseTopic denied(OffsetFetchResponseTopic topic) {

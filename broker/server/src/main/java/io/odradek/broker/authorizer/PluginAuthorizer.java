@@ -4,7 +4,7 @@ import io.odradek.broker.authorizer.acl.AclAction;
 import io.odradek.broker.net.handler.ApiHandler;
 import io.odradek.broker.net.handler.RequestContext;
 import io.odradek.broker.net.handler.Responder;
-import io.odradek.common.concurrent.LruMap;
+import io.odradek.common.runtime.LruMap;
 import io.odradek.wire.api.ApiKey;
 import io.odradek.wire.codec.Request;
 import io.odradek.wire.codec.Response;

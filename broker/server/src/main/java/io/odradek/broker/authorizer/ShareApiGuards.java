@@ -60,22 +60,18 @@ final class ShareApiGuards {
                         .requiresPerPart(
                                 AlterShareGroupOffsetsRequest::topics,
                                 (_, topic) -> READ.topic(topic.topicName()),
-                                (request, subset) ->
-                                        request.toBuilder().topics(subset).build(),
+                                AlterShareGroupOffsetsRequest::withTopics,
                                 AlterShareGroupOffsetsResponse::responses,
-                                (response, results) ->
-                                        response.toBuilder().responses(results).build()),
+                                (response, results) -> response.withResponses(results)),
                 new ApiGuard<DeleteShareGroupOffsetsRequest, DeleteShareGroupOffsetsResponse>(
                                 ApiKey.DELETE_SHARE_GROUP_OFFSETS)
                         .requires(request -> DELETE.group(request.groupId()))
                         .requiresPerPart(
                                 DeleteShareGroupOffsetsRequest::topics,
                                 (_, topic) -> READ.topic(topic.topicName()),
-                                (request, subset) ->
-                                        request.toBuilder().topics(subset).build(),
+                                DeleteShareGroupOffsetsRequest::withTopics,
                                 DeleteShareGroupOffsetsResponse::responses,
-                                (response, results) ->
-                                        response.toBuilder().responses(results).build())));
+                                (response, results) -> response.withResponses(results))));
         Stream.of(
                         ApiKey.INITIALIZE_SHARE_GROUP_STATE,
                         ApiKey.READ_SHARE_GROUP_STATE,
@@ -96,15 +92,12 @@ final class ShareApiGuards {
                 .requiresPerPart(
                         ShareGroupDescribeRequest::groupIds,
                         (_, id) -> DESCRIBE.group(id),
-                        (request, subset) ->
-                                request.toBuilder().groupIds(subset).build(),
+                        ShareGroupDescribeRequest::withGroupIds,
                         ShareGroupDescribeResponse::groups,
-                        (response, all) -> response.toBuilder().groups(all).build())
-                .filtersResponse((_, response, permissions) -> response.toBuilder()
-                        .groups(response.groups().stream()
-                                .map(group -> filtered(group, permissions))
-                                .toList())
-                        .build());
+                        ShareGroupDescribeResponse::withGroups)
+                .filtersResponse((_, response, permissions) -> response.withGroups(response.groups().stream()
+                        .map(group -> filtered(group, permissions))
+                        .toList()));
     }
 
     /** A group's description is withheld if the client may not describe one of its topics. */
@@ -130,17 +123,16 @@ final class ShareApiGuards {
                 .requiresPerPart(
                         DescribeShareGroupOffsetsRequest::groups,
                         (_, group) -> DESCRIBE.group(group.groupId()),
-                        (request, subset) -> request.toBuilder().groups(subset).build(),
+                        DescribeShareGroupOffsetsRequest::withGroups,
                         DescribeShareGroupOffsetsResponse::groups,
-                        (response, all) -> response.toBuilder().groups(all).build())
-                .filtersResponse((request, response, permissions) -> response.toBuilder()
-                        .groups(IntStream.range(0, response.groups().size())
+                        DescribeShareGroupOffsetsResponse::withGroups)
+                .filtersResponse((request, response, permissions) ->
+                        response.withGroups(IntStream.range(0, response.groups().size())
                                 .mapToObj(i -> filtered(
                                         response.groups().get(i),
                                         request.groups().get(i).topics() != null,
                                         permissions))
-                                .toList())
-                        .build());
+                                .toList()));
     }
 
     /**
@@ -168,6 +160,6 @@ final class ShareApiGuards {
                                 .toList()));
             }
         }
-        return group.toBuilder().topics(topics).build();
+        return group.withTopics(topics);
     }
 }

@@ -2,7 +2,7 @@ package io.odradek.broker.authorizer;
 
 import io.odradek.broker.authorizer.acl.AclAction;
 import io.odradek.broker.authorizer.acl.AclOperation;
-import io.odradek.common.concurrent.LruMap;
+import io.odradek.common.runtime.LruMap;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.wire.codec.Request;
 import io.odradek.wire.message.ShareAcknowledgeRequest;

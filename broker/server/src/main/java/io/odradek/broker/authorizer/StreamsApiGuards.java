@@ -42,15 +42,12 @@ final class StreamsApiGuards {
                 .requiresPerPart(
                         StreamsGroupDescribeRequest::groupIds,
                         (_, id) -> DESCRIBE.group(id),
-                        (request, subset) ->
-                                request.toBuilder().groupIds(subset).build(),
+                        StreamsGroupDescribeRequest::withGroupIds,
                         StreamsGroupDescribeResponse::groups,
-                        (response, all) -> response.toBuilder().groups(all).build())
-                .filtersResponse((_, response, permissions) -> response.toBuilder()
-                        .groups(response.groups().stream()
-                                .map(group -> filtered(group, permissions))
-                                .toList())
-                        .build());
+                        StreamsGroupDescribeResponse::withGroups)
+                .filtersResponse((_, response, permissions) -> response.withGroups(response.groups().stream()
+                        .map(group -> filtered(group, permissions))
+                        .toList()));
     }
 
     /** A group's description is withheld if the client may not describe one of its topics. */

@@ -35,11 +35,9 @@ final class TokenApiGuards {
                 new ApiGuard<>(ApiKey.EXPIRE_DELEGATION_TOKEN),
                 new ApiGuard<DescribeDelegationTokenRequest, DescribeDelegationTokenResponse>(
                                 ApiKey.DESCRIBE_DELEGATION_TOKEN)
-                        .filtersResponse((_, response, permissions) -> response.toBuilder()
-                                .tokens(response.tokens().stream()
-                                        .filter(token -> isVisible(token, permissions))
-                                        .toList())
-                                .build()));
+                        .filtersResponse((_, response, permissions) -> response.withTokens(response.tokens().stream()
+                                .filter(token -> isVisible(token, permissions))
+                                .toList())));
     }
 
     private static @Nullable AclAction owner(CreateDelegationTokenRequest request) {

@@ -96,10 +96,9 @@ final class TopicApiGuards {
                 .requiresPerPart(
                         ProduceRequest::topicData,
                         (request, topic) -> toWrite(ids.name(topic.name(), topic.topicId())),
-                        (request, subset) ->
-                                request.toBuilder().topicData(subset).build(),
+                        ProduceRequest::withTopicData,
                         ProduceResponse::responses,
-                        (response, all) -> response.toBuilder().responses(all).build());
+                        ProduceResponse::withResponses);
     }
 
     /** Brokers may produce dead-letter records, and nothing else. */
@@ -126,9 +125,9 @@ final class TopicApiGuards {
                 .requiresPerPart(
                         FetchRequest::topics,
                         (request, topic) -> isBroker(request) ? null : toRead(ids.name(topic.topic(), topic.topicId())),
-                        (request, subset) -> request.toBuilder().topics(subset).build(),
+                        FetchRequest::withTopics,
                         FetchResponse::responses,
-                        (response, all) -> response.toBuilder().responses(all).build())
+                        FetchResponse::withResponses)
                 .rewritesRemainder((request, _) -> withoutSession(request));
     }
 
@@ -156,9 +155,9 @@ final class TopicApiGuards {
                 .requiresPerPart(
                         ListOffsetsRequest::topics,
                         (_, topic) -> DESCRIBE.topic(topic.name()).or(AclAction.BROKER_ONLY),
-                        (request, subset) -> request.toBuilder().topics(subset).build(),
+                        ListOffsetsRequest::withTopics,
                         ListOffsetsResponse::topics,
-                        (response, all) -> response.toBuilder().topics(all).build());
+                        ListOffsetsResponse::withTopics);
     }
 
     private static ApiGuard<?, ?> offsetForLeaderEpoch() {
@@ -166,9 +165,9 @@ final class TopicApiGuards {
                 .requiresPerPart(
                         OffsetForLeaderEpochRequest::topics,
                         (_, topic) -> DESCRIBE.topic(topic.topic()).or(CLUSTER_ACTION.cluster()),
-                        (request, subset) -> request.toBuilder().topics(subset).build(),
+                        OffsetForLeaderEpochRequest::withTopics,
                         OffsetForLeaderEpochResponse::topics,
-                        (response, all) -> response.toBuilder().topics(all).build());
+                        OffsetForLeaderEpochResponse::withTopics);
     }
 
     private static ApiGuard<?, ?> deleteRecords() {
@@ -176,9 +175,9 @@ final class TopicApiGuards {
                 .requiresPerPart(
                         DeleteRecordsRequest::topics,
                         (_, topic) -> DELETE.topic(topic.name()),
-                        (request, subset) -> request.toBuilder().topics(subset).build(),
+                        DeleteRecordsRequest::withTopics,
                         DeleteRecordsResponse::topics,
-                        (response, all) -> response.toBuilder().topics(all).build());
+                        DeleteRecordsResponse::withTopics);
     }
 
     private static ApiGuard<?, ?> describeProducers() {
@@ -186,9 +185,9 @@ final class TopicApiGuards {
                 .requiresPerPart(
                         DescribeProducersRequest::topics,
                         (_, topic) -> READ.topic(topic.name()),
-                        (request, subset) -> request.toBuilder().topics(subset).build(),
+                        DescribeProducersRequest::withTopics,
                         DescribeProducersResponse::topics,
-                        (response, all) -> response.toBuilder().topics(all).build());
+                        DescribeProducersResponse::withTopics);
     }
 
     /** A client that may not describe any topic still gets the list of brokers. */
@@ -197,15 +196,15 @@ final class TopicApiGuards {
                 .requiresPerPart(
                         MetadataRequest::topics,
                         (_, topic) -> DESCRIBE.topicIfKnown(ids.name(topic.name(), topic.topicId())),
-                        (request, subset) -> request.toBuilder().topics(subset).build(),
+                        MetadataRequest::withTopics,
                         MetadataResponse::topics,
-                        (response, all) -> response.toBuilder().topics(all).build())
+                        MetadataResponse::withTopics)
                 .requiresPerPart(
                         MetadataRequest::topics,
                         this::toCreate,
-                        (request, subset) -> request.toBuilder().topics(subset).build(),
+                        MetadataRequest::withTopics,
                         MetadataResponse::topics,
-                        (response, all) -> response.toBuilder().topics(all).build())
+                        MetadataResponse::withTopics)
                 .alwaysHandled()
                 .filtersResponse((_, response, permissions) -> response.toBuilder()
                         .clusterAuthorizedOperations(
@@ -242,19 +241,17 @@ final class TopicApiGuards {
                 .requiresPerPart(
                         DescribeTopicPartitionsRequest::topics,
                         (_, topic) -> DESCRIBE.topic(topic.name()),
-                        (request, subset) -> request.toBuilder().topics(subset).build(),
+                        DescribeTopicPartitionsRequest::withTopics,
                         DescribeTopicPartitionsResponse::topics,
-                        (response, all) -> response.toBuilder().topics(all).build())
-                .filtersResponse((_, response, permissions) -> response.toBuilder()
-                        .topics(response.topics().stream()
-                                .map(topic -> topic.toBuilder()
-                                        .topicAuthorizedOperations(permissions.authorizedOperations(
-                                                topic.topicAuthorizedOperations(),
-                                                AclResourceType.TOPIC,
-                                                Objects.requireNonNullElse(topic.name(), "")))
-                                        .build())
-                                .toList())
-                        .build());
+                        DescribeTopicPartitionsResponse::withTopics)
+                .filtersResponse((_, response, permissions) -> response.withTopics(response.topics().stream()
+                        .map(topic -> topic.toBuilder()
+                                .topicAuthorizedOperations(permissions.authorizedOperations(
+                                        topic.topicAuthorizedOperations(),
+                                        AclResourceType.TOPIC,
+                                        Objects.requireNonNullElse(topic.name(), "")))
+                                .build())
+                        .toList()));
     }
 
     /** Replaces "all topics" by the visible ones, so that a page's cursor cannot reveal the name of a hidden topic. */
@@ -287,16 +284,13 @@ final class TopicApiGuards {
             guard.requiresPerPart(
                     CreateTopicsRequest::topics,
                     (_, topic) -> requirement.apply(topic),
-                    (request, subset) -> request.toBuilder().topics(subset).build(),
+                    CreateTopicsRequest::withTopics,
                     CreateTopicsResponse::topics,
-                    (response, all) -> response.toBuilder().topics(all).build());
+                    CreateTopicsResponse::withTopics);
         }
-        return guard.filtersResponse((_, response, permissions) -> response.toBuilder()
-                .topics(response.topics().stream()
-                        .map(topic ->
-                                permissions.has(DESCRIBE_CONFIGS.topic(topic.name())) ? topic : withoutConfigs(topic))
-                        .toList())
-                .build());
+        return guard.filtersResponse((_, response, permissions) -> response.withTopics(response.topics().stream()
+                .map(topic -> permissions.has(DESCRIBE_CONFIGS.topic(topic.name())) ? topic : withoutConfigs(topic))
+                .toList()));
     }
 
     private static CreatableTopicResult withoutConfigs(CreatableTopicResult topic) {
@@ -318,16 +312,15 @@ final class TopicApiGuards {
                 .requiresPerPart(
                         DeleteTopicsRequest::topics,
                         (_, topic) -> toDelete(ids.name(topic.name(), topic.topicId())),
-                        (request, subset) -> request.toBuilder().topics(subset).build(),
+                        DeleteTopicsRequest::withTopics,
                         DeleteTopicsResponse::responses,
-                        (response, all) -> response.toBuilder().responses(all).build())
+                        DeleteTopicsResponse::withResponses)
                 .requiresPerPart(
                         DeleteTopicsRequest::topicNames,
                         (_, name) -> toDelete(name),
-                        (request, subset) ->
-                                request.toBuilder().topicNames(subset).build(),
+                        DeleteTopicsRequest::withTopicNames,
                         DeleteTopicsResponse::responses,
-                        (response, all) -> response.toBuilder().responses(all).build());
+                        DeleteTopicsResponse::withResponses);
     }
 
     private static @Nullable AclAction toDelete(@Nullable String name) {
@@ -341,8 +334,8 @@ final class TopicApiGuards {
                 .requiresPerPart(
                         CreatePartitionsRequest::topics,
                         (_, topic) -> ALTER.topic(topic.name()),
-                        (request, subset) -> request.toBuilder().topics(subset).build(),
+                        CreatePartitionsRequest::withTopics,
                         CreatePartitionsResponse::results,
-                        (response, all) -> response.toBuilder().results(all).build());
+                        CreatePartitionsResponse::withResults);
     }
 }

@@ -42,11 +42,10 @@ final class TransactionApiGuards {
                         .requires(_ -> CLUSTER_ACTION.cluster().or(ALTER.cluster())),
                 describe(),
                 new ApiGuard<ListTransactionsRequest, ListTransactionsResponse>(ApiKey.LIST_TRANSACTIONS)
-                        .filtersResponse((_, response, permissions) -> response.toBuilder()
-                                .transactionStates(response.transactionStates().stream()
+                        .filtersResponse((_, response, permissions) ->
+                                response.withTransactionStates(response.transactionStates().stream()
                                         .filter(t -> permissions.has(DESCRIBE.transaction(t.transactionalId())))
-                                        .toList())
-                                .build()));
+                                        .toList())));
     }
 
     private static AclAction toInitProducerId(InitProducerIdRequest request) {
@@ -63,12 +62,9 @@ final class TransactionApiGuards {
                 .requiresPerPart(
                         AddPartitionsToTxnRequest::v3AndBelowTopics,
                         (_, topic) -> WRITE.topic(topic.name()),
-                        (request, subset) ->
-                                request.toBuilder().v3AndBelowTopics(subset).build(),
+                        AddPartitionsToTxnRequest::withV3AndBelowTopics,
                         AddPartitionsToTxnResponse::resultsByTopicV3AndBelow,
-                        (response, all) -> response.toBuilder()
-                                .resultsByTopicV3AndBelow(all)
-                                .build())
+                        AddPartitionsToTxnResponse::withResultsByTopicV3AndBelow)
                 .allOrNone();
     }
 
@@ -77,19 +73,14 @@ final class TransactionApiGuards {
                 .requiresPerPart(
                         DescribeTransactionsRequest::transactionalIds,
                         (_, id) -> DESCRIBE.transaction(id),
-                        (request, subset) ->
-                                request.toBuilder().transactionalIds(subset).build(),
+                        DescribeTransactionsRequest::withTransactionalIds,
                         DescribeTransactionsResponse::transactionStates,
-                        (response, all) ->
-                                response.toBuilder().transactionStates(all).build())
-                .filtersResponse((_, response, permissions) -> response.toBuilder()
-                        .transactionStates(response.transactionStates().stream()
-                                .map(state -> state.toBuilder()
-                                        .topics(state.topics().stream()
-                                                .filter(topic -> permissions.has(DESCRIBE.topic(topic.topic())))
-                                                .toList())
-                                        .build())
-                                .toList())
-                        .build());
+                        DescribeTransactionsResponse::withTransactionStates)
+                .filtersResponse((_, response, permissions) ->
+                        response.withTransactionStates(response.transactionStates().stream()
+                                .map(state -> state.withTopics(state.topics().stream()
+                                        .filter(topic -> permissions.has(DESCRIBE.topic(topic.topic())))
+                                        .toList()))
+                                .toList()));
     }
 }

@@ -113,29 +113,23 @@ public record EarlierReleases<Q extends Request>(
     private static Response explain(Response response) {
         return switch (response) {
             case CreateTopicsResponse it ->
-                it.toBuilder()
-                        .topics(it.topics().stream()
-                                .map(one -> one.toBuilder()
-                                        .errorMessage(explain(one.errorMessage()))
-                                        .build())
-                                .toList())
-                        .build();
+                it.withTopics(it.topics().stream()
+                        .map(one -> one.toBuilder()
+                                .errorMessage(explain(one.errorMessage()))
+                                .build())
+                        .toList());
             case AlterConfigsResponse it ->
-                it.toBuilder()
-                        .responses(it.responses().stream()
-                                .map(one -> one.toBuilder()
-                                        .errorMessage(explain(one.errorMessage()))
-                                        .build())
-                                .toList())
-                        .build();
+                it.withResponses(it.responses().stream()
+                        .map(one -> one.toBuilder()
+                                .errorMessage(explain(one.errorMessage()))
+                                .build())
+                        .toList());
             case IncrementalAlterConfigsResponse it ->
-                it.toBuilder()
-                        .responses(it.responses().stream()
-                                .map(one -> one.toBuilder()
-                                        .errorMessage(explain(one.errorMessage()))
-                                        .build())
-                                .toList())
-                        .build();
+                it.withResponses(it.responses().stream()
+                        .map(one -> one.toBuilder()
+                                .errorMessage(explain(one.errorMessage()))
+                                .build())
+                        .toList());
             default -> response;
         };
     }

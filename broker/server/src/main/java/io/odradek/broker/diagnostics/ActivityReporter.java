@@ -11,7 +11,7 @@ import io.odradek.broker.fetch.FetchTrace;
 import io.odradek.broker.metadata.MetadataView;
 import io.odradek.broker.share.SharePartitionManager;
 import io.odradek.broker.share.SharePartitionStatus;
-import io.odradek.common.concurrent.Futures;
+import io.odradek.common.runtime.Futures;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.log.shard.Shard;
 import io.odradek.wire.api.ApiKey;

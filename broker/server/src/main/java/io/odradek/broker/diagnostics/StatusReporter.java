@@ -11,7 +11,7 @@ import io.odradek.broker.replica.ReplicaDamage;
 import io.odradek.broker.replica.ReplicaManager;
 import io.odradek.broker.replica.ShardReplicas;
 import io.odradek.broker.replica.integrity.IntegrityIncidents;
-import io.odradek.common.concurrent.Futures;
+import io.odradek.common.runtime.Futures;
 import io.odradek.common.schemas.SchemaServiceStatus;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.log.shard.Shard;

@@ -15,12 +15,15 @@ import io.odradek.wire.message.DescribeHistoryResponse;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -121,5 +124,27 @@ public final class HistoryHandler {
                 .errorCode(error.code())
                 .errorMessage(message)
                 .build();
+    }
+
+    /**
+     * Runs asynchronous queries one after the other, so that only one holds its events in memory. A query keeps its place
+     * until its work ends, even if its client has given up, so a hung disk cannot pile up queries. Thread-safe.
+     */
+    static final class QueryQueue {
+        static final int QUERIES_MAX = 16;
+
+        private final AtomicInteger queries = new AtomicInteger();
+        private CompletableFuture<?> last = CompletableFuture.completedFuture(null);
+
+        /** Empty if the queue is full. {@code query} must not block. */
+        synchronized <T> Optional<CompletableFuture<T>> submit(Supplier<CompletableFuture<T>> query) {
+            if (queries.get() == QUERIES_MAX) {
+                return Optional.empty();
+            }
+            queries.incrementAndGet();
+            CompletableFuture<T> result = last.thenCompose(_ -> query.get());
+            last = result.handle((_, _) -> queries.decrementAndGet());
+            return Optional.of(result);
+        }
     }
 }

@@ -1,6 +1,7 @@
 /**
- * The node's HTTP servers: {@code /metrics} for Prometheus, {@code /health}, and the web console's port. They start
- * after the Kafka listeners, so they never delay Kafka clients.
+ * Serves {@code /metrics} and {@code /health} on the JDK's server, so that a plain node starts without Jetty.
+ * {@link HttpEndpoints} has the routes; {@link HttpListener} and {@link HttpRequestExecutor} keep a stalled client from
+ * blocking a probe.
  */
 @NullMarked
 package io.odradek.broker.http;

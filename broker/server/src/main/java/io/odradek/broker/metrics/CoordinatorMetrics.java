@@ -2,6 +2,7 @@ package io.odradek.broker.metrics;
 
 import io.odradek.broker.coordinator.group.GroupCoordinator;
 import io.odradek.broker.coordinator.group.GroupCounts;
+import io.odradek.broker.coordinator.group.GroupEvent;
 import io.odradek.broker.coordinator.group.common.GroupType;
 import io.odradek.broker.coordinator.runtime.CoordinatorStatus;
 import io.odradek.broker.coordinator.runtime.HostedCoordinators;
@@ -16,6 +17,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /** JMX-only metrics for this broker's coordinators, and for their groups by protocol and state. Thread-safe. */
@@ -111,5 +114,21 @@ public record CoordinatorMetrics(
 
     private static double sum(Map<Labels, Double> counts) {
         return counts.values().stream().mapToDouble(Double::doubleValue).sum();
+    }
+
+    /** Counts offset commits and rebalances across all group coordinators that this broker has hosted. Thread-safe. */
+    public static final class GroupEventCounters implements Consumer<GroupEvent> {
+        final LongAdder commits = new LongAdder();
+        final LongAdder classicRebalances = new LongAdder();
+        final LongAdder consumerRebalances = new LongAdder();
+
+        @Override
+        public void accept(GroupEvent event) {
+            switch (event) {
+                case OFFSET_COMMITTED -> commits.increment();
+                case CLASSIC_REBALANCE -> classicRebalances.increment();
+                case CONSUMER_REBALANCE -> consumerRebalances.increment();
+            }
+        }
     }
 }

@@ -1,6 +1,6 @@
 package io.odradek.broker.metrics;
 
-import io.odradek.common.concurrent.Futures;
+import io.odradek.common.runtime.Futures;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

@@ -96,16 +96,6 @@ public record TelemetryApis(
             ApiKey key, ClientMetricsSubscriptions subscriptions, BiFunction<RequestContext, Q, Response> respond)
             implements ApiHandler<Q> {
         @Override
-        public short minVersion() {
-            return 0;
-        }
-
-        @Override
-        public short maxVersion() {
-            return 0;
-        }
-
-        @Override
         public boolean isAdvertised() {
             return subscriptions.any();
         }

@@ -2,6 +2,7 @@ package io.odradek.broker.api;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.broker.api.admin.AdminApis;
 import io.odradek.broker.api.admin.DelegationTokenHandlers;
@@ -17,6 +18,7 @@ import io.odradek.broker.coordinator.group.streams.StreamsSamples;
 import io.odradek.broker.coordinator.runtime.ReplyTo;
 import io.odradek.broker.coordinator.txn.TransactionCoordinator;
 import io.odradek.broker.coordinator.txn.TransactionSettings;
+import io.odradek.broker.limit.CoordinatorBudget;
 import io.odradek.broker.metadata.FakeTransport;
 import io.odradek.broker.metadata.MetadataOffsetWaiters;
 import io.odradek.broker.metadata.MetadataView;
@@ -105,6 +107,13 @@ import org.junit.jupiter.api.Test;
  * field must not be set in a version that lacks it.
  */
 final class EveryVersionTest {
+    /** By API key, the newest version that its handler was written for. A newer kafka-clients would otherwise raise it unnoticed. */
+    private static final Set<String> REVIEWED = Set.of("""
+            0:13 1:18 2:11 3:13 8:10 9:10 10:6 11:9 12:4 13:5 14:5 15:6 16:5 17:1 18:5 19:7 20:6 21:2 22:5 23:4 24:5
+            25:4 26:5 27:2 28:6 29:3 30:3 31:3 32:4 33:2 34:2 35:5 36:2 37:3 38:3 39:2 40:2 41:3 42:3 43:2 44:1 45:1
+            46:0 47:0 48:1 49:1 50:0 51:0 55:2 57:2 60:2 61:0 64:0 65:0 66:2 68:1 69:1 71:0 72:0 74:1 75:0 76:1 77:1
+            78:2 79:2 80:1 81:0 83:0 84:0 85:1 86:0 87:1 88:1 89:1 90:1 91:0 92:0 93:0 94:0""".split("\\s+"));
+
     private static final UUID TOPIC =
             TestImages.topic("t", TestImages.partition(0, 1, 1, 2)).id();
 
@@ -120,7 +129,9 @@ final class EveryVersionTest {
     private final SingleStateMachineCoordinators<TransactionCoordinator> transactions =
             new SingleStateMachineCoordinators<>(
                     new TransactionCoordinator(
-                            new TransactionSettings(900_000, 1000, 1000, 0), ReplyTo.of(_ -> {}, _ -> {})),
+                            new TransactionSettings(900_000, 1000, 1000, 0),
+                            ReplyTo.of(_ -> {}, _ -> {}),
+                            CoordinatorBudget.unlimited()),
                     view.current());
 
     private List<ApiHandler<?>> handlers() {
@@ -132,7 +143,7 @@ final class EveryVersionTest {
         all.addAll(DelegationTokenHandlers.handlers(
                 forwarder, view, TokenSecret.of("secret").orElseThrow()));
         all.addAll(GroupApis.handlers(groups, view, (_, then) -> then.accept(ErrorCode.NONE)));
-        all.addAll(ShareApis.groupHandlers(new ShareGroupHandlers(groups), view));
+        all.addAll(ShareApis.groupHandlers(new ShareGroupHandlers(groups, null), view));
         all.addAll(StreamsApis.handlers(groups, view, new StreamsTopicCreator(forwarder)));
         InternalTopicCreator topics = new InternalTopicCreator(forwarder);
         InternalTopicCreator.TopicSpec offsets =
@@ -145,7 +156,7 @@ final class EveryVersionTest {
                 new InternalTopicCreator.TopicSpec("__share_group_state", 50, 3, false, Map.of(), "key")));
         all.addAll(TransactionApis.handlers(
                 transactions, new ProducerIdManager(shard, transport, ids, 1, () -> 1L), view, topics, offsets));
-        all.add(new MetadataHandler(view, new AutoTopicCreator(true, forwarder), 1));
+        all.add(new MetadataHandler(view, new AutoTopicCreator(true, forwarder), 1, _ -> {}));
         all.add(new DescribeClusterHandler(view, 1));
         all.add(new DescribeTopicPartitionsHandler(view, 100));
         all.add(new DescribeConfigsHandler(view, TopicConfigs.ofBroker(config.given(), 1), new FakeLogLevels(), 1));
@@ -388,10 +399,9 @@ final class EveryVersionTest {
                             : handler.key().minVersion(),
                     handler.minVersion(),
                     handler.key().apiName());
-            assertEquals(
-                    handler.key().latestStableVersion(),
-                    handler.maxVersion(),
-                    handler.key().apiName());
+            assertTrue(
+                    REVIEWED.contains(handler.key().id() + ":" + handler.maxVersion()),
+                    handler.key().apiName() + " has a new version");
         }
     }
 

@@ -58,7 +58,8 @@ final class MetadataHandlerTest {
                 new AutoTopicCreator(
                         autoCreate,
                         new ControllerForwarder(transport, waits, new RequestIdGenerator(new UUID(7, 7)), 1000)),
-                1);
+                1,
+                _ -> {});
     }
 
     private static MetadataRequest all() {

@@ -1,8 +1,10 @@
 package io.odradek.broker.api;
 
 import io.odradek.broker.coordinator.group.GroupCoordinator;
+import io.odradek.broker.coordinator.group.common.GroupMemory;
 import io.odradek.broker.coordinator.group.common.GroupSettings;
 import io.odradek.broker.coordinator.group.common.RequestOrigin;
+import io.odradek.broker.coordinator.group.common.TopicVisibility;
 import io.odradek.broker.coordinator.runtime.ReplyTo;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.wire.api.ErrorCode;
@@ -23,7 +25,9 @@ final class SingleGroupCoordinator extends SingleStateMachineCoordinators<GroupC
                         GroupSettings.Classic.DEFAULTS,
                         GroupSettings.Consumer.DEFAULTS,
                         GroupSettings.Offsets.DEFAULTS),
-                new SplittableRandom(1));
+                new SplittableRandom(1),
+                _ -> {},
+                GroupMemory.unlimited());
     }
 
     /** Adds a member whose timeouts outlast the test. */
@@ -37,7 +41,7 @@ final class SingleGroupCoordinator extends SingleStateMachineCoordinators<GroupC
                 .protocols(List.of(GroupRequestSamples.protocol()))
                 .build();
         machine.joinGroup(
-                new RequestOrigin((short) 5, "c", "/h"),
+                new RequestOrigin((short) 5, "c", "/h", TopicVisibility.ALL),
                 request,
                 new ReplyTo<>() {
                     @Override

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.odradek.broker.api.streams.StreamsApis;
 import io.odradek.broker.authorizer.ApiGuards;
 import io.odradek.broker.authorizer.Authorizer;
+import io.odradek.broker.authorizer.Authorizer.Mode;
 import io.odradek.broker.coordinator.group.streams.StreamsSamples;
 import io.odradek.broker.metadata.FakeTransport;
 import io.odradek.broker.metadata.MetadataOffsetWaiters;
@@ -52,7 +53,7 @@ final class StreamsApisTest {
     private final HandlerRegistry handlers = ApiGuards.around(
             new HandlerRegistry(StreamsApis.handlers(
                     new SingleGroupCoordinator(view.current()), view, new StreamsTopicCreator(forwarder))),
-            new Authorizer(new Authorizer.Policy(Set.of(), false, _ -> false, "IN"), view),
+            new Authorizer(new Authorizer.Policy(Set.of(), false, _ -> false, "IN"), Mode.ENFORCE, view::current, null),
             false);
 
     @Test

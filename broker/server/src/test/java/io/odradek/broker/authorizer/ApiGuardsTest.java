@@ -3,6 +3,7 @@ package io.odradek.broker.authorizer;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.odradek.broker.authorizer.Authorizer.Mode;
 import io.odradek.broker.metadata.MetadataView;
 import io.odradek.broker.net.handler.ApiHandler;
 import io.odradek.broker.net.handler.HandlerRegistry;
@@ -24,7 +25,10 @@ import org.junit.jupiter.api.Test;
 /** Covers what the comparison with Apache Kafka's responses, made in other tests, cannot show. */
 final class ApiGuardsTest {
     private final Authorizer authorizer = new Authorizer(
-            new Authorizer.Policy(Set.of("User:admin"), false, "User:broker"::equals, "IN"), new MetadataView());
+            new Authorizer.Policy(Set.of("User:admin"), false, "User:broker"::equals, "IN"),
+            Mode.ENFORCE,
+            new MetadataView()::current,
+            null);
     private final List<String> events = new ArrayList<>();
 
     /** A handler of one API that has no error response. */

@@ -3,6 +3,7 @@ package io.odradek.broker.replica;
 import io.odradek.broker.api.data.DataApis;
 import io.odradek.broker.metadata.ControlTransport;
 import io.odradek.broker.metadata.MetadataView;
+import io.odradek.broker.metadata.UsageTracker;
 import io.odradek.broker.net.NetworkMetrics;
 import io.odradek.broker.net.Shards;
 import io.odradek.broker.net.SocketServer;
@@ -12,6 +13,7 @@ import io.odradek.broker.net.peer.PeerClient;
 import io.odradek.broker.replica.partition.PartitionAccess;
 import io.odradek.broker.replica.rules.Durability;
 import io.odradek.broker.replica.rules.PartitionKey;
+import io.odradek.common.history.HistorySink;
 import io.odradek.config.node.BrokerConfig;
 import io.odradek.config.node.ConfiguredLogDirs;
 import io.odradek.controller.image.ClusterImage;
@@ -65,13 +67,16 @@ final class TestBroker {
                 io,
                 control,
                 new PeerClient(loops, "broker-" + id),
+                HistorySink.NONE,
                 reason -> {
                     throw new AssertionError(reason);
-                });
+                },
+                null,
+                new UsageTracker());
         replicas = ReplicaManager.start(
                 context,
                 ConfiguredLogDirs.of(directory, new UUID(id, 1)),
-                ReplicaSettings.of(config, id, incarnation, "PLAINTEXT", new HostLimits(100, 1 << 30)),
+                ReplicaSettings.of(config, id, incarnation, "PLAINTEXT", new HostLimits(100, 1 << 30, 1 << 30)),
                 TopicConfigs.ofBroker(config.given(), id));
         view.addListener(replicas);
         port = new SocketServer(

@@ -87,7 +87,7 @@ final class BackupRulesTest {
                         .setEndBackup(EndBackup.newBuilder().setToken(1)));
         var pin = PinBackup.newBuilder()
                 .setStoreId(TieringHarness.STORE)
-                .setBackup(new BackupPin(first, 0, "a/complete").toProto());
+                .setBackup(new BackupPin(first, 0, "a/complete", first, List.of()).toProto());
         harness.assertNoEffect(
                 ErrorCode.INVALID_UPDATE_VERSION,
                 1,

@@ -1,4 +1,7 @@
-/** Records over HTTP. It reaches the brokers as a Kafka client. */
+/**
+ * Records over HTTP. It reaches the brokers as a Kafka client. So the brokers enforce ACLs and quotas. Begin with
+ * {@link RestProxy}.
+ */
 @NullMarked
 package io.odradek.http.proxy;
 

@@ -21,16 +21,8 @@ import java.util.function.BiFunction;
  * on any field that they do not know. So a client that uses {@code HttpURLConnection}, as they do, gets the additions
  * only if it sends {@value #ACCEPTS_UNKNOWN}, as the current ones do. Other clients get them unless that header is false.
  */
-final class SchemaRenderer {
+record SchemaRenderer(SchemaRegistry registry, SubjectAuthorizer authorizer) {
     static final String ACCEPTS_UNKNOWN = "Confluent-Accept-Unknown-Properties";
-
-    private final SchemaRegistry registry;
-    private final SubjectAuthorizer authorizer;
-
-    SchemaRenderer(SchemaRegistry registry, SubjectAuthorizer authorizer) {
-        this.registry = registry;
-        this.authorizer = authorizer;
-    }
 
     /** The schema with its text in the requested {@code format}. */
     RegisteredSchema formatted(Exchange exchange, RegisteredSchema schema) {
@@ -48,7 +40,7 @@ final class SchemaRenderer {
         }
         String text = registry.text(schema, format);
         exchange.reserveForResponse(2L * text.length());
-        return withContent(schema, schema.content().withText(text));
+        return schema.withContent(schema.content().withText(text));
     }
 
     /** Renders a stored schema as {@code format}, {@code referenceFormat} and {@code findTags} ask. */
@@ -71,26 +63,13 @@ final class SchemaRenderer {
         if (!exchange.query().text("referenceFormat").equals(Optional.of("qualified"))) {
             return schema;
         }
-        return withContent(
-                schema,
-                schema.content()
-                        .withReferences(schema.content().references().stream()
-                                .map(one -> new SchemaReference(
-                                        one.name(),
-                                        one.target(schema.subject()).subject().toString(),
-                                        one.version()))
-                                .toList()));
-    }
-
-    private static RegisteredSchema withContent(RegisteredSchema schema, SchemaContent content) {
-        return new RegisteredSchema(
-                schema.subject(),
-                schema.version(),
-                schema.id(),
-                schema.guid(),
-                content,
-                schema.deleted(),
-                schema.timestampMs());
+        return schema.withContent(schema.content()
+                .withReferences(schema.content().references().stream()
+                        .map(one -> new SchemaReference(
+                                one.name(),
+                                one.target(schema.subject()).subject().toString(),
+                                one.version()))
+                        .toList()));
     }
 
     static ObjectNode version(Exchange exchange, RegisteredSchema schema) {

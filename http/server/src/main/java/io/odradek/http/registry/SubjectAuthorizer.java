@@ -26,12 +26,7 @@ import java.util.Set;
 import java.util.function.Function;
 
 /** Authorizes the subjects that a request reaches without naming them in its path: through an alias or a reference. */
-final class SubjectAuthorizer {
-    private final SchemaRegistry registry;
-
-    SubjectAuthorizer(SchemaRegistry registry) {
-        this.registry = registry;
-    }
+record SubjectAuthorizer(SchemaRegistry registry) {
 
     /** A handler for the subject that the path, and then its alias, leads to. */
     @FunctionalInterface

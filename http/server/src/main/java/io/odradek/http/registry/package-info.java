@@ -1,6 +1,6 @@
 /**
- * Confluent's REST API for the schema registry ({@link io.odradek.http.registry.RegistryApi}): paths, parameters,
- * permissions and response bodies. The registry's rules are not here.
+ * Confluent's REST API for the schema registry ({@link RegistryApi}): paths, parameters, permissions and response
+ * bodies. The registry's rules are not here. {@link SubjectRoutes} is typical.
  */
 @NullMarked
 package io.odradek.http.registry;

@@ -21,12 +21,6 @@ public record Reply(int status, BodyWriter body) {
         void writeTo(OutputStream out) throws IOException, InterruptedException;
     }
 
-    /** Runs on the request's thread until the stream ends. Closing the server interrupts it. */
-    @FunctionalInterface
-    public interface EventWriter {
-        void writeTo(EventStream events) throws IOException, InterruptedException;
-    }
-
     public static Reply noContent() {
         return new Reply(204, out -> {});
     }
@@ -64,14 +58,6 @@ public record Reply(int status, BodyWriter body) {
                 }
                 json.writeEndArray();
             }
-        });
-    }
-
-    /** Server-sent events, for a streaming route that produces {@link EventStream#MEDIA_TYPE}. */
-    public static Reply events(EventWriter writer) {
-        return new Reply(200, out -> {
-            out.flush();
-            writer.writeTo(new EventStream(out));
         });
     }
 }

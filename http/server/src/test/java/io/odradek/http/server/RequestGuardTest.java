@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.odradek.common.http.ResourceType;
 import io.odradek.testing.Eventually;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -28,8 +30,8 @@ class RequestGuardTest {
                                     "/tail",
                                     new Access.Required(READ, _ -> new Access.Resource(ResourceType.TOPIC, "t")))
                             .streaming()
-                            .produces(List.of(EventStream.MEDIA_TYPE))
-                            .to(_ -> Reply.events(this::tail))),
+                            .produces(List.of("text/event-stream"))
+                            .to(_ -> new Reply(200, this::tail))),
                     "application/json"),
             security,
             TestServer.config(HttpLimits.DEFAULT));
@@ -88,11 +90,12 @@ class RequestGuardTest {
         }
     }
 
-    private void tail(EventStream events) throws IOException, InterruptedException {
+    private void tail(OutputStream events) throws IOException, InterruptedException {
         openTails.incrementAndGet();
         try {
             while (true) {
-                events.keepAlive();
+                events.write(":\n\n".getBytes(StandardCharsets.UTF_8));
+                events.flush();
                 Thread.sleep(20);
             }
         } finally {

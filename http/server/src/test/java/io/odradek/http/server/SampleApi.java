@@ -10,6 +10,8 @@ import io.odradek.common.http.ResourceType;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
@@ -55,8 +57,8 @@ final class SampleApi {
                         Route.of("lines", "POST", "/lines", ANYONE).streaming().to(SampleApi::upperCaseLines),
                         Route.of("tail", "GET", "/tail", ANYONE)
                                 .streaming()
-                                .produces(List.of(EventStream.MEDIA_TYPE))
-                                .to(_ -> Reply.events(this::tail))),
+                                .produces(List.of("text/event-stream"))
+                                .to(_ -> new Reply(200, this::tail))),
                 "application/json");
     }
 
@@ -100,13 +102,14 @@ final class SampleApi {
         });
     }
 
-    private void tail(EventStream events) throws IOException, InterruptedException {
+    private void tail(OutputStream events) throws IOException, InterruptedException {
         openStreams.incrementAndGet();
         try {
-            events.send("record", "0:5", "one\r\n\nevent: two");
+            events.write("data: one\n\n".getBytes(StandardCharsets.UTF_8));
             events.flush();
             while (!release.await(20, TimeUnit.MILLISECONDS)) {
-                events.keepAlive();
+                events.write(":\n\n".getBytes(StandardCharsets.UTF_8));
+                events.flush();
             }
         } finally {
             openStreams.decrementAndGet();

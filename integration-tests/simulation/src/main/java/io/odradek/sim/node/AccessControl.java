@@ -3,6 +3,7 @@ package io.odradek.sim.node;
 import io.odradek.broker.app.BrokerCore;
 import io.odradek.broker.authorizer.ApiGuards;
 import io.odradek.broker.authorizer.Authorizer;
+import io.odradek.broker.authorizer.Authorizer.Mode;
 import io.odradek.broker.net.handler.HandlerRegistry;
 import io.odradek.broker.quota.ClientQuotaManager;
 import io.odradek.broker.quota.QuotaEnforcingHandler;
@@ -32,7 +33,9 @@ final class AccessControl {
                     user -> user.startsWith("User:broker-"),
                     SimHost.LISTENER);
             handlers = ApiGuards.around(
-                    handlers, new Authorizer(policy, broker.view()), config.get(ReplicationKeys.AUTO_CREATE_TOPICS));
+                    handlers,
+                    new Authorizer(policy, Mode.ENFORCE, broker.view()::current, null),
+                    config.get(ReplicationKeys.AUTO_CREATE_TOPICS));
         }
         var quotaTrackers = new QuotaTrackers(
                 config.get(QuotaKeys.WINDOWS), TimeUnit.SECONDS.toNanos(config.get(QuotaKeys.WINDOW_SECONDS)));

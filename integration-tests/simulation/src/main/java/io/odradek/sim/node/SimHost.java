@@ -1,5 +1,6 @@
 package io.odradek.sim.node;
 
+import com.google.protobuf.ByteString;
 import io.odradek.broker.app.BrokerCore;
 import io.odradek.broker.app.MetadataCatchUp;
 import io.odradek.broker.replica.HostLimits;
@@ -16,8 +17,10 @@ import io.odradek.controller.QuorumConfig;
 import io.odradek.controller.image.BrokerImage;
 import io.odradek.controller.image.ControllerLevel;
 import io.odradek.controller.runtime.BrokerLivenessMonitor;
+import io.odradek.controller.runtime.ForwardChecks;
 import io.odradek.controller.runtime.LivenessProbe;
 import io.odradek.controller.state.context.BrokerSessionTimeouts;
+import io.odradek.log.dir.InitialFeatures;
 import io.odradek.log.dir.InitialUsers;
 import io.odradek.log.io.FlakyDisk;
 import io.odradek.log.io.SimBucket;
@@ -55,7 +58,7 @@ public final class SimHost {
     private static final long FASTEST_IO_NANOS = 20_000;
 
     /** Tight limits, so that logs close their files often and many reads miss the page cache. */
-    private static final HostLimits LIMITS = new HostLimits(36, 256 << 10);
+    private static final HostLimits LIMITS = new HostLimits(36, 256 << 10, 1L << 30);
 
     /** Mostly short, so that replicas are deactivated between any two steps of a protocol. */
     private static final List<IdleSettings> IDLE_SETTINGS = List.of(
@@ -417,9 +420,17 @@ public final class SimHost {
                             1000,
                             new BrokerSessionTimeouts(9000, 2000),
                             plan.properties(),
-                            InitialUsers.NONE),
+                            InitialUsers.NONE,
+                            ByteString.EMPTY,
+                            InitialFeatures.NONE,
+                            ForwardChecks.NONE),
                     new ControllerCore.ControllerContext(
-                            world.bugs().disk(id(), disk), raftShard, io(1), random.split(), this::fatal),
+                            world.bugs().disk(id(), disk),
+                            raftShard,
+                            io(1),
+                            random.split(),
+                            HistorySink.NONE,
+                            this::fatal),
                     this::probe,
                     RaftPort::new,
                     new RaftTrace());

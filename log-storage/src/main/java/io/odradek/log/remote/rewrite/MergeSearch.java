@@ -1,7 +1,7 @@
 package io.odradek.log.remote.rewrite;
 
-import io.odradek.common.concurrent.Futures;
 import io.odradek.common.objectstore.ObjectStore;
+import io.odradek.common.runtime.Futures;
 import io.odradek.log.remote.AsyncLoop;
 import io.odradek.log.remote.LoadedObject;
 import io.odradek.log.remote.ManifestCursor;

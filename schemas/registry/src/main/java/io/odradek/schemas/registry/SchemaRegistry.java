@@ -1,5 +1,6 @@
 package io.odradek.schemas.registry;
 
+import io.odradek.common.runtime.ExecutorShard;
 import io.odradek.common.schemas.SchemaLog;
 import io.odradek.schemas.format.InlineTags;
 import io.odradek.schemas.format.ParsedSchema;
@@ -28,7 +29,6 @@ import io.odradek.schemas.registry.rules.RegistryRules;
 import io.odradek.schemas.registry.rules.SubjectQueries;
 import io.odradek.schemas.registry.rules.Tagging;
 import io.odradek.schemas.registry.runtime.ParsingBudget;
-import io.odradek.schemas.registry.runtime.StoreThread;
 import io.odradek.schemas.registry.state.RegistryState;
 import io.odradek.schemas.registry.state.StoredVersion;
 import io.odradek.schemas.registry.store.SchemaStore;
@@ -64,7 +64,7 @@ import org.jspecify.annotations.Nullable;
 public final class SchemaRegistry implements AutoCloseable {
     private final RegistrySettings settings;
     private final RegistryState state = new RegistryState();
-    private final StoreThread thread = new StoreThread();
+    private final ExecutorShard thread = new ExecutorShard("schema-registry-store");
     private final RegistryRules rules;
     private final SubjectQueries subjects;
     private final IdQueries ids;
@@ -351,7 +351,7 @@ public final class SchemaRegistry implements AutoCloseable {
     @Override
     public void close() {
         store.close();
-        thread.close();
+        thread.drain();
     }
 
     private QualifiedSubject followAlias(@Nullable String subject) {

@@ -1,4 +1,7 @@
-/** {@code kafka-acls}: lists, adds and removes ACLs. */
+/**
+ * {@code kafka-acls}: lists, adds and removes ACLs. {@link AclsCommand} has {@link AclPlan} expand its options into
+ * entries, so that this part needs no cluster.
+ */
 @NullMarked
 package io.odradek.tools.acls;
 

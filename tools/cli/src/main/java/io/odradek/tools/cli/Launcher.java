@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
@@ -200,5 +201,23 @@ public final class Launcher {
     private static boolean usesControllers(CommandLine.@Nullable ParseResult parsed) {
         return parsed != null
                 && (parsed.hasMatchedOption("--bootstrap-controller") || usesControllers(parsed.subcommand()));
+    }
+
+    /** Suggests replacements for options that Apache Kafka has removed. */
+    static final class RetiredOptions {
+
+        private static final Map<String, String> ADVICE = Map.of(
+                "zookeeper", "there is no ZooKeeper any more, use --bootstrap-server host:port",
+                "broker-list", "use --bootstrap-server host:port",
+                "whitelist", "use --include",
+                "new-consumer", "it is the only consumer, so omit the option");
+
+        private RetiredOptions() {}
+
+        /** A clause to append to the error message; empty if there is no suggestion. */
+        static String advice(String option) {
+            String advice = ADVICE.get(option);
+            return advice == null ? "" : "; " + advice;
+        }
     }
 }

@@ -24,16 +24,8 @@ import org.apache.kafka.common.quota.ClientQuotaFilterComponent;
 import org.jspecify.annotations.Nullable;
 
 /** Describes and alters the quotas of users, clients and IP addresses, and the SCRAM credentials of users. */
-final class QuotaActions {
+record QuotaActions(Admin admin, PrintWriter out) {
     private static final int ITERATIONS = 4096;
-
-    private final Admin admin;
-    private final PrintWriter out;
-
-    QuotaActions(Admin admin, PrintWriter out) {
-        this.admin = admin;
-        this.out = out;
-    }
 
     void describe(List<Entity> entities) throws ExecutionException, InterruptedException {
         List<ClientQuotaFilterComponent> components = new ArrayList<>();

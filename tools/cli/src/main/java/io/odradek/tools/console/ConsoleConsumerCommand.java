@@ -1,5 +1,6 @@
 package io.odradek.tools.console;
 
+import io.odradek.tools.cli.CommandException;
 import io.odradek.tools.cli.Launcher;
 import io.odradek.tools.cli.ShutdownHooks;
 import io.odradek.tools.cli.Tool;
@@ -9,15 +10,18 @@ import java.io.FileOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.regex.Pattern;
+import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.MessageFormatter;
+import org.apache.kafka.common.PartitionInfo;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.jspecify.annotations.Nullable;
@@ -207,6 +211,24 @@ public class ConsoleConsumerCommand extends Tool {
             if (partition == null) {
                 int number = ThreadLocalRandom.current().nextInt(RANDOM_GROUPS);
                 properties.setProperty(ConsumerConfig.GROUP_ID_CONFIG, "console-consumer-" + number);
+            }
+        }
+    }
+
+    /** Validates the console consumer's {@code --partition}. */
+    static final class PartitionCheck {
+        private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(30);
+
+        private PartitionCheck() {}
+
+        /** Fails if the topic exists but has no such partition. */
+        static void requireExists(Consumer<byte[], byte[]> consumer, TopicPartition partition) {
+            List<PartitionInfo> infos = consumer.partitionsFor(partition.topic(), REQUEST_TIMEOUT);
+            if (infos != null
+                    && !infos.isEmpty()
+                    && infos.stream().noneMatch(info -> info.partition() == partition.partition())) {
+                throw new CommandException("Topic %s has the partitions 0 to %d; there is no partition %d"
+                        .formatted(partition.topic(), infos.size() - 1, partition.partition()));
             }
         }
     }

@@ -1,6 +1,6 @@
 /**
  * {@code kafka-console-producer} and the console consumers, which convert between text lines and records. Parsing and
- * formatting are in pure classes.
+ * formatting are in pure classes. Read {@link ConsoleProducerCommand}, then {@link ConsoleConsumerCommand}.
  */
 @NullMarked
 package io.odradek.tools.console;

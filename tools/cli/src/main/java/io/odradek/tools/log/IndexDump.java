@@ -16,24 +16,11 @@ import java.util.List;
 import java.util.Optional;
 
 /** Prints {@code .index} and {@code .timeindex} files, and verifies them against their log segments. */
-final class IndexDump {
+record IndexDump(
+        JournaledSegments segments, PrintWriter out, DumpProblems problems, boolean silent, boolean sanityOnly) {
     private static final int BYTES_MAX = 64 << 20;
     private static final int POSITION_BYTES = 8;
     private static final int TIME_BYTES = 12;
-
-    private final JournaledSegments segments;
-    private final PrintWriter out;
-    private final DumpProblems problems;
-    private final boolean silent;
-    private final boolean sanityOnly;
-
-    IndexDump(JournaledSegments segments, PrintWriter out, DumpProblems problems, boolean silent, boolean sanityOnly) {
-        this.segments = segments;
-        this.out = out;
-        this.problems = problems;
-        this.silent = silent;
-        this.sanityOnly = sanityOnly;
-    }
 
     /** Dumps an offset index. */
     void positions(Path file) throws IOException {

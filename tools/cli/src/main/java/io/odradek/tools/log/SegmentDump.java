@@ -13,7 +13,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Prints the batches and records of {@code .log} files, and of the snapshots of Apache Kafka's metadata log. */
-final class SegmentDump {
+record SegmentDump(
+        JournaledSegments segments, PrintWriter out, DumpProblems problems, Detail detail, PayloadText payload) {
     static final String CHECKPOINT = ".checkpoint";
 
     private static final Pattern SNAPSHOT_NAME = Pattern.compile("0*(\\d+)-0*(\\d+)\\.checkpoint");
@@ -27,21 +28,6 @@ final class SegmentDump {
      * @param maxBytes the most bytes to read of each file
      */
     record Detail(boolean records, boolean data, boolean bare, int maxBytes) {}
-
-    private final JournaledSegments segments;
-    private final PrintWriter out;
-    private final DumpProblems problems;
-    private final Detail detail;
-    private final PayloadText payload;
-
-    SegmentDump(
-            JournaledSegments segments, PrintWriter out, DumpProblems problems, Detail detail, PayloadText payload) {
-        this.segments = segments;
-        this.out = out;
-        this.problems = problems;
-        this.detail = detail;
-        this.payload = payload;
-    }
 
     void dump(Path path) throws IOException {
         SegmentFiles.offset(path, SegmentFiles.LOG).ifPresent(offset -> out.println("Log starting offset: " + offset));

@@ -10,16 +10,10 @@ import java.nio.ByteBuffer;
 import java.util.Optional;
 
 /** A {@code .log} file opened for reading, possibly while a node writes it. Not thread-safe. */
-final class SegmentFile implements AutoCloseable {
+record SegmentFile(DiskFile file) implements AutoCloseable {
 
     /** Larger than a topic's largest batch, but only a fraction of the command's heap. */
     static final int BATCH_BYTES_MAX = 64 << 20;
-
-    private final DiskFile file;
-
-    SegmentFile(DiskFile file) {
-        this.file = file;
-    }
 
     long size() throws IOException {
         return file.size();

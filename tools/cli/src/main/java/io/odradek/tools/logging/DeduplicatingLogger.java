@@ -1,14 +1,14 @@
 package io.odradek.tools.logging;
 
+import io.odradek.common.runtime.LevelLogger;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.Marker;
 import org.slf4j.event.Level;
-import org.slf4j.helpers.LegacyAbstractLogger;
 import org.slf4j.helpers.MessageFormatter;
 
 /** A logger that drops the messages that {@link RepeatFilter} reports as repeats. */
-final class DeduplicatingLogger extends LegacyAbstractLogger {
+final class DeduplicatingLogger extends LevelLogger {
     private static final long serialVersionUID = 1;
 
     private final transient Logger delegate;
@@ -21,6 +21,11 @@ final class DeduplicatingLogger extends LegacyAbstractLogger {
     }
 
     @Override
+    protected boolean isEnabled(Level level) {
+        return delegate.isEnabledForLevel(level);
+    }
+
+    @Override
     protected void handleNormalizedLoggingCall(
             Level level,
             @Nullable Marker marker,
@@ -30,35 +35,5 @@ final class DeduplicatingLogger extends LegacyAbstractLogger {
         String message = String.valueOf(MessageFormatter.basicArrayFormat(pattern, arguments));
         filter.filter(message, System.nanoTime())
                 .ifPresent(text -> delegate.atLevel(level).setCause(thrown).log(text));
-    }
-
-    @Override
-    protected @Nullable String getFullyQualifiedCallerName() {
-        return null;
-    }
-
-    @Override
-    public boolean isTraceEnabled() {
-        return delegate.isTraceEnabled();
-    }
-
-    @Override
-    public boolean isDebugEnabled() {
-        return delegate.isDebugEnabled();
-    }
-
-    @Override
-    public boolean isInfoEnabled() {
-        return delegate.isInfoEnabled();
-    }
-
-    @Override
-    public boolean isWarnEnabled() {
-        return delegate.isWarnEnabled();
-    }
-
-    @Override
-    public boolean isErrorEnabled() {
-        return delegate.isErrorEnabled();
     }
 }

@@ -18,19 +18,11 @@ import org.apache.kafka.common.errors.ReplicaNotAvailableException;
 import org.jspecify.annotations.Nullable;
 
 /** Starts and verifies the moves of replicas between log directories that a reassignment requests (KIP-113). */
-final class LogDirMoves {
+record LogDirMoves(Admin admin, PrintWriter out) {
     private static final Comparator<TopicPartitionReplica> ORDER = Comparator.comparing(TopicPartitionReplica::topic)
             .thenComparingInt(TopicPartitionReplica::partition)
             .thenComparingInt(TopicPartitionReplica::brokerId);
     private static final long RETRY_BACKOFF_MS = 100;
-
-    private final Admin admin;
-    private final PrintWriter out;
-
-    LogDirMoves(Admin admin, PrintWriter out) {
-        this.admin = admin;
-        this.out = out;
-    }
 
     void throttle(Collection<TopicPartitionReplica> replicas, long bytesPerSecond)
             throws ExecutionException, InterruptedException {

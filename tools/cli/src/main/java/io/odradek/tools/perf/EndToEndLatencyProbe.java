@@ -1,6 +1,7 @@
 package io.odradek.tools.perf;
 
 import io.odradek.tools.cli.CommandException;
+import io.odradek.tools.perf.PerfSummary.PerfLatencyHistogram;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.Arrays;

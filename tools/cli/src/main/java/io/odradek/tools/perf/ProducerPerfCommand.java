@@ -4,6 +4,7 @@ import io.odradek.tools.cli.CommandException;
 import io.odradek.tools.cli.Launcher;
 import io.odradek.tools.cli.TextArgument;
 import io.odradek.tools.cli.Tool;
+import io.odradek.tools.perf.ProducerPerfLoop.ThroughputThrottler;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,8 +1,6 @@
 package io.odradek.tools.perf;
 
 import io.odradek.tools.cli.Launcher;
-import io.odradek.tools.cli.Tool;
-import java.nio.file.Path;
 import java.text.DateFormat;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,27 +13,17 @@ import java.util.stream.IntStream;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.KafkaShareConsumer;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code kafka-share-consumer-perf-test.sh}: measures share consumer throughput. */
 @Command(
         name = "kafka-share-consumer-perf-test.sh",
         description = "Consume records in a share group as fast as possible and report the throughput.")
-public final class ShareConsumerPerfCommand extends Tool {
-    @Mixin
-    private final ClientOptions client = new ClientOptions();
+public final class ShareConsumerPerfCommand extends ConsumerPerfTool {
 
     @Option(names = "--topic", required = true, paramLabel = "<topic>", description = "The topic to read.")
     private String topic = "";
-
-    @Option(names = "--num-records", paramLabel = "<n>", description = "The number of records to consume. Required.")
-    private long records;
-
-    @Option(names = "--messages", hidden = true)
-    private long messages;
 
     @Option(names = "--group", paramLabel = "<group>", description = "Join this share group (perf-share-consumer).")
     private String group = "perf-share-consumer";
@@ -44,22 +32,10 @@ public final class ShareConsumerPerfCommand extends Tool {
     private int threads = 1;
 
     @Option(
-            names = "--timeout",
-            paramLabel = "<ms>",
-            description = "Stop if no record arrives for this long (default: 10000).")
-    private long timeoutMs = 10_000;
-
-    @Option(
             names = "--fetch-size",
             paramLabel = "<bytes>",
             description = "The bytes to fetch per request (default: 1048576).")
     private int fetchSize = 1 << 20;
-
-    @Option(
-            names = "--socket-buffer-size",
-            paramLabel = "<bytes>",
-            description = "The size of the socket's receive buffer (2097152).")
-    private int socketBuffer = 2 << 20;
 
     @Option(names = "--show-detailed-stats", description = "Print statistics every --reporting-interval.")
     private boolean detailed;
@@ -67,26 +43,8 @@ public final class ShareConsumerPerfCommand extends Tool {
     @Option(names = "--show-consumer-stats", description = "Print each consumer's statistics at the end.")
     private boolean perConsumerStats;
 
-    @Option(
-            names = "--reporting-interval",
-            paramLabel = "<ms>",
-            description = "How often --show-detailed-stats shows a line (5000).")
-    private long intervalMs = 5000;
-
-    @Option(names = "--hide-header", description = "Omit the header line.")
-    private boolean hideHeader;
-
-    @Option(
-            names = "--date-format",
-            paramLabel = "<format>",
-            description = "The timestamp format, as a SimpleDateFormat pattern.")
-    private String dateFormat = "yyyy-MM-dd HH:mm:ss:SSS";
-
     @Option(names = "--print-metrics", description = "Show the consumers' metrics at the end.")
     private boolean printMetrics;
-
-    @Option(names = "--consumer.config", hidden = true)
-    private @Nullable Path consumerConfig;
 
     /** The final counters and metrics of one consumer. */
     private record ConsumerResult(ConsumerProgress end, List<String> metrics) {}
@@ -97,13 +55,15 @@ public final class ShareConsumerPerfCommand extends Tool {
 
     @Override
     public Integer call() throws ExecutionException, InterruptedException {
-        check();
-        DateFormat format = ConsumerPerfCommand.format(dateFormat);
-        Properties settings = settings();
+        require(threads > 0, "--threads should be greater than zero.");
+        long wanted = check();
+        DateFormat format = format();
+        Properties settings = settings(group);
+        set(settings, ConsumerConfig.FETCH_MAX_BYTES_CONFIG, "fetch-size", fetchSize);
         if (!hideHeader) {
             out().println(ConsumerProgress.SHARE_HEADER);
         }
-        var loop = new ShareConsumerPerfLoop(Math.max(records, messages), timeoutMs, intervalMs);
+        var loop = new ShareConsumerPerfLoop(wanted, timeoutMs, intervalMs);
         List<Future<ConsumerResult>> results = new ArrayList<>();
         try (ExecutorService pool = Executors.newFixedThreadPool(threads)) {
             IntStream.rangeClosed(1, threads)
@@ -121,7 +81,7 @@ public final class ShareConsumerPerfCommand extends Tool {
             }
         }
         if (!loop.hasEnough()) {
-            out().printf(ConsumerPerfCommand.TOO_FEW, timeoutMs);
+            out().printf(TOO_FEW, timeoutMs);
         }
         out().println(all.shareLine(loop.start(), format));
         for (Future<ConsumerResult> result : results) {
@@ -131,7 +91,7 @@ public final class ShareConsumerPerfCommand extends Tool {
     }
 
     private ConsumerResult read(ShareConsumerPerfLoop loop, Properties common, int number) {
-        DateFormat format = ConsumerPerfCommand.format(dateFormat);
+        DateFormat format = format();
         Properties settings = new Properties();
         settings.putAll(common);
         settings.setProperty(ConsumerConfig.CLIENT_ID_CONFIG, clientId(common, number));
@@ -153,43 +113,5 @@ public final class ShareConsumerPerfCommand extends Tool {
     private String clientId(Properties settings, int number) {
         String id = settings.getProperty(ConsumerConfig.CLIENT_ID_CONFIG, "perf-share-consumer-client");
         return threads == 1 ? id : id + "-" + number;
-    }
-
-    private void check() {
-        require(
-                isGiven("messages") != isGiven("num-records"),
-                "Exactly one of the following arguments is required: [messages], [num-records]");
-        require(Math.max(records, messages) > 0, "--num-records should be greater than zero.");
-        require(threads > 0, "--threads should be greater than zero.");
-        require(timeoutMs >= 0, "--timeout should not be negative.");
-        require(intervalMs > 0, "Reporting interval must be greater than 0.");
-        if (isGiven("messages")) {
-            out().println("Warning: --messages is deprecated. Use --num-records instead.");
-        }
-        if (consumerConfig != null) {
-            require(
-                    !isGiven("command-config"),
-                    "Options --command-config and --consumer.config cannot be specified together.");
-            out().println("Warning: --consumer.config is deprecated. Use --command-config instead.");
-        }
-    }
-
-    /** An explicit option overrides a property, which overrides the option's default. */
-    private Properties settings() {
-        Properties settings = client.settings(consumerConfig, List.of());
-        require(
-                settings.containsKey(ConsumerConfig.BOOTSTRAP_SERVERS_CONFIG),
-                "Missing required argument \"[bootstrap-server]\"");
-        set(settings, ConsumerConfig.GROUP_ID_CONFIG, "group", group);
-        set(settings, ConsumerConfig.FETCH_MAX_BYTES_CONFIG, "fetch-size", fetchSize);
-        set(settings, ConsumerConfig.RECEIVE_BUFFER_CONFIG, "socket-buffer-size", socketBuffer);
-        settings.putIfAbsent(ConsumerConfig.CHECK_CRCS_CONFIG, "false");
-        return settings;
-    }
-
-    private void set(Properties settings, String key, String option, Object value) {
-        if (isGiven(option) || !settings.containsKey(key)) {
-            settings.setProperty(key, value.toString());
-        }
     }
 }

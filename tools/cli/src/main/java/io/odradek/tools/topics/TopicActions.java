@@ -23,17 +23,9 @@ import org.apache.kafka.common.errors.TopicExistsException;
 import org.jspecify.annotations.Nullable;
 
 /** Creates, lists, alters and deletes topics through the admin client. */
-final class TopicActions {
+record TopicActions(Admin admin, PrintWriter out) {
 
     private static final int REPLICATION_FACTOR_MAX = Short.MAX_VALUE;
-
-    private final Admin admin;
-    private final PrintWriter out;
-
-    TopicActions(Admin admin, PrintWriter out) {
-        this.admin = admin;
-        this.out = out;
-    }
 
     /** The topic to create; null fields take the brokers' defaults. */
     record Creation(

@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.odradek.testing.Seeds;
 import io.odradek.tools.cli.CommandException;
+import io.odradek.tools.perf.PerfSummary.PerfLatencyHistogram;
+import io.odradek.tools.perf.ProducerPerfLoop.ThroughputThrottler;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;

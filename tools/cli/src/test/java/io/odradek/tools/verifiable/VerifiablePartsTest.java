@@ -3,6 +3,7 @@ package io.odradek.tools.verifiable;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.odradek.tools.cli.Json;
+import io.odradek.tools.verifiable.VerifiableProducerCommand.SendSchedule;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.LinkedHashMap;

@@ -3,6 +3,7 @@ package io.odradek.tools.explain;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.odradek.tools.explain.ExplainCommand.ExplanationFormatter;
 import io.odradek.tools.explain.facts.ClusterSample;
 import io.odradek.tools.explain.facts.MetricSeries;
 import io.odradek.tools.explain.facts.MissingFact;

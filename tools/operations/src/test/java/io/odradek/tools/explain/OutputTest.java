@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.tools.cli.CommandResult;
+import io.odradek.tools.explain.ExplainCommand.ExplanationFormatter;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

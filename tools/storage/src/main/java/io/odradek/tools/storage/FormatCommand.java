@@ -7,6 +7,7 @@ import io.odradek.log.io.NioDisk;
 import io.odradek.tools.cli.CommandException;
 import io.odradek.tools.cli.StorageSettings;
 import io.odradek.tools.cli.Tool;
+import io.odradek.tools.storage.StorageFormatter.InitialQuorum;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.ArrayList;

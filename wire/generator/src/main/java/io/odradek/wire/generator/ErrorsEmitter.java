@@ -3,14 +3,7 @@ package io.odradek.wire.generator;
 import java.util.Optional;
 
 /** Generates the {@code errorCodes} method, which reports every error code of a response, however deeply nested. */
-final class ErrorsEmitter {
-    private final JavaSourceBuilder java;
-    private final MessageSpec spec;
-
-    ErrorsEmitter(JavaSourceBuilder java, MessageSpec spec) {
-        this.java = java;
-        this.spec = spec;
-    }
+record ErrorsEmitter(JavaSourceBuilder java, MessageSpec spec) {
 
     void emit() {
         java.line("@Override").line("public void errorCodes(java.util.function.IntConsumer each) {");

@@ -3,14 +3,7 @@ package io.odradek.wire.generator;
 import static io.odradek.wire.generator.JavaSourceBuilder.quoted;
 
 /** Generates the Java expressions for one structure's fields: types, defaults, reads, writes and sizes. */
-final class FieldExpressions {
-    private final MessageSpec spec;
-    private final StructSpec struct;
-
-    FieldExpressions(MessageSpec spec, StructSpec struct) {
-        this.spec = spec;
-        this.struct = struct;
-    }
+record FieldExpressions(MessageSpec spec, StructSpec struct) {
 
     /** A field's name as it appears in error messages. */
     String path(FieldSpec f) {

@@ -246,7 +246,19 @@ final class StructEmitter {
                 .line("public Builder toBuilder() {")
                 .line("Builder builder = new Builder();");
         fields.forEach(f -> java.line("builder." + f.camel() + " = " + f.camel() + ";"));
-        java.line("return builder;").line("}").blank().line("public static final class Builder {");
+        java.line("return builder;").line("}").blank();
+        String args = fields.stream().map(FieldSpec::camel).collect(Collectors.joining(", "));
+        for (FieldSpec f : fields) {
+            if (f.type() instanceof FieldType.Array) {
+                java.line("public " + struct.name() + " with"
+                                + Character.toUpperCase(f.camel().charAt(0))
+                                + f.camel().substring(1) + "(" + FieldExpressions.component(f) + ") {")
+                        .line("return new " + struct.name() + "(" + args + ");")
+                        .line("}")
+                        .blank();
+            }
+        }
+        java.line("public static final class Builder {");
         fields.forEach(f ->
                 java.line("private " + FieldExpressions.component(f) + " = " + FieldExpressions.defaultOf(f) + ";"));
         java.line("private Builder() {}");
@@ -256,7 +268,6 @@ final class StructEmitter {
                     .line("return this;")
                     .line("}");
         }
-        String args = fields.stream().map(FieldSpec::camel).collect(Collectors.joining(", "));
         java.line("public " + struct.name() + " build() {")
                 .line("return new " + struct.name() + "(" + args + ");")
                 .line("}")
@@ -274,6 +285,39 @@ final class StructEmitter {
             java.line("UnsupportedVersionException.check("
                     + JavaSourceBuilder.quoted(spec.name())
                     + ", version, MIN_VERSION, MAX_VERSION);");
+        }
+    }
+
+    /** Determines how a message uses its structures. */
+    static final class StructUsage {
+        private StructUsage() {}
+
+        /** As a field of its own rather than as an array's element. */
+        static boolean usedAlone(MessageSpec spec, String name) {
+            return uses(spec, new FieldType.Ref(name));
+        }
+
+        static boolean usedInList(MessageSpec spec, String name) {
+            return uses(spec, new FieldType.Array(new FieldType.Ref(name)));
+        }
+
+        private static boolean uses(MessageSpec spec, FieldType type) {
+            return spec.structs().values().stream()
+                    .flatMap(s -> s.fields().stream())
+                    .anyMatch(f -> f.type().equals(type));
+        }
+
+        /** Whether it contains record data at any depth. */
+        static boolean hasRecords(MessageSpec spec, StructSpec struct) {
+            return struct.fields().stream().anyMatch(f -> hasRecords(spec, f.type()));
+        }
+
+        private static boolean hasRecords(MessageSpec spec, FieldType type) {
+            return switch (type) {
+                case FieldType.Scalar scalar -> scalar == FieldType.Scalar.RECORDS;
+                case FieldType.Array array -> hasRecords(spec, array.element());
+                case FieldType.Ref ref -> hasRecords(spec, spec.struct(ref.struct()));
+            };
         }
     }
 }

@@ -21,19 +21,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Serves ListGroups, DescribeGroups and DeleteGroups for groups of every type. */
-final class GroupAdministration {
+record GroupAdministration(GroupTable groups, OffsetTable offsets, ClassicProtocol classic) {
     /** From this version (KIP-1043) a missing group is an error; earlier versions describe it as Dead. */
     private static final int GROUP_NOT_FOUND_VERSION = 6;
-
-    private final GroupTable groups;
-    private final OffsetTable offsets;
-    private final ClassicProtocol classic;
-
-    GroupAdministration(GroupTable groups, OffsetTable offsets, ClassicProtocol classic) {
-        this.groups = groups;
-        this.offsets = offsets;
-        this.classic = classic;
-    }
 
     List<ListedGroup> list(ListGroupsRequest request) {
         Set<String> states = lowerCase(request.statesFilter());

@@ -101,10 +101,6 @@ public final class GroupCoordinator implements CoordinatorStateMachine, GroupReq
     private final GroupAdministration administration;
     private final Consumer<GroupEvent> events;
 
-    public GroupCoordinator(GroupSettings settings, RandomGenerator random) {
-        this(settings, random, _ -> {}, GroupMemory.unlimited());
-    }
-
     public GroupCoordinator(
             GroupSettings settings, RandomGenerator random, Consumer<GroupEvent> events, GroupMemory memory) {
         this.memory = memory;

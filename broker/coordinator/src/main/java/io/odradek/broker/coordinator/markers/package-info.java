@@ -1,4 +1,7 @@
-/** Completes transactions: makes the leaders of a transaction's partitions write its commit or abort marker. */
+/**
+ * Completes transactions: makes the leaders of a transaction's partitions write its commit or abort marker. Begin with
+ * {@link MarkerSender}.
+ */
 @NullMarked
 package io.odradek.broker.coordinator.markers;
 

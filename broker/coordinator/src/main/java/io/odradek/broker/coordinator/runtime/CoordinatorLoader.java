@@ -7,6 +7,7 @@ import io.odradek.log.partition.LogSlice;
 import io.odradek.log.partition.ReadOutcome;
 import io.odradek.log.shard.Shard;
 import io.odradek.wire.coordinator.CoordinatorRecord;
+import java.io.Serial;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -202,5 +203,15 @@ final class CoordinatorLoader<S extends CoordinatorStateMachine> {
                         bytes,
                         TimeUnit.NANOSECONDS.toMillis(shard.nanoTime() - startedNanos),
                         unknown == 0 ? "" : "; skipped " + unknown + " records of unknown types");
+    }
+
+    /** A coordinator's log is unreadable or contains an invalid record. */
+    static final class CoordinatorLoadException extends Exception {
+        @Serial
+        private static final long serialVersionUID = 1L;
+
+        CoordinatorLoadException(String message, @Nullable Throwable cause) {
+            super(message, cause);
+        }
     }
 }

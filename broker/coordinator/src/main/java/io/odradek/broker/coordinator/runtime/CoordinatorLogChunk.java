@@ -1,5 +1,6 @@
 package io.odradek.broker.coordinator.runtime;
 
+import io.odradek.broker.coordinator.runtime.CoordinatorLoader.CoordinatorLoadException;
 import io.odradek.log.batch.BatchCursor;
 import io.odradek.log.batch.LogRecord;
 import io.odradek.log.batch.MalformedRecordException;

@@ -57,11 +57,6 @@ public final class ShareCoordinator implements CoordinatorStateMachine {
 
     private long snapshotWeight;
 
-    /** Without a heap budget. */
-    public ShareCoordinator() {
-        this(CoordinatorBudget.unlimited());
-    }
-
     public ShareCoordinator(CoordinatorBudget.Account memory) {
         this.memory = memory;
     }

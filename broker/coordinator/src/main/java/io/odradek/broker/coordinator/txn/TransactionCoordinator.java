@@ -95,11 +95,6 @@ public final class TransactionCoordinator implements CoordinatorStateMachine {
     private final CoordinatorTimers timers = new CoordinatorTimers();
     private final CoordinatorBudget.Account memory;
 
-    /** Without a heap budget. */
-    public TransactionCoordinator(TransactionSettings settings, ReplyTo<PendingMarkers> markers) {
-        this(settings, markers, CoordinatorBudget.unlimited());
-    }
-
     /**
      * @param markers receives the markers to write, once the decision is committed
      */

@@ -2,6 +2,7 @@ package io.odradek.broker.share.rules;
 
 import io.odradek.broker.coordinator.share.OffsetSpan;
 import io.odradek.log.batch.BatchCursor;
+import io.odradek.log.batch.DeliveryHeader;
 import io.odradek.log.batch.LogRecord;
 import io.odradek.log.batch.MalformedRecordException;
 import io.odradek.log.batch.RecordBatchView;
@@ -128,6 +129,21 @@ public record ReadAheadResult(List<OffsetSpan<Long>> records, long next, boolean
         List<OffsetSpan<Long>> all() {
             end();
             return spans;
+        }
+    }
+
+    /** Reads the record header that specifies when a share group may receive the record. */
+    public static final class DeliveryTime {
+        public static final String HEADER = DeliveryHeader.NAME;
+
+        /** The delivery time of a record without the header. */
+        public static final long IMMEDIATE = DeliveryHeader.NONE;
+
+        private DeliveryTime() {}
+
+        /** In epoch milliseconds. If the header occurs several times, the last one wins. */
+        static long of(LogRecord record) {
+            return DeliveryHeader.of(record.headers());
         }
     }
 }

@@ -1,6 +1,6 @@
 /**
  * The delivery rules of a share partition: which records are available, which member has acquired them, and how their
- * states change. Pure.
+ * states change. Pure. Begin with {@link InFlightRecords}.
  */
 @NullMarked
 package io.odradek.broker.share.rules;

@@ -151,7 +151,7 @@ final class ShareCoordinatorTest {
     }
 
     private ShareCoordinator load(ClusterImage image) {
-        ShareCoordinator loaded = new ShareCoordinator();
+        ShareCoordinator loaded = new ShareCoordinator(CoordinatorBudget.unlimited());
         log.forEach(loaded::replay);
         loaded.loaded(image, NOW, out);
         return loaded;

@@ -9,6 +9,7 @@ import io.odradek.broker.coordinator.share.DeliveryStatus;
 import io.odradek.broker.coordinator.share.DeliveryStatus.State;
 import io.odradek.broker.coordinator.share.OffsetSpan;
 import io.odradek.broker.coordinator.share.ShareState;
+import io.odradek.broker.share.rules.ReadAheadResult.DeliveryTime;
 import io.odradek.config.ShareAutoOffsetReset;
 import java.util.List;
 import org.junit.jupiter.api.Test;

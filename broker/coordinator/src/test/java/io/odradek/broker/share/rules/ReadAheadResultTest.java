@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.broker.coordinator.share.OffsetSpan;
+import io.odradek.broker.share.rules.ReadAheadResult.DeliveryTime;
 import io.odradek.log.batch.BatchBuilder;
 import io.odradek.log.batch.Compression;
 import io.odradek.log.batch.LogRecord;

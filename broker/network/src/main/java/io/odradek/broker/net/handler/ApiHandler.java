@@ -11,10 +11,14 @@ public interface ApiHandler<Q extends Request> {
 
     ApiKey key();
 
-    /** The oldest version that this handler supports. */
-    short minVersion();
+    default short minVersion() {
+        return key().minVersion();
+    }
 
-    short maxVersion();
+    /** {@code EveryVersionTest} reports it if a newer specification raises it. */
+    default short maxVersion() {
+        return key().latestStableVersion();
+    }
 
     /** Whether ApiVersions currently advertises this API. Requests are served even if it does not. */
     default boolean isAdvertised() {

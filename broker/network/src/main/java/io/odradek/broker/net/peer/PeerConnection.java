@@ -6,6 +6,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.odradek.broker.net.BadFrameException;
 import io.odradek.broker.net.FrameAssembler;
+import io.odradek.broker.net.peer.PeerClient.PeerResponseMemory;
 import io.odradek.broker.sasl.KerberosMechanism;
 import io.odradek.broker.sasl.SaslLogin;
 import io.odradek.wire.api.ApiKey;

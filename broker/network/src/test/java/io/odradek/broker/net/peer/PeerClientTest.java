@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.broker.net.MemoryBudget;
 import io.odradek.broker.net.Shards;
+import io.odradek.broker.net.peer.PeerClient.PeerResponseMemory;
 import io.odradek.log.shard.Shard;
 import io.odradek.wire.codec.ByteRecords;
 import io.odradek.wire.codec.RecordData;

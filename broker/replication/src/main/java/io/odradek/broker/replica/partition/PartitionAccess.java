@@ -75,11 +75,6 @@ public final class PartitionAccess {
         return tier == null ? log.logStartOffset() : tier.localReadableStart();
     }
 
-    /** The offset to which the local start offset may rise; unlimited without tiered storage. */
-    public long localDeletionLimit() {
-        return tier == null ? Long.MAX_VALUE : tier.localDeletionLimit();
-    }
-
     @Override
     public String toString() {
         return name();

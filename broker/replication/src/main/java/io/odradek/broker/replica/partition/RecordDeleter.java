@@ -6,6 +6,7 @@ import io.odradek.broker.replica.request.DeleteRecordsSink;
 import io.odradek.broker.replica.rules.PartitionReplica;
 import io.odradek.broker.replica.schedule.IdleReplicaSweeper;
 import io.odradek.broker.replica.schedule.ManagedReplica;
+import io.odradek.broker.replica.wait.OffsetWaiters;
 import io.odradek.controller.image.CoordinatorTopics;
 import io.odradek.controller.image.event.Cause;
 import io.odradek.controller.image.event.CauseCode;
@@ -262,5 +263,33 @@ public final class RecordDeleter implements IdleReplicaSweeper.Part {
     @Override
     public boolean isIdle() {
         return !retentionPending && deletions.isEmpty();
+    }
+
+    /**
+     * The DeleteRecords requests that wait until every in-sync replica of one partition has advanced its log start offset
+     * (KIP-107). Confined to its event loop.
+     */
+    static final class PendingDeleteRecords {
+        private record Waiter(DeleteRecordsSink sink, int index) {}
+
+        private final OffsetWaiters<Waiter> waiting = new OffsetWaiters<>();
+
+        /** Completes the request when the low watermark reaches {@code offset}. */
+        void add(long offset, int index, DeleteRecordsSink sink) {
+            waiting.add(offset, new Waiter(sink, index));
+        }
+
+        boolean isEmpty() {
+            return waiting.isEmpty();
+        }
+
+        void onLowWatermark(long lowWatermark) {
+            waiting.release(lowWatermark, waiter -> waiter.sink.deleted(waiter.index, ErrorCode.NONE, lowWatermark));
+        }
+
+        /** Fails all requests, because leadership has ended. */
+        void onRoleEnded() {
+            waiting.releaseAll(waiter -> waiter.sink.deleted(waiter.index, ErrorCode.NOT_LEADER_OR_FOLLOWER, -1));
+        }
     }
 }

@@ -3,6 +3,8 @@ package io.odradek.broker.replica.repair;
 import io.odradek.broker.replica.partition.PartitionAccess;
 import io.odradek.broker.replica.partition.ShardContext;
 import io.odradek.broker.replica.rules.PartitionKey;
+import io.odradek.config.LogKeys;
+import io.odradek.config.node.BrokerConfig;
 import io.odradek.log.io.NonBlockingReader;
 import io.odradek.log.io.PageCacheMissException;
 import io.odradek.log.partition.LogException;
@@ -12,6 +14,7 @@ import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Objects;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
@@ -186,5 +189,33 @@ public final class LogScrubber {
         repairs.onCorruption(partition, offset);
         nextOffset = partition.log().segmentEnd(offset);
         schedule(settings.nanosFor(STEP_BYTES), this::step);
+    }
+
+    /**
+     * The settings of the scrubber, which re-reads committed records to detect disk corruption.
+     *
+     * @param intervalNanos the time between the starts of two passes; 0 or less disables scrubbing
+     * @param bytesPerSecond the read rate limit
+     */
+    public record ScrubSettings(long intervalNanos, long bytesPerSecond) {
+
+        public static ScrubSettings of(BrokerConfig config) {
+            return new ScrubSettings(
+                    TimeUnit.MILLISECONDS.toNanos(config.get(LogKeys.SCRUB_INTERVAL_MS)),
+                    config.get(LogKeys.SCRUB_BYTES_PER_SECOND));
+        }
+
+        /** Divides the rate limit among the event loops. */
+        public ScrubSettings perShard(int shards) {
+            return new ScrubSettings(intervalNanos, Math.max(1, bytesPerSecond / shards));
+        }
+
+        boolean isEnabled() {
+            return intervalNanos > 0;
+        }
+
+        long nanosFor(long bytes) {
+            return (long) (bytes * 1e9 / bytesPerSecond);
+        }
     }
 }

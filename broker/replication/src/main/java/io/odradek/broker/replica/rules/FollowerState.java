@@ -54,10 +54,6 @@ final class FollowerState {
         return logEnd;
     }
 
-    long flushed() {
-        return flushed;
-    }
-
     boolean inIsr() {
         return inIsr;
     }

@@ -90,10 +90,6 @@ final class LeaderReplica {
         return epochStart;
     }
 
-    int minIsr() {
-        return minIsr;
-    }
-
     boolean hasMinIsr() {
         return isrSize >= minIsr;
     }

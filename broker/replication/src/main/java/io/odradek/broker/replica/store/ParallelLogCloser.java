@@ -1,6 +1,6 @@
 package io.odradek.broker.replica.store;
 
-import io.odradek.common.concurrent.Futures;
+import io.odradek.common.runtime.Futures;
 import io.odradek.log.partition.LogException;
 import io.odradek.log.partition.PartitionLog;
 import java.util.List;

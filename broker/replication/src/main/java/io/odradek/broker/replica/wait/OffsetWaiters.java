@@ -40,8 +40,4 @@ public final class OffsetWaiters<T> {
     public boolean isEmpty() {
         return queue.isEmpty();
     }
-
-    public int size() {
-        return queue.size();
-    }
 }

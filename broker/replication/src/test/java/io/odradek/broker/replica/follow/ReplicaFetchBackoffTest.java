@@ -2,6 +2,7 @@ package io.odradek.broker.replica.follow;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.odradek.broker.replica.follow.PartitionFetchState.ReplicaFetchBackoff;
 import io.odradek.wire.api.ErrorCode;
 import java.util.List;
 import java.util.concurrent.TimeUnit;

@@ -51,23 +51,23 @@ import java.util.stream.Stream;
  */
 public final class AdminApis {
     private static final List<Spec<?>> FORWARDED_UNCHANGED = List.of(
-            new Spec<>(ApiKey.CREATE_TOPICS, 7, AdminApis::createTopics),
-            new Spec<>(ApiKey.DELETE_TOPICS, 6, AdminApis::deleteTopics),
-            new Spec<>(ApiKey.CREATE_PARTITIONS, 3, AdminApis::createPartitions),
-            new Spec<>(ApiKey.ALTER_CONFIGS, 2, AdminApis::alterConfigs),
-            new Spec<>(ApiKey.ALTER_PARTITION_REASSIGNMENTS, 1, AdminApis::alterPartitionReassignments),
-            new Spec<>(ApiKey.LIST_PARTITION_REASSIGNMENTS, 0, AdminApis::listPartitionReassignments),
-            new Spec<>(ApiKey.ELECT_LEADERS, 2, AdminApis::electLeaders),
-            new Spec<>(ApiKey.UPDATE_FEATURES, 2, AdminApis::updateFeatures),
-            new Spec<>(ApiKey.DESCRIBE_QUORUM, 2, AdminApis::describeQuorum),
-            new Spec<>(ApiKey.ADD_RAFT_VOTER, 1, AdminApis::addRaftVoter),
-            new Spec<>(ApiKey.REMOVE_RAFT_VOTER, 0, AdminApis::removeRaftVoter),
-            new Spec<>(ApiKey.UNREGISTER_BROKER, 0, AdminApis::unregisterBroker),
-            new Spec<>(ApiKey.UNREGISTER_CONTROLLER, 0, AdminApis::unregisterController));
+            new Spec<>(ApiKey.CREATE_TOPICS, AdminApis::createTopics),
+            new Spec<>(ApiKey.DELETE_TOPICS, AdminApis::deleteTopics),
+            new Spec<>(ApiKey.CREATE_PARTITIONS, AdminApis::createPartitions),
+            new Spec<>(ApiKey.ALTER_CONFIGS, AdminApis::alterConfigs),
+            new Spec<>(ApiKey.ALTER_PARTITION_REASSIGNMENTS, AdminApis::alterPartitionReassignments),
+            new Spec<>(ApiKey.LIST_PARTITION_REASSIGNMENTS, AdminApis::listPartitionReassignments),
+            new Spec<>(ApiKey.ELECT_LEADERS, AdminApis::electLeaders),
+            new Spec<>(ApiKey.UPDATE_FEATURES, AdminApis::updateFeatures),
+            new Spec<>(ApiKey.DESCRIBE_QUORUM, AdminApis::describeQuorum),
+            new Spec<>(ApiKey.ADD_RAFT_VOTER, AdminApis::addRaftVoter),
+            new Spec<>(ApiKey.REMOVE_RAFT_VOTER, AdminApis::removeRaftVoter),
+            new Spec<>(ApiKey.UNREGISTER_BROKER, AdminApis::unregisterBroker),
+            new Spec<>(ApiKey.UNREGISTER_CONTROLLER, AdminApis::unregisterController));
 
     /** Forwarded except for log levels, which {@link AlterLoggersHandler} changes locally. */
     private static final Spec<IncrementalAlterConfigsRequest> INCREMENTAL_ALTER_CONFIGS =
-            new Spec<>(ApiKey.INCREMENTAL_ALTER_CONFIGS, 1, AdminApis::incrementalAlterConfigs);
+            new Spec<>(ApiKey.INCREMENTAL_ALTER_CONFIGS, AdminApis::incrementalAlterConfigs);
 
     private AdminApis() {}
 

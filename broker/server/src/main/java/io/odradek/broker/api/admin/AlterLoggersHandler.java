@@ -20,34 +20,15 @@ import java.util.Optional;
  * Handles IncrementalAlterConfigs. Log levels of this process are changed locally (KIP-412); all other resources are
  * forwarded to the active controller.
  */
-public final class AlterLoggersHandler implements ApiHandler<IncrementalAlterConfigsRequest> {
+public record AlterLoggersHandler(ForwardHandler<IncrementalAlterConfigsRequest> delegate, LogLevels levels, int nodeId)
+        implements ApiHandler<IncrementalAlterConfigsRequest> {
     static final byte BROKER_LOGGER = 8;
     private static final byte SET = 0;
     private static final byte DELETE = 1;
 
-    private final ForwardHandler<IncrementalAlterConfigsRequest> delegate;
-    private final LogLevels levels;
-    private final int nodeId;
-
-    AlterLoggersHandler(ForwardHandler<IncrementalAlterConfigsRequest> delegate, LogLevels levels, int nodeId) {
-        this.delegate = delegate;
-        this.levels = levels;
-        this.nodeId = nodeId;
-    }
-
     @Override
     public ApiKey key() {
         return delegate.key();
-    }
-
-    @Override
-    public short minVersion() {
-        return delegate.minVersion();
-    }
-
-    @Override
-    public short maxVersion() {
-        return delegate.maxVersion();
     }
 
     @Override

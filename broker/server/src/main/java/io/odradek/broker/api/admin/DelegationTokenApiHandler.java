@@ -13,11 +13,8 @@ import java.util.Optional;
  * Handles a delegation token API. Rejects clients that are anonymous or that authenticated with a token, so that a
  * token cannot be used to obtain further tokens (KIP-48).
  */
-final class DelegationTokenApiHandler<Q extends Request> implements ApiHandler<Q> {
-    private final ApiKey key;
-    private final ErrorResponseFactory<Q> errorResponse;
-    private final Service<Q> service;
-
+record DelegationTokenApiHandler<Q extends Request>(
+        ApiKey key, ErrorResponseFactory<Q> errorResponse, Service<Q> service) implements ApiHandler<Q> {
     /** Builds a response that carries only {@code error}. */
     interface ErrorResponseFactory<Q> {
         Response of(RequestContext context, Q request, ErrorCode error);
@@ -26,27 +23,6 @@ final class DelegationTokenApiHandler<Q extends Request> implements ApiHandler<Q
     /** Handles a request from a client that may use the token APIs. */
     interface Service<Q> {
         void handle(RequestContext context, Q request, Responder responder);
-    }
-
-    DelegationTokenApiHandler(ApiKey key, ErrorResponseFactory<Q> errorResponse, Service<Q> service) {
-        this.key = key;
-        this.errorResponse = errorResponse;
-        this.service = service;
-    }
-
-    @Override
-    public ApiKey key() {
-        return key;
-    }
-
-    @Override
-    public short minVersion() {
-        return key.minVersion();
-    }
-
-    @Override
-    public short maxVersion() {
-        return key.latestStableVersion();
     }
 
     @Override

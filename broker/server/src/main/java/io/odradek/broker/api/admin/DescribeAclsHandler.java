@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /** Handles DescribeAcls (KIP-140, KIP-290): returns the ACLs that match a filter, grouped by resource and sorted. */
-final class DescribeAclsHandler implements ApiHandler<DescribeAclsRequest> {
+record DescribeAclsHandler(MetadataView metadata) implements ApiHandler<DescribeAclsRequest> {
     private static final Comparator<Resource> RESOURCES = Comparator.comparingInt(Resource::type)
             .thenComparing(Resource::name)
             .thenComparingInt(Resource::pattern);
@@ -30,27 +30,11 @@ final class DescribeAclsHandler implements ApiHandler<DescribeAclsRequest> {
             .thenComparingInt(Acl::operation)
             .thenComparingInt(Acl::permission);
 
-    private final MetadataView metadata;
-
-    DescribeAclsHandler(MetadataView metadata) {
-        this.metadata = metadata;
-    }
-
     private record Resource(int type, String name, int pattern) {}
 
     @Override
     public ApiKey key() {
         return ApiKey.DESCRIBE_ACLS;
-    }
-
-    @Override
-    public short minVersion() {
-        return ApiKey.DESCRIBE_ACLS.minVersion();
-    }
-
-    @Override
-    public short maxVersion() {
-        return 3;
     }
 
     @Override

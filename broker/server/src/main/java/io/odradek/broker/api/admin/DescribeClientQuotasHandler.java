@@ -25,31 +25,15 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Handles DescribeClientQuotas (KIP-546): returns the configured client quotas. */
-public final class DescribeClientQuotasHandler implements ApiHandler<DescribeClientQuotasRequest> {
+public record DescribeClientQuotasHandler(MetadataView metadata) implements ApiHandler<DescribeClientQuotasRequest> {
     private static final byte EXACT = 0;
     private static final byte DEFAULT = 1;
     private static final byte ANY = 2;
     private static final Set<String> TYPES = Set.of("user", "client-id", "ip");
 
-    private final MetadataView metadata;
-
-    public DescribeClientQuotasHandler(MetadataView metadata) {
-        this.metadata = metadata;
-    }
-
     @Override
     public ApiKey key() {
         return ApiKey.DESCRIBE_CLIENT_QUOTAS;
-    }
-
-    @Override
-    public short minVersion() {
-        return 0;
-    }
-
-    @Override
-    public short maxVersion() {
-        return 1;
     }
 
     @Override

@@ -36,37 +36,16 @@ import org.jspecify.annotations.Nullable;
  * Handles DescribeConfigs for topics, groups, client metrics subscriptions and this broker: returns values, sources and
  * documentation.
  */
-public final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsRequest> {
+public record DescribeConfigsHandler(MetadataView metadata, TopicConfigs configs, LogLevels levels, int nodeId)
+        implements ApiHandler<DescribeConfigsRequest> {
     private static final byte TOPIC = 2;
     private static final byte BROKER = 4;
     private static final byte CLIENT_METRICS = 16;
     private static final byte GROUP = 32;
 
-    private final MetadataView metadata;
-    private final TopicConfigs configs;
-    private final LogLevels levels;
-    private final int nodeId;
-
-    public DescribeConfigsHandler(MetadataView metadata, TopicConfigs configs, LogLevels levels, int nodeId) {
-        this.metadata = metadata;
-        this.configs = configs;
-        this.levels = levels;
-        this.nodeId = nodeId;
-    }
-
     @Override
     public ApiKey key() {
         return ApiKey.DESCRIBE_CONFIGS;
-    }
-
-    @Override
-    public short minVersion() {
-        return 0;
-    }
-
-    @Override
-    public short maxVersion() {
-        return 4;
     }
 
     @Override

@@ -27,26 +27,12 @@ import org.jspecify.annotations.Nullable;
  * Handles DescribeUserScramCredentials (KIP-554): returns each user's SCRAM mechanisms and iteration counts, never the
  * keys.
  */
-public final class DescribeUserScramCredentialsHandler implements ApiHandler<DescribeUserScramCredentialsRequest> {
-    private final MetadataView metadata;
-
-    public DescribeUserScramCredentialsHandler(MetadataView metadata) {
-        this.metadata = metadata;
-    }
+public record DescribeUserScramCredentialsHandler(MetadataView metadata)
+        implements ApiHandler<DescribeUserScramCredentialsRequest> {
 
     @Override
     public ApiKey key() {
         return ApiKey.DESCRIBE_USER_SCRAM_CREDENTIALS;
-    }
-
-    @Override
-    public short minVersion() {
-        return 0;
-    }
-
-    @Override
-    public short maxVersion() {
-        return 0;
     }
 
     @Override

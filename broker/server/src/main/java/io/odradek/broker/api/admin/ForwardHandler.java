@@ -13,46 +13,19 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Handles an API by forwarding its requests to the active controller. */
-final class ForwardHandler<Q extends Request> implements ApiHandler<Q> {
-
+record ForwardHandler<Q extends Request>(
+        ApiKey key, ControllerForwarder forwarder, ErrorResponseFactory<Q> errorResponseFactory)
+        implements ApiHandler<Q> {
     /** Builds the response in which every part of {@code request} has failed. */
     interface ErrorResponseFactory<Q> {
         Response of(Q request, short version, ErrorCode error, String message);
     }
 
     /** Declares a forwarded API once, for both the broker's handler and the controller's {@link ForwardedApis}. */
-    record Spec<Q extends Request>(ApiKey key, int maxVersion, ErrorResponseFactory<Q> errorResponseFactory) {
+    record Spec<Q extends Request>(ApiKey key, ErrorResponseFactory<Q> errorResponseFactory) {
         ForwardHandler<Q> handler(ControllerForwarder forwarder) {
-            return new ForwardHandler<>(key, maxVersion, forwarder, errorResponseFactory);
+            return new ForwardHandler<>(key, forwarder, errorResponseFactory);
         }
-    }
-
-    private final ApiKey key;
-    private final short maxVersion;
-    private final ControllerForwarder forwarder;
-    private final ErrorResponseFactory<Q> errorResponseFactory;
-
-    private ForwardHandler(
-            ApiKey key, int maxVersion, ControllerForwarder forwarder, ErrorResponseFactory<Q> errorResponseFactory) {
-        this.key = key;
-        this.maxVersion = (short) maxVersion;
-        this.forwarder = forwarder;
-        this.errorResponseFactory = errorResponseFactory;
-    }
-
-    @Override
-    public ApiKey key() {
-        return key;
-    }
-
-    @Override
-    public short minVersion() {
-        return key.minVersion();
-    }
-
-    @Override
-    public short maxVersion() {
-        return maxVersion;
     }
 
     @Override

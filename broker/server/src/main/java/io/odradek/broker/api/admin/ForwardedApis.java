@@ -54,16 +54,6 @@ public final class ForwardedApis {
             ApiKey key, ErrorResponseFactory<Request> errorResponse, BiConsumer<Request, Responder> execute)
             implements ApiHandler<Request> {
         @Override
-        public short minVersion() {
-            return key.minVersion();
-        }
-
-        @Override
-        public short maxVersion() {
-            return key.latestStableVersion();
-        }
-
-        @Override
         public void handle(RequestContext context, Request request, Responder responder) {
             execute.accept(request, responder);
         }

@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Handles ListConfigResources (KIP-1142): lists the topics, groups, brokers and other resources that have configs. */
-public final class ListConfigResourcesHandler implements ApiHandler<ListConfigResourcesRequest> {
+public record ListConfigResourcesHandler(MetadataView metadata) implements ApiHandler<ListConfigResourcesRequest> {
     private static final byte TOPIC = 2;
     private static final byte BROKER = 4;
     private static final byte BROKER_LOGGER = 8;
@@ -25,25 +25,9 @@ public final class ListConfigResourcesHandler implements ApiHandler<ListConfigRe
     private static final byte GROUP = 32;
     private static final List<Byte> ALL = List.of(TOPIC, BROKER, BROKER_LOGGER, CLIENT_METRICS, GROUP);
 
-    private final MetadataView metadata;
-
-    public ListConfigResourcesHandler(MetadataView metadata) {
-        this.metadata = metadata;
-    }
-
     @Override
     public ApiKey key() {
         return ApiKey.LIST_CONFIG_RESOURCES;
-    }
-
-    @Override
-    public short minVersion() {
-        return 0;
-    }
-
-    @Override
-    public short maxVersion() {
-        return 1;
     }
 
     @Override

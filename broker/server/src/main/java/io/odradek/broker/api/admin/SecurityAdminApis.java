@@ -32,13 +32,13 @@ public final class SecurityAdminApis {
     private static final short DISABLED = ErrorCode.SECURITY_DISABLED.code();
 
     private static final Spec<AlterClientQuotasRequest> ALTER_QUOTAS =
-            new Spec<>(ApiKey.ALTER_CLIENT_QUOTAS, 1, SecurityAdminApis::alterQuotas);
+            new Spec<>(ApiKey.ALTER_CLIENT_QUOTAS, SecurityAdminApis::alterQuotas);
     private static final Spec<AlterUserScramCredentialsRequest> ALTER_SCRAM =
-            new Spec<>(ApiKey.ALTER_USER_SCRAM_CREDENTIALS, 0, SecurityAdminApis::alterScram);
-    private static final Spec<CreateAclsRequest> CREATE_ACLS = new Spec<>(
-            ApiKey.CREATE_ACLS, 3, (request, _, error, message) -> createAcls(request, error.code(), message));
-    private static final Spec<DeleteAclsRequest> DELETE_ACLS = new Spec<>(
-            ApiKey.DELETE_ACLS, 3, (request, _, error, message) -> deleteAcls(request, error.code(), message));
+            new Spec<>(ApiKey.ALTER_USER_SCRAM_CREDENTIALS, SecurityAdminApis::alterScram);
+    private static final Spec<CreateAclsRequest> CREATE_ACLS =
+            new Spec<>(ApiKey.CREATE_ACLS, (request, _, error, message) -> createAcls(request, error.code(), message));
+    private static final Spec<DeleteAclsRequest> DELETE_ACLS =
+            new Spec<>(ApiKey.DELETE_ACLS, (request, _, error, message) -> deleteAcls(request, error.code(), message));
 
     private SecurityAdminApis() {}
 

@@ -25,30 +25,14 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
 /** Handles AlterReplicaLogDirs, which moves replicas between the log directories of this broker (KIP-113). */
-final class AlterReplicaLogDirsHandler implements ApiHandler<AlterReplicaLogDirsRequest> {
-    private final ReplicaManager replicas;
-    private final MetadataView metadata;
-
-    AlterReplicaLogDirsHandler(ReplicaManager replicas, MetadataView metadata) {
-        this.replicas = replicas;
-        this.metadata = metadata;
-    }
+record AlterReplicaLogDirsHandler(ReplicaManager replicas, MetadataView metadata)
+        implements ApiHandler<AlterReplicaLogDirsRequest> {
 
     private record PendingMove(String topic, CompletableFuture<AlterReplicaLogDirPartitionResult> result) {}
 
     @Override
     public ApiKey key() {
         return ApiKey.ALTER_REPLICA_LOG_DIRS;
-    }
-
-    @Override
-    public short minVersion() {
-        return 0;
-    }
-
-    @Override
-    public short maxVersion() {
-        return 2;
     }
 
     @Override

@@ -48,16 +48,6 @@ final class DeleteRecordsHandler implements ApiHandler<DeleteRecordsRequest> {
     }
 
     @Override
-    public short minVersion() {
-        return 0;
-    }
-
-    @Override
-    public short maxVersion() {
-        return 2;
-    }
-
-    @Override
     public void handle(RequestContext context, DeleteRecordsRequest request, Responder responder) {
         DeleteRecordsCall call =
                 new DeleteRecordsCall(request, RequestCauses.of(CauseCode.DELETE_RECORDS, key(), context), responder);

@@ -38,7 +38,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Handles DescribeLogDirs: returns the replicas, their sizes and the free space of each log directory. */
-final class DescribeLogDirsHandler implements ApiHandler<DescribeLogDirsRequest> {
+record DescribeLogDirsHandler(ReplicaManager replicas, Disk disk, Executor io)
+        implements ApiHandler<DescribeLogDirsRequest> {
     private static final Logger LOG = LoggerFactory.getLogger(DescribeLogDirsHandler.class);
     private static final long UNKNOWN_BYTES = -1;
     private static final short TOP_LEVEL_ERROR_VERSION = 3;
@@ -46,29 +47,9 @@ final class DescribeLogDirsHandler implements ApiHandler<DescribeLogDirsRequest>
 
     private record ReplicaSize(Path directory, String topic, DescribeLogDirsPartition partition) {}
 
-    private final ReplicaManager replicas;
-    private final Disk disk;
-    private final Executor io;
-
-    DescribeLogDirsHandler(ReplicaManager replicas, Disk disk, Executor io) {
-        this.replicas = replicas;
-        this.disk = disk;
-        this.io = io;
-    }
-
     @Override
     public ApiKey key() {
         return ApiKey.DESCRIBE_LOG_DIRS;
-    }
-
-    @Override
-    public short minVersion() {
-        return 0;
-    }
-
-    @Override
-    public short maxVersion() {
-        return 5;
     }
 
     @Override

@@ -22,28 +22,12 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Handles DescribeProducers: returns the idempotent producers known to a replica and their open transactions. */
-final class DescribeProducersHandler implements ApiHandler<DescribeProducersRequest> {
-    private final ReplicaManager replicas;
-    private final MetadataView metadata;
-
-    DescribeProducersHandler(ReplicaManager replicas, MetadataView metadata) {
-        this.replicas = replicas;
-        this.metadata = metadata;
-    }
+record DescribeProducersHandler(ReplicaManager replicas, MetadataView metadata)
+        implements ApiHandler<DescribeProducersRequest> {
 
     @Override
     public ApiKey key() {
         return ApiKey.DESCRIBE_PRODUCERS;
-    }
-
-    @Override
-    public short minVersion() {
-        return 0;
-    }
-
-    @Override
-    public short maxVersion() {
-        return 0;
     }
 
     @Override

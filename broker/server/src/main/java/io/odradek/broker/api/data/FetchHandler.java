@@ -39,16 +39,6 @@ final class FetchHandler implements ApiHandler<FetchRequest> {
         return ApiKey.FETCH;
     }
 
-    @Override
-    public short minVersion() {
-        return 0;
-    }
-
-    @Override
-    public short maxVersion() {
-        return 18;
-    }
-
     @SuppressWarnings("ReferenceEquality") // Each event loop has exactly one instance.
     @Override
     public void handle(RequestContext context, FetchRequest request, Responder responder) {

@@ -39,7 +39,7 @@ import org.slf4j.LoggerFactory;
  * Handles ListOffsets: looks up an offset by timestamp or by one of the special negative timestamps (earliest, latest
  * and so on).
  */
-final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequest> {
+record ListOffsetsHandler(ReplicaManager replicas, MetadataView metadata) implements ApiHandler<ListOffsetsRequest> {
     private static final Logger LOG = LoggerFactory.getLogger(ListOffsetsHandler.class);
 
     private static final long LATEST = -1;
@@ -55,27 +55,9 @@ final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequest> {
     /** The replica id of a tool that may also ask followers. */
     private static final int DEBUGGING_REPLICA = -2;
 
-    private final ReplicaManager replicas;
-    private final MetadataView metadata;
-
-    ListOffsetsHandler(ReplicaManager replicas, MetadataView metadata) {
-        this.replicas = replicas;
-        this.metadata = metadata;
-    }
-
     @Override
     public ApiKey key() {
         return ApiKey.LIST_OFFSETS;
-    }
-
-    @Override
-    public short minVersion() {
-        return 0;
-    }
-
-    @Override
-    public short maxVersion() {
-        return 11;
     }
 
     @Override

@@ -31,28 +31,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * Handles OffsetForLeaderEpoch: returns the end offset of a leader epoch, with which a client detects log truncation.
  */
-final class OffsetForLeaderEpochHandler implements ApiHandler<OffsetForLeaderEpochRequest> {
-    private final ReplicaManager replicas;
-    private final MetadataView metadata;
-
-    OffsetForLeaderEpochHandler(ReplicaManager replicas, MetadataView metadata) {
-        this.replicas = replicas;
-        this.metadata = metadata;
-    }
+record OffsetForLeaderEpochHandler(ReplicaManager replicas, MetadataView metadata)
+        implements ApiHandler<OffsetForLeaderEpochRequest> {
 
     @Override
     public ApiKey key() {
         return ApiKey.OFFSET_FOR_LEADER_EPOCH;
-    }
-
-    @Override
-    public short minVersion() {
-        return 0;
-    }
-
-    @Override
-    public short maxVersion() {
-        return 4;
     }
 
     @Override

@@ -68,16 +68,6 @@ final class ProduceHandler implements ApiHandler<ProduceRequest> {
     }
 
     @Override
-    public short minVersion() {
-        return 0;
-    }
-
-    @Override
-    public short maxVersion() {
-        return 13;
-    }
-
-    @Override
     public void handle(RequestContext context, ProduceRequest request, Responder responder) {
         if (LegacyProduceConverter.isLegacy(context.apiVersion())) {
             legacyConverter.prepare(

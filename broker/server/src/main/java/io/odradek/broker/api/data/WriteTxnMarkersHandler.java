@@ -56,16 +56,6 @@ final class WriteTxnMarkersHandler implements ApiHandler<WriteTxnMarkersRequest>
         return ApiKey.WRITE_TXN_MARKERS;
     }
 
-    @Override
-    public short minVersion() {
-        return 0;
-    }
-
-    @Override
-    public short maxVersion() {
-        return 2;
-    }
-
     /** Collects the results from the event loops. */
     private final class Call implements AppendResultSink {
         private final RequestContext context;

@@ -20,26 +20,12 @@ import java.util.List;
 import java.util.Optional;
 
 /** Handles ConsumerGroupDescribe (KIP-848) by querying each group's coordinator. */
-final class ConsumerGroupDescribeHandler implements ApiHandler<ConsumerGroupDescribeRequest> {
-    private final Coordinators<? extends GroupRequests> coordinators;
-
-    ConsumerGroupDescribeHandler(Coordinators<? extends GroupRequests> coordinators) {
-        this.coordinators = coordinators;
-    }
+record ConsumerGroupDescribeHandler(Coordinators<? extends GroupRequests> coordinators)
+        implements ApiHandler<ConsumerGroupDescribeRequest> {
 
     @Override
     public ApiKey key() {
         return ApiKey.CONSUMER_GROUP_DESCRIBE;
-    }
-
-    @Override
-    public short minVersion() {
-        return 0;
-    }
-
-    @Override
-    public short maxVersion() {
-        return 1;
     }
 
     @Override
@@ -75,16 +61,9 @@ final class ConsumerGroupDescribeHandler implements ApiHandler<ConsumerGroupDesc
     private static DescribedGroup withAuthorizedOperations(DescribedGroup group) {
         return group.errorCode() != ErrorCode.NONE.code()
                 ? group
-                : new DescribedGroup(
-                        group.errorCode(),
-                        group.errorMessage(),
-                        group.groupId(),
-                        group.groupState(),
-                        group.groupEpoch(),
-                        group.assignmentEpoch(),
-                        group.assignorName(),
-                        group.members(),
-                        AuthorizedOperations.GROUP);
+                : group.toBuilder()
+                        .authorizedOperations(AuthorizedOperations.GROUP)
+                        .build();
     }
 
     private static DescribedGroup failed(String groupId, ErrorCode error) {

@@ -20,11 +20,6 @@ record ConsumerGroupHeartbeatApi()
     }
 
     @Override
-    public short maxVersion() {
-        return 1;
-    }
-
-    @Override
     public CoordinatorAccess access() {
         return CoordinatorAccess.WRITE;
     }

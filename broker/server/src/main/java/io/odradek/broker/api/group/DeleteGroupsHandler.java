@@ -39,16 +39,6 @@ final class DeleteGroupsHandler implements ApiHandler<DeleteGroupsRequest> {
     }
 
     @Override
-    public short minVersion() {
-        return 0;
-    }
-
-    @Override
-    public short maxVersion() {
-        return 3;
-    }
-
-    @Override
     public void handle(RequestContext context, DeleteGroupsRequest request, Responder responder) {
         RequestOrigin origin = RequestOrigins.of(context);
         ResponseCollector.<String, ErrorCode>collect(

@@ -20,26 +20,12 @@ import java.util.List;
 import java.util.Optional;
 
 /** Handles DescribeGroups by querying each group's coordinator. */
-final class DescribeGroupsHandler implements ApiHandler<DescribeGroupsRequest> {
-    private final Coordinators<? extends GroupRequests> coordinators;
-
-    DescribeGroupsHandler(Coordinators<? extends GroupRequests> coordinators) {
-        this.coordinators = coordinators;
-    }
+record DescribeGroupsHandler(Coordinators<? extends GroupRequests> coordinators)
+        implements ApiHandler<DescribeGroupsRequest> {
 
     @Override
     public ApiKey key() {
         return ApiKey.DESCRIBE_GROUPS;
-    }
-
-    @Override
-    public short minVersion() {
-        return 0;
-    }
-
-    @Override
-    public short maxVersion() {
-        return 6;
     }
 
     @Override
@@ -70,15 +56,9 @@ final class DescribeGroupsHandler implements ApiHandler<DescribeGroupsRequest> {
     private static DescribedGroup withAuthorizedOperations(DescribedGroup group) {
         return group.errorCode() != ErrorCode.NONE.code()
                 ? group
-                : new DescribedGroup(
-                        group.errorCode(),
-                        group.errorMessage(),
-                        group.groupId(),
-                        group.groupState(),
-                        group.protocolType(),
-                        group.protocolData(),
-                        group.members(),
-                        AuthorizedOperations.GROUP);
+                : group.toBuilder()
+                        .authorizedOperations(AuthorizedOperations.GROUP)
+                        .build();
     }
 
     private static DescribedGroup failed(String groupId, ErrorCode error) {

@@ -4,7 +4,12 @@ import io.odradek.broker.coordinator.group.GroupRequests;
 import io.odradek.broker.coordinator.runtime.Coordinators;
 import io.odradek.broker.metadata.MetadataView;
 import io.odradek.broker.net.handler.ApiHandler;
+import io.odradek.broker.net.handler.DelegatingHandler;
+import io.odradek.broker.net.handler.RequestContext;
+import io.odradek.broker.net.handler.Responder;
+import io.odradek.controller.image.FeatureLevels;
 import io.odradek.wire.api.ErrorCode;
+import io.odradek.wire.codec.Request;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -39,5 +44,23 @@ public final class GroupApis {
                 new DescribeGroupsHandler(coordinators),
                 new ConsumerProtocolGate<>(new ConsumerGroupDescribeHandler(coordinators), metadata),
                 new DeleteGroupsHandler(coordinators, externalState::delete));
+    }
+
+    /** Rejects requests of the consumer group protocol (KIP-848) while {@code group.version} is 0. */
+    record ConsumerProtocolGate<Q extends Request>(ApiHandler<Q> delegate, MetadataView metadata)
+            implements DelegatingHandler<Q> {
+        @Override
+        public void handle(RequestContext context, Q request, Responder responder) {
+            if (FeatureLevels.consumerGroupsDisabled(metadata.current())) {
+                responder.reply(failure(
+                                context,
+                                request,
+                                ErrorCode.UNSUPPORTED_VERSION,
+                                "The consumer group protocol is disabled: group.version is 0.")
+                        .orElseThrow());
+            } else {
+                delegate.handle(context, request, responder);
+            }
+        }
     }
 }

@@ -17,11 +17,6 @@ record HeartbeatApi() implements SingleGroupApi<HeartbeatRequest, HeartbeatRespo
     }
 
     @Override
-    public short maxVersion() {
-        return 4;
-    }
-
-    @Override
     public CoordinatorAccess access() {
         return CoordinatorAccess.READ;
     }

@@ -17,11 +17,6 @@ record JoinGroupApi() implements SingleGroupApi<JoinGroupRequest, JoinGroupRespo
     }
 
     @Override
-    public short maxVersion() {
-        return 9;
-    }
-
-    @Override
     public CoordinatorAccess access() {
         return CoordinatorAccess.WRITE;
     }

@@ -17,11 +17,6 @@ record LeaveGroupApi() implements SingleGroupApi<LeaveGroupRequest, LeaveGroupRe
     }
 
     @Override
-    public short maxVersion() {
-        return 5;
-    }
-
-    @Override
     public CoordinatorAccess access() {
         return CoordinatorAccess.WRITE;
     }

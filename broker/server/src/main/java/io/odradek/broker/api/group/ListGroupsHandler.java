@@ -18,26 +18,11 @@ import java.util.List;
 import java.util.Optional;
 
 /** Handles ListGroups: lists the groups that this broker coordinates. */
-final class ListGroupsHandler implements ApiHandler<ListGroupsRequest> {
-    private final Coordinators<? extends GroupRequests> coordinators;
-
-    ListGroupsHandler(Coordinators<? extends GroupRequests> coordinators) {
-        this.coordinators = coordinators;
-    }
+record ListGroupsHandler(Coordinators<? extends GroupRequests> coordinators) implements ApiHandler<ListGroupsRequest> {
 
     @Override
     public ApiKey key() {
         return ApiKey.LIST_GROUPS;
-    }
-
-    @Override
-    public short minVersion() {
-        return 0;
-    }
-
-    @Override
-    public short maxVersion() {
-        return 5;
     }
 
     @Override

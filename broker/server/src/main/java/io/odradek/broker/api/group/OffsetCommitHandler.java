@@ -22,30 +22,13 @@ import java.util.Optional;
  * Handles OffsetCommit. Only existing partitions, with topic name and id, are passed to the coordinator; the others
  * fail here. Version 0, which stored offsets in ZooKeeper, is treated like version 1.
  */
-final class OffsetCommitHandler implements ApiHandler<OffsetCommitRequest> {
+record OffsetCommitHandler(Coordinators<? extends GroupRequests> coordinators, MetadataView metadata)
+        implements ApiHandler<OffsetCommitRequest> {
     private static final short TOPIC_ID_VERSION = 10;
-
-    private final Coordinators<? extends GroupRequests> coordinators;
-    private final MetadataView metadata;
-
-    OffsetCommitHandler(Coordinators<? extends GroupRequests> coordinators, MetadataView metadata) {
-        this.coordinators = coordinators;
-        this.metadata = metadata;
-    }
 
     @Override
     public ApiKey key() {
         return ApiKey.OFFSET_COMMIT;
-    }
-
-    @Override
-    public short minVersion() {
-        return 0;
-    }
-
-    @Override
-    public short maxVersion() {
-        return 10;
     }
 
     @Override

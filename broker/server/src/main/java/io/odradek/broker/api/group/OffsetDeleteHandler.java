@@ -28,28 +28,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Handles OffsetDelete. Partitions that do not exist fail here and do not reach the coordinator. */
-final class OffsetDeleteHandler implements ApiHandler<OffsetDeleteRequest> {
-    private final Coordinators<? extends GroupRequests> coordinators;
-    private final MetadataView metadata;
-
-    OffsetDeleteHandler(Coordinators<? extends GroupRequests> coordinators, MetadataView metadata) {
-        this.coordinators = coordinators;
-        this.metadata = metadata;
-    }
+record OffsetDeleteHandler(Coordinators<? extends GroupRequests> coordinators, MetadataView metadata)
+        implements ApiHandler<OffsetDeleteRequest> {
 
     @Override
     public ApiKey key() {
         return ApiKey.OFFSET_DELETE;
-    }
-
-    @Override
-    public short minVersion() {
-        return 0;
-    }
-
-    @Override
-    public short maxVersion() {
-        return 0;
     }
 
     @Override

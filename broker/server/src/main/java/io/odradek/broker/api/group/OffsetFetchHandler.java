@@ -25,30 +25,13 @@ import java.util.Optional;
  * Handles OffsetFetch by querying each group's coordinator separately; {@link OffsetFetchTopics} translates between
  * topic names and ids. Version 0, which read from ZooKeeper, is treated like version 1.
  */
-final class OffsetFetchHandler implements ApiHandler<OffsetFetchRequest> {
+record OffsetFetchHandler(Coordinators<? extends GroupRequests> coordinators, MetadataView metadata)
+        implements ApiHandler<OffsetFetchRequest> {
     private static final short BATCHED_VERSION = 8;
-
-    private final Coordinators<? extends GroupRequests> coordinators;
-    private final MetadataView metadata;
-
-    OffsetFetchHandler(Coordinators<? extends GroupRequests> coordinators, MetadataView metadata) {
-        this.coordinators = coordinators;
-        this.metadata = metadata;
-    }
 
     @Override
     public ApiKey key() {
         return ApiKey.OFFSET_FETCH;
-    }
-
-    @Override
-    public short minVersion() {
-        return 0;
-    }
-
-    @Override
-    public short maxVersion() {
-        return 10;
     }
 
     @Override

@@ -14,8 +14,6 @@ sealed interface SingleGroupApi<Q extends Request, R extends Response>
         permits JoinGroupApi, SyncGroupApi, HeartbeatApi, LeaveGroupApi, ConsumerGroupHeartbeatApi {
     ApiKey key();
 
-    short maxVersion();
-
     CoordinatorAccess access();
 
     String groupId(Q request);

@@ -13,28 +13,12 @@ import io.odradek.wire.codec.Response;
 import java.util.Optional;
 
 /** Handles a {@link SingleGroupApi} by passing each request to the group's coordinator. */
-final class SingleGroupHandler<Q extends Request, R extends Response> implements ApiHandler<Q> {
-    private final SingleGroupApi<Q, R> api;
-    private final Coordinators<? extends GroupRequests> coordinators;
-
-    SingleGroupHandler(SingleGroupApi<Q, R> api, Coordinators<? extends GroupRequests> coordinators) {
-        this.api = api;
-        this.coordinators = coordinators;
-    }
+record SingleGroupHandler<Q extends Request, R extends Response>(
+        SingleGroupApi<Q, R> api, Coordinators<? extends GroupRequests> coordinators) implements ApiHandler<Q> {
 
     @Override
     public ApiKey key() {
         return api.key();
-    }
-
-    @Override
-    public short minVersion() {
-        return 0;
-    }
-
-    @Override
-    public short maxVersion() {
-        return api.maxVersion();
     }
 
     @Override

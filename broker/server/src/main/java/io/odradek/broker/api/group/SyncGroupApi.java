@@ -20,11 +20,6 @@ record SyncGroupApi() implements SingleGroupApi<SyncGroupRequest, SyncGroupRespo
     }
 
     @Override
-    public short maxVersion() {
-        return 5;
-    }
-
-    @Override
     public CoordinatorAccess access() {
         return CoordinatorAccess.WRITE;
     }

@@ -27,7 +27,8 @@ import java.util.List;
 import java.util.Optional;
 
 /** Handles TxnOffsetCommit, by which a producer commits a group's offsets as part of its transaction. */
-final class TxnOffsetCommitHandler implements ApiHandler<TxnOffsetCommitRequest> {
+record TxnOffsetCommitHandler(Coordinators<? extends GroupRequests> coordinators, MetadataView metadata)
+        implements ApiHandler<TxnOffsetCommitRequest> {
     private static final short ABORTABLE_ERROR_VERSION = 4;
 
     /** From this version, the request adds the group's offsets partition to the transaction (KIP-890). */
@@ -35,27 +36,9 @@ final class TxnOffsetCommitHandler implements ApiHandler<TxnOffsetCommitRequest>
 
     private static final short TOPIC_ID_VERSION = 6;
 
-    private final Coordinators<? extends GroupRequests> coordinators;
-    private final MetadataView metadata;
-
-    TxnOffsetCommitHandler(Coordinators<? extends GroupRequests> coordinators, MetadataView metadata) {
-        this.coordinators = coordinators;
-        this.metadata = metadata;
-    }
-
     @Override
     public ApiKey key() {
         return ApiKey.TXN_OFFSET_COMMIT;
-    }
-
-    @Override
-    public short minVersion() {
-        return 0;
-    }
-
-    @Override
-    public short maxVersion() {
-        return 6;
     }
 
     @Override

@@ -36,11 +36,6 @@ import org.jspecify.annotations.Nullable;
 public record ShareGroupHandlers(
         Coordinators<? extends GroupRequests> coordinators,
         @Nullable SharePartitionManager sharePartitions) {
-    /** Creates an instance without share coordinators, which never assigns partitions that are added to a topic. */
-    public ShareGroupHandlers(Coordinators<? extends GroupRequests> coordinators) {
-        this(coordinators, null);
-    }
-
     private record HeartbeatResult(ShareGroupHeartbeatResponse response, List<SharePartitionKey> toInitialize) {}
 
     /** One operation of the share group protocol. */

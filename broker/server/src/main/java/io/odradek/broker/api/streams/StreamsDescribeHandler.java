@@ -24,16 +24,6 @@ record StreamsDescribeHandler(StreamsGroupRouter groups) implements ApiHandler<S
     }
 
     @Override
-    public short minVersion() {
-        return 0;
-    }
-
-    @Override
-    public short maxVersion() {
-        return 1;
-    }
-
-    @Override
     public void handle(RequestContext context, StreamsGroupDescribeRequest request, Responder responder) {
         ResponseCollector.<String, DescribedGroup>collect(
                 request.groupIds(),

@@ -31,16 +31,6 @@ record StreamsHeartbeatHandler(StreamsGroupRouter groups, StreamsTopicCreator to
     }
 
     @Override
-    public short minVersion() {
-        return 0;
-    }
-
-    @Override
-    public short maxVersion() {
-        return 1;
-    }
-
-    @Override
     public void handle(RequestContext context, StreamsGroupHeartbeatRequest request, Responder responder) {
         RequestOrigin origin = RequestOrigins.of(context);
         groups.submit(

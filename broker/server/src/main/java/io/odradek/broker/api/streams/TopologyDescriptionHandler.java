@@ -24,16 +24,6 @@ record TopologyDescriptionHandler(StreamsGroupRouter groups)
     }
 
     @Override
-    public short minVersion() {
-        return 0;
-    }
-
-    @Override
-    public short maxVersion() {
-        return 0;
-    }
-
-    @Override
     public void handle(
             RequestContext context, StreamsGroupTopologyDescriptionUpdateRequest request, Responder responder) {
         groups.submit(

@@ -53,16 +53,6 @@ final class AddOffsetsToTxnHandler implements ApiHandler<AddOffsetsToTxnRequest>
     }
 
     @Override
-    public short minVersion() {
-        return 0;
-    }
-
-    @Override
-    public short maxVersion() {
-        return 4;
-    }
-
-    @Override
     public void handle(RequestContext context, AddOffsetsToTxnRequest request, Responder responder) {
         short version = context.apiVersion();
         ClusterImage image = metadata.current();

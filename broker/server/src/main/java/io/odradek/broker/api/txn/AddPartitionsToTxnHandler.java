@@ -34,32 +34,15 @@ import java.util.TreeMap;
  * Handles AddPartitionsToTxn. Up to version 3, producers register the partitions they are about to write to. From
  * version 4, partition leaders verify, for several transactions at once, that they may append records.
  */
-final class AddPartitionsToTxnHandler implements ApiHandler<AddPartitionsToTxnRequest> {
+record AddPartitionsToTxnHandler(Coordinators<TransactionCoordinator> coordinators, MetadataView metadata)
+        implements ApiHandler<AddPartitionsToTxnRequest> {
     private static final int PRODUCER_FENCED_VERSION = 2;
     private static final int INTER_BROKER_VERSION = 4;
     private static final int ABORTABLE_ERROR_VERSION = 5;
 
-    private final Coordinators<TransactionCoordinator> coordinators;
-    private final MetadataView metadata;
-
-    AddPartitionsToTxnHandler(Coordinators<TransactionCoordinator> coordinators, MetadataView metadata) {
-        this.coordinators = coordinators;
-        this.metadata = metadata;
-    }
-
     @Override
     public ApiKey key() {
         return ApiKey.ADD_PARTITIONS_TO_TXN;
-    }
-
-    @Override
-    public short minVersion() {
-        return 0;
-    }
-
-    @Override
-    public short maxVersion() {
-        return 5;
     }
 
     @Override

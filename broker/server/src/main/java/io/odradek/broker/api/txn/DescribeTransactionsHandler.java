@@ -19,26 +19,12 @@ import java.util.List;
 import java.util.Optional;
 
 /** Handles DescribeTransactions: returns the state of each transactional id. */
-final class DescribeTransactionsHandler implements ApiHandler<DescribeTransactionsRequest> {
-    private final Coordinators<TransactionCoordinator> coordinators;
-
-    DescribeTransactionsHandler(Coordinators<TransactionCoordinator> coordinators) {
-        this.coordinators = coordinators;
-    }
+record DescribeTransactionsHandler(Coordinators<TransactionCoordinator> coordinators)
+        implements ApiHandler<DescribeTransactionsRequest> {
 
     @Override
     public ApiKey key() {
         return ApiKey.DESCRIBE_TRANSACTIONS;
-    }
-
-    @Override
-    public short minVersion() {
-        return 0;
-    }
-
-    @Override
-    public short maxVersion() {
-        return 0;
     }
 
     @Override

@@ -14,29 +14,13 @@ import java.util.Optional;
 /**
  * Handles EndTxn, which commits or aborts a transaction. With KIP-890, the response carries the producer's next epoch.
  */
-final class EndTxnHandler implements ApiHandler<EndTxnRequest> {
+record EndTxnHandler(ProducerIdResolver resolver) implements ApiHandler<EndTxnRequest> {
     private static final int PRODUCER_FENCED_VERSION = 2;
     private static final int EPOCH_BUMP_VERSION = 5;
-
-    private final ProducerIdResolver resolver;
-
-    EndTxnHandler(ProducerIdResolver resolver) {
-        this.resolver = resolver;
-    }
 
     @Override
     public ApiKey key() {
         return ApiKey.END_TXN;
-    }
-
-    @Override
-    public short minVersion() {
-        return 0;
-    }
-
-    @Override
-    public short maxVersion() {
-        return 5;
     }
 
     @Override

@@ -17,28 +17,12 @@ import org.jspecify.annotations.Nullable;
  * Handles InitProducerId: allocates an id for an idempotent producer, or, for a transactional id, bumps the epoch and
  * so fences the previous producer.
  */
-final class InitProducerIdHandler implements ApiHandler<InitProducerIdRequest> {
+record InitProducerIdHandler(ProducerIdResolver resolver) implements ApiHandler<InitProducerIdRequest> {
     private static final int PRODUCER_FENCED_VERSION = 4;
-
-    private final ProducerIdResolver resolver;
-
-    InitProducerIdHandler(ProducerIdResolver resolver) {
-        this.resolver = resolver;
-    }
 
     @Override
     public ApiKey key() {
         return ApiKey.INIT_PRODUCER_ID;
-    }
-
-    @Override
-    public short minVersion() {
-        return 0;
-    }
-
-    @Override
-    public short maxVersion() {
-        return 5;
     }
 
     @Override

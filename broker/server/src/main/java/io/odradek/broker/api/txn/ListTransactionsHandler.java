@@ -18,26 +18,12 @@ import java.util.List;
 import java.util.Optional;
 
 /** Handles ListTransactions: lists the transactional ids that this broker coordinates. */
-final class ListTransactionsHandler implements ApiHandler<ListTransactionsRequest> {
-    private final Coordinators<TransactionCoordinator> coordinators;
-
-    ListTransactionsHandler(Coordinators<TransactionCoordinator> coordinators) {
-        this.coordinators = coordinators;
-    }
+record ListTransactionsHandler(Coordinators<TransactionCoordinator> coordinators)
+        implements ApiHandler<ListTransactionsRequest> {
 
     @Override
     public ApiKey key() {
         return ApiKey.LIST_TRANSACTIONS;
-    }
-
-    @Override
-    public short minVersion() {
-        return 0;
-    }
-
-    @Override
-    public short maxVersion() {
-        return 2;
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.odradek.broker.app.logging;
 
+import io.odradek.common.runtime.LevelLogger;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -10,7 +11,6 @@ import org.slf4j.Logger;
 import org.slf4j.Marker;
 import org.slf4j.event.Level;
 import org.slf4j.helpers.AbstractLogger;
-import org.slf4j.helpers.LegacyAbstractLogger;
 import org.slf4j.helpers.MessageFormatter;
 import org.slf4j.spi.LocationAwareLogger;
 
@@ -103,14 +103,15 @@ final class BufferingLoggerFactory implements ILoggerFactory {
         }
     }
 
-    private final class EarlyLogger extends LegacyAbstractLogger {
+    private final class EarlyLogger extends LevelLogger {
         private volatile @Nullable Logger real;
 
         EarlyLogger(String name) {
             this.name = name;
         }
 
-        private boolean isEnabled(Level level) {
+        @Override
+        protected boolean isEnabled(Level level) {
             @Nullable Logger delegate = real;
             if (delegate == null) {
                 @Nullable ILoggerFactory current = target;
@@ -122,31 +123,6 @@ final class BufferingLoggerFactory implements ILoggerFactory {
                 real = delegate;
             }
             return delegate.isEnabledForLevel(level);
-        }
-
-        @Override
-        public boolean isTraceEnabled() {
-            return isEnabled(Level.TRACE);
-        }
-
-        @Override
-        public boolean isDebugEnabled() {
-            return isEnabled(Level.DEBUG);
-        }
-
-        @Override
-        public boolean isInfoEnabled() {
-            return isEnabled(Level.INFO);
-        }
-
-        @Override
-        public boolean isWarnEnabled() {
-            return isEnabled(Level.WARN);
-        }
-
-        @Override
-        public boolean isErrorEnabled() {
-            return isEnabled(Level.ERROR);
         }
 
         @Override

@@ -8,6 +8,7 @@ import io.odradek.broker.sasl.DelegationTokenCredentials;
 import io.odradek.broker.sasl.LoginSettings;
 import io.odradek.broker.sasl.SaslLogin;
 import io.odradek.broker.tls.ControllerTls;
+import io.odradek.common.runtime.ExecutorShard;
 import io.odradek.config.AddressLimit;
 import io.odradek.config.BrokerKeys;
 import io.odradek.config.NetKeys;

@@ -1,16 +1,16 @@
 package io.odradek.broker.schemas.runtime;
 
+import io.odradek.common.runtime.LevelLogger;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.Marker;
 import org.slf4j.event.Level;
-import org.slf4j.helpers.LegacyAbstractLogger;
 import org.slf4j.helpers.MessageFormatter;
 
 /** Passes on only a library's warnings and errors, at a limited rate and as one short line each. Thread-safe. */
-final class CappedLogger extends LegacyAbstractLogger {
+final class CappedLogger extends LevelLogger {
     private static final int LINE_CHARS_MAX = 500;
 
     private final Logger target;
@@ -59,33 +59,8 @@ final class CappedLogger extends LegacyAbstractLogger {
     }
 
     @Override
-    public boolean isTraceEnabled() {
-        return false;
-    }
-
-    @Override
-    public boolean isDebugEnabled() {
-        return false;
-    }
-
-    @Override
-    public boolean isInfoEnabled() {
-        return false;
-    }
-
-    @Override
-    public boolean isWarnEnabled() {
-        return target.isWarnEnabled();
-    }
-
-    @Override
-    public boolean isErrorEnabled() {
-        return target.isErrorEnabled();
-    }
-
-    @Override
-    protected @Nullable String getFullyQualifiedCallerName() {
-        return null;
+    protected boolean isEnabled(Level level) {
+        return level.toInt() >= Level.WARN.toInt() && target.isEnabledForLevel(level);
     }
 
     @Override

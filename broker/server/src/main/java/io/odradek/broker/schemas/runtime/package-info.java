@@ -1,4 +1,7 @@
-/** Loads the schema modules from {@code libs/schemas}, and starts and stops them with the broker. */
+/**
+ * Loads the schema modules from {@code libs/schemas}, and starts and stops them with the broker. A node that uses no
+ * schema pays nothing for them. Read {@link SchemaModules}, then {@link SchemaInstance} and {@link SchemaClassLoader}.
+ */
 @NullMarked
 package io.odradek.broker.schemas.runtime;
 

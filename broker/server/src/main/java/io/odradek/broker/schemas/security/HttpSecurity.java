@@ -1,5 +1,6 @@
 package io.odradek.broker.schemas.security;
 
+import io.odradek.broker.authorizer.http.HttpRequester;
 import io.odradek.broker.quota.HttpQuotas;
 import io.odradek.broker.tls.HttpsContext;
 import io.odradek.broker.tls.KeyStoreReloader;
@@ -9,7 +10,10 @@ import io.odradek.broker.tls.TlsException;
 import io.odradek.broker.tls.TlsSettings;
 import io.odradek.common.http.AccessControl;
 import io.odradek.common.http.Authenticator;
+import io.odradek.common.http.Caller;
 import io.odradek.common.http.ClientIdentities;
+import io.odradek.common.http.Credentials;
+import io.odradek.common.http.Peer;
 import io.odradek.config.QuotaKeys;
 import io.odradek.config.key.ConfigException;
 import io.odradek.config.node.BrokerConfig;
@@ -166,6 +170,32 @@ public record HttpSecurity(
         } catch (TlsException e) {
             throw new ConfigException(
                     "Failed to set up TLS for %s: %s.".formatted(service.listenerKey(), e.getMessage()));
+        }
+    }
+
+    /** For a node that is not secured: every caller is {@code User:ANONYMOUS}, and credentials are ignored. */
+    record AnonymousAuthenticator(HttpService service) implements Authenticator {
+        private static final LoginResult.Accepted LOGIN =
+                new LoginResult.Accepted(CredentialVerifier.ANONYMOUS, "PLAINTEXT", false, Long.MAX_VALUE);
+
+        @Override
+        public Caller authenticate(Credentials credentials, Peer peer) {
+            String host = peer.address().getAddress().getHostAddress();
+            return new HttpCaller(
+                    new HttpRequester(LOGIN.principal(), host, "", LOGIN.mechanism(), service.clientId()),
+                    new Credentials.None(),
+                    LOGIN,
+                    () -> true);
+        }
+
+        @Override
+        public List<String> challenges() {
+            return List.of();
+        }
+
+        @Override
+        public boolean acceptsAnonymous() {
+            return true;
         }
     }
 }

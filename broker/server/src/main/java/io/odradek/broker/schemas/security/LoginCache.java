@@ -1,7 +1,7 @@
 package io.odradek.broker.schemas.security;
 
 import com.google.protobuf.ByteString;
-import io.odradek.common.concurrent.LruMap;
+import io.odradek.common.runtime.LruMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,11 +1,11 @@
 package io.odradek.broker.schemas.security;
 
 import io.odradek.broker.tls.ListenerTls;
-import io.odradek.common.concurrent.LruMap;
 import io.odradek.common.http.Caller;
 import io.odradek.common.http.ClientIdentities;
 import io.odradek.common.http.ClientIdentity;
 import io.odradek.common.http.Credentials;
+import io.odradek.common.runtime.LruMap;
 import java.time.InstantSource;
 import java.util.HexFormat;
 import java.util.Map;

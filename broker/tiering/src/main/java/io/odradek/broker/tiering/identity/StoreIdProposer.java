@@ -4,6 +4,7 @@ import io.odradek.broker.remote.TierServices;
 import io.odradek.broker.remote.TieringProblem;
 import io.odradek.broker.tiering.StoreCalls;
 import io.odradek.broker.tiering.Wakeup;
+import io.odradek.broker.tiering.identity.StoreVerifier.StoreMarker;
 import io.odradek.common.objectstore.ObjectStoreException;
 import io.odradek.controller.image.BucketLayout;
 import io.odradek.controller.image.ClusterImage;

@@ -1,4 +1,7 @@
-/** Assembles a broker's routine work on remote logs, and wakes it when the metadata or the settings change. */
+/**
+ * Assembles a broker's routine work on remote logs, and wakes it when the metadata or the settings change. Begin with
+ * {@link TierMaintenance}.
+ */
 @NullMarked
 package io.odradek.broker.tiering.maintenance;
 

@@ -17,11 +17,6 @@ public record BackupPin(long imageOffset, long timeMs, String key, long keptFrom
         held = List.copyOf(held);
     }
 
-    /** The only backup. */
-    public BackupPin(long imageOffset, long timeMs, String key) {
-        this(imageOffset, timeMs, key, imageOffset, List.of());
-    }
-
     public static BackupPin fromProto(BackupPinRecord record) {
         return new BackupPin(
                 record.getImageOffset(),

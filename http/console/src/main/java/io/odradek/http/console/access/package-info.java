@@ -1,6 +1,7 @@
 /**
  * Sign-in for the web console, by password or OpenID Connect. The cluster checks passwords, access tokens and
- * permissions; this package holds the sessions, the rate limit on failed logins and the client of the provider.
+ * permissions, because the node may be a controller without a Kafka listener; failures count in the node's one
+ * {@code LoginThrottle}. Read {@link ConsoleAccess}, then {@link ConsoleAuthenticator} and {@link OidcAuthenticator}.
  */
 @NullMarked
 package io.odradek.http.console.access;

@@ -78,7 +78,11 @@ public final class TieredPartitions {
     }
 
     public record PartitionTiers(
-            long localStart, long remoteStart, @Nullable Long remoteLast, long remoteBytes, Double recalled) {}
+            long localStart,
+            long remoteStart,
+            @Nullable Long remoteLast,
+            long remoteBytes,
+            @Nullable Double recalled) {}
 
     public record TopicTiers(
             String mode,

@@ -1,4 +1,7 @@
-/** The Kafka-independent HTTP parts of the web console: parameters, pagination, static files and request guards. */
+/**
+ * What all pages of the web console share beyond the HTTP server: lenient {@link RequestParams}, {@link ListPage}, the
+ * messages of {@link ConsoleErrors}, and {@link StaticAssets}.
+ */
 @NullMarked
 package io.odradek.http.console.http;
 

@@ -185,7 +185,7 @@ public final class TransactionPages {
     record Partition(
             String topic,
             int partition,
-            Long firstOffset,
+            @Nullable Long firstOffset,
             @Nullable Long blocked) {}
 
     record Row(

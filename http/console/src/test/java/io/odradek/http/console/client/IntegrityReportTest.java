@@ -17,7 +17,8 @@ final class IntegrityReportTest {
             Set.of(1, 2, 3),
             new DataIntegrity(
                     List.of(new DamagedReplica(2, new TopicPartition("a", 0), DamagedReplica.State.REPAIRING, 5, "")),
-                    Map.of(3, "no response")));
+                    Map.of(3, "no response"),
+                    Map.of()));
 
     private static ClusterLayout.Topic topic(String name, Integer... replicas) {
         var partition =

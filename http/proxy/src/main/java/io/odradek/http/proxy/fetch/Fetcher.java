@@ -99,10 +99,6 @@ public final class Fetcher implements AutoCloseable {
         cursors.remove(partition);
     }
 
-    public boolean has(TopicPartition partition) {
-        return cursors.containsKey(partition);
-    }
-
     /** The next offset of every partition. */
     public Map<TopicPartition, Long> positions() {
         return cursors.values().stream().collect(Collectors.toMap(each -> each.partition, each -> each.offset));

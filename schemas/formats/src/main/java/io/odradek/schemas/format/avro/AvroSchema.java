@@ -1,6 +1,7 @@
 package io.odradek.schemas.format.avro;
 
 import io.odradek.schemas.format.CompatibilityPolicy;
+import io.odradek.schemas.format.FieldException;
 import io.odradek.schemas.format.InlineTags;
 import io.odradek.schemas.format.InvalidPayloadException;
 import io.odradek.schemas.format.InvalidSchemaException;
@@ -14,6 +15,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 import org.apache.avro.Schema;
+import org.apache.avro.io.BinaryData;
 
 /** A parsed Avro schema. Thread-safe: the library's model is never changed after parsing. */
 final class AvroSchema implements ParsedSchema {
@@ -79,7 +81,7 @@ final class AvroSchema implements ParsedSchema {
         try {
             PayloadValidator.validate(schema.root(), encoded(payload), limits);
             return Optional.empty();
-        } catch (ValueException e) {
+        } catch (FieldException e) {
             return Optional.of(e.toError());
         }
     }
@@ -90,7 +92,7 @@ final class AvroSchema implements ParsedSchema {
             ByteBuffer encoded = encoded(payload);
             PayloadValidator.validate(schema.root(), encoded, limits);
             return BinaryToJson.convert(schema.root(), encoded, limits);
-        } catch (ValueException e) {
+        } catch (FieldException e) {
             throw new InvalidPayloadException(e.toError());
         }
     }
@@ -101,7 +103,7 @@ final class AvroSchema implements ParsedSchema {
             byte[] payload = JsonToBinary.convert(schema.root(), json, limits);
             PayloadValidator.validate(schema.root(), ByteBuffer.wrap(payload), limits);
             return RawBytes.appliesTo(schema.root()) ? RawBytes.withoutLength(payload) : payload;
-        } catch (ValueException e) {
+        } catch (FieldException e) {
             throw new InvalidPayloadException(e.toError());
         }
     }
@@ -109,5 +111,31 @@ final class AvroSchema implements ParsedSchema {
     /** The payload in Avro's binary encoding. */
     private ByteBuffer encoded(ByteBuffer payload) {
         return RawBytes.appliesTo(schema.root()) ? RawBytes.withLength(payload) : payload;
+    }
+
+    /**
+     * Converts the payload of a schema that is just {@code bytes}. Confluent's serializers write such a value as it is, without
+     * the length that Avro's binary encoding starts with.
+     */
+    static final class RawBytes {
+        private static final int LENGTH_BYTES_MAX = 5;
+
+        private RawBytes() {}
+
+        static boolean appliesTo(Schema root) {
+            return root.getType() == Schema.Type.BYTES;
+        }
+
+        static ByteBuffer withLength(ByteBuffer payload) {
+            byte[] encoded = new byte[LENGTH_BYTES_MAX + payload.remaining()];
+            int start = BinaryData.encodeInt(payload.remaining(), encoded, 0);
+            payload.get(payload.position(), encoded, start, payload.remaining());
+            return ByteBuffer.wrap(encoded, 0, start + payload.remaining());
+        }
+
+        static byte[] withoutLength(byte[] encoded) throws FieldException {
+            BinaryInput input = new BinaryInput(ByteBuffer.wrap(encoded));
+            return input.readBytes(input.readLength());
+        }
     }
 }

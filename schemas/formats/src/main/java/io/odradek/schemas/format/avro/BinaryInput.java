@@ -1,5 +1,6 @@
 package io.odradek.schemas.format.avro;
 
+import io.odradek.schemas.format.FieldException;
 import java.nio.ByteBuffer;
 
 /** A cursor over Avro's binary encoding. It checks every read against the payload's end, and never changes the buffer. */
@@ -23,39 +24,39 @@ final class BinaryInput {
     }
 
     /** Advances, and returns the buffer index of the first skipped byte. */
-    int skip(int bytes) throws ValueException {
+    int skip(int bytes) throws FieldException {
         if (bytes > end - position) {
-            throw new ValueException("the payload ends before the value is complete");
+            throw new FieldException("the payload ends before the value is complete");
         }
         int start = position;
         position += bytes;
         return start;
     }
 
-    boolean readBoolean() throws ValueException {
+    boolean readBoolean() throws FieldException {
         byte value = buffer.get(skip(1));
         if (value != 0 && value != 1) {
-            throw new ValueException("the boolean is neither 0 nor 1");
+            throw new FieldException("the boolean is neither 0 nor 1");
         }
         return value == 1;
     }
 
-    int readInt() throws ValueException {
+    int readInt() throws FieldException {
         int start = position;
         long value = readLong();
         if (value != (int) value || position - start > 5) {
-            throw new ValueException("the number does not fit into 32 bits");
+            throw new FieldException("the number does not fit into 32 bits");
         }
         return (int) value;
     }
 
-    long readLong() throws ValueException {
+    long readLong() throws FieldException {
         byte next = buffer.get(skip(1));
         long zigzag = next & 0x7f;
         for (int shift = 7; next < 0; shift += 7) {
             next = buffer.get(skip(1));
             if (shift == 63 && (next & 0xfe) != 0) {
-                throw new ValueException("the number does not fit into 64 bits");
+                throw new FieldException("the number does not fit into 64 bits");
             }
             zigzag |= (long) (next & 0x7f) << shift;
         }
@@ -63,7 +64,7 @@ final class BinaryInput {
     }
 
     /** Reads the bits of a float or a double. */
-    long readLittleEndian(int bytes) throws ValueException {
+    long readLittleEndian(int bytes) throws FieldException {
         int start = skip(bytes);
         long bits = 0;
         for (int i = bytes - 1; i >= 0; i--) {
@@ -73,16 +74,16 @@ final class BinaryInput {
     }
 
     /** Reads a number of bytes that the rest of the payload must contain. */
-    int readLength() throws ValueException {
+    int readLength() throws FieldException {
         long length = readLong();
         if (length < 0 || length > remaining()) {
-            throw new ValueException(
+            throw new FieldException(
                     length < 0 ? "the length is negative" : "the length exceeds the rest of the payload");
         }
         return (int) length;
     }
 
-    byte[] readBytes(int length) throws ValueException {
+    byte[] readBytes(int length) throws FieldException {
         int start = skip(length);
         byte[] bytes = new byte[length];
         buffer.get(start, bytes);

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
+import io.odradek.schemas.format.FieldException;
 import io.odradek.schemas.format.SchemaLimits;
 import java.nio.ByteBuffer;
 import org.apache.avro.Schema;
@@ -23,13 +24,13 @@ final class BinaryToJson {
         this.charsMax = charsMax;
     }
 
-    static String convert(Schema type, ByteBuffer payload, SchemaLimits limits) throws ValueException {
+    static String convert(Schema type, ByteBuffer payload, SchemaLimits limits) throws FieldException {
         BinaryToJson converter = new BinaryToJson(payload, limits.jsonCharsMax());
         converter.value(type);
         return converter.out.toString();
     }
 
-    private void value(Schema type) throws ValueException {
+    private void value(Schema type) throws FieldException {
         switch (type.getType()) {
             case NULL -> out.append("null");
             case BOOLEAN -> out.append(in.readBoolean());
@@ -52,11 +53,11 @@ final class BinaryToJson {
             case UNION -> branch(type.getTypes().get(in.readInt()));
         }
         if (out.length() > charsMax) {
-            throw new ValueException("the JSON would be longer than " + charsMax + " characters");
+            throw new FieldException("the JSON would be longer than " + charsMax + " characters");
         }
     }
 
-    private void record(Schema type) throws ValueException {
+    private void record(Schema type) throws FieldException {
         out.append('{');
         for (Schema.Field field : type.getFields()) {
             if (field.pos() > 0) {
@@ -67,7 +68,7 @@ final class BinaryToJson {
         out.append('}');
     }
 
-    private void blocks(Schema itemType, boolean hasKeys) throws ValueException {
+    private void blocks(Schema itemType, boolean hasKeys) throws FieldException {
         out.append(hasKeys ? '{' : '[');
         String separator = "";
         for (long count = in.readLong(); count != 0; count = in.readLong()) {
@@ -87,7 +88,7 @@ final class BinaryToJson {
         out.append(hasKeys ? '}' : ']');
     }
 
-    private void branch(Schema type) throws ValueException {
+    private void branch(Schema type) throws FieldException {
         if (type.getType() == Schema.Type.NULL) {
             value(type);
         } else {
@@ -97,7 +98,7 @@ final class BinaryToJson {
         }
     }
 
-    private void member(String name, Schema type) throws ValueException {
+    private void member(String name, Schema type) throws FieldException {
         quote(name);
         out.append(':');
         value(type);
@@ -112,7 +113,7 @@ final class BinaryToJson {
         }
     }
 
-    private String readString() throws ValueException {
+    private String readString() throws FieldException {
         return new String(in.readBytes(in.readLength()), UTF_8);
     }
 

@@ -3,6 +3,7 @@ package io.odradek.schemas.format.avro;
 import static io.odradek.schemas.format.avro.JsonScalars.expect;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.odradek.schemas.format.FieldException;
 import io.odradek.schemas.format.InvalidPayloadException;
 import io.odradek.schemas.format.SchemaLimits;
 import java.io.ByteArrayOutputStream;
@@ -38,7 +39,7 @@ final class JsonToBinary {
     }
 
     static byte[] convert(Schema type, String json, SchemaLimits limits)
-            throws InvalidPayloadException, ValueException {
+            throws InvalidPayloadException, FieldException {
         JsonToBinary converter = new JsonToBinary(json.length(), limits);
         try {
             converter.value(type, JsonTrees.readValue(json, limits), Source.INPUT, 0);
@@ -48,12 +49,12 @@ final class JsonToBinary {
         return converter.bytes.toByteArray();
     }
 
-    private void value(Schema type, JsonNode json, Source source, int depth) throws ValueException, IOException {
+    private void value(Schema type, JsonNode json, Source source, int depth) throws FieldException, IOException {
         if (++values + bytes.size() > workMax) {
-            throw new ValueException("the defaults of the missing fields are too large for the size of the JSON");
+            throw new FieldException("the defaults of the missing fields are too large for the size of the JSON");
         }
         if (depth > limits.payloadDepthMax()) {
-            throw new ValueException("the value nests more than " + limits.payloadDepthMax() + " levels");
+            throw new FieldException("the value nests more than " + limits.payloadDepthMax() + " levels");
         }
         switch (type.getType()) {
             case NULL -> expect(json.isNull(), "null", json);
@@ -80,28 +81,28 @@ final class JsonToBinary {
     }
 
     /** The library turns a default of "Infinity" into a number, which in the input would mean an overflow. */
-    private static double floatingPoint(JsonNode json, int bits, Source source) throws ValueException {
+    private static double floatingPoint(JsonNode json, int bits, Source source) throws FieldException {
         return source == Source.DEFAULT && json.isNumber()
                 ? json.doubleValue()
                 : JsonScalars.toFloatingPoint(json, bits);
     }
 
-    private void fixed(Schema type, byte[] value) throws ValueException, IOException {
+    private void fixed(Schema type, byte[] value) throws FieldException, IOException {
         if (value.length != type.getFixedSize()) {
-            throw new ValueException("expected exactly " + type.getFixedSize() + " bytes");
+            throw new FieldException("expected exactly " + type.getFixedSize() + " bytes");
         }
         out.writeFixed(value);
     }
 
-    private void symbol(Schema type, JsonNode json) throws ValueException, IOException {
+    private void symbol(Schema type, JsonNode json) throws FieldException, IOException {
         expect(json.isTextual(), "an enum symbol", json);
         if (!type.hasEnumSymbol(json.asText())) {
-            throw new ValueException("expected one of the symbols " + TypeNames.list(type.getEnumSymbols()));
+            throw new FieldException("expected one of the symbols " + TypeNames.list(type.getEnumSymbols()));
         }
         out.writeEnum(type.getEnumOrdinal(json.asText()));
     }
 
-    private void record(Schema type, JsonNode json, Source source, int depth) throws ValueException, IOException {
+    private void record(Schema type, JsonNode json, Source source, int depth) throws FieldException, IOException {
         expect(json.isObject(), "an object", json);
         if (source == Source.INPUT && !type.getFields().stream().allMatch(field -> json.has(field.name()))) {
             refuseUnknownMembers(type, json);
@@ -113,46 +114,46 @@ final class JsonToBinary {
                 } else {
                     value(field.schema(), defaultOf(field), Source.DEFAULT, depth);
                 }
-            } catch (ValueException e) {
+            } catch (FieldException e) {
                 throw e.inField(field.name());
             }
         }
     }
 
     /** Beside a missing field, an unknown member is probably that field misspelled, and its default would hide that. */
-    private static void refuseUnknownMembers(Schema record, JsonNode json) throws ValueException {
+    private static void refuseUnknownMembers(Schema record, JsonNode json) throws FieldException {
         int number = 0;
         for (Map.Entry<String, JsonNode> member : json.properties()) {
             number++;
             if (record.getField(member.getKey()) == null) {
-                throw new ValueException(
+                throw new FieldException(
                         "member " + number + " of the object is not a field of " + record.getFullName());
             }
         }
     }
 
-    private static JsonNode defaultOf(Schema.Field field) throws ValueException {
+    private static JsonNode defaultOf(Schema.Field field) throws FieldException {
         JsonNode value = DefaultValueCheck.defaultOf(field);
         if (value == null) {
-            throw new ValueException("the field is missing and has no default");
+            throw new FieldException("the field is missing and has no default");
         }
         return value;
     }
 
-    private void array(Schema itemType, JsonNode json, Source source, int depth) throws ValueException, IOException {
+    private void array(Schema itemType, JsonNode json, Source source, int depth) throws FieldException, IOException {
         expect(json.isArray(), "an array", json);
         out.setItemCount(json.size());
         for (int i = 0; i < json.size(); i++) {
             try {
                 value(itemType, json.get(i), source, depth);
-            } catch (ValueException e) {
+            } catch (FieldException e) {
                 throw e.inItem(i);
             }
         }
         out.writeArrayEnd();
     }
 
-    private void map(Schema valueType, JsonNode json, Source source, int depth) throws ValueException, IOException {
+    private void map(Schema valueType, JsonNode json, Source source, int depth) throws FieldException, IOException {
         expect(json.isObject(), "an object", json);
         out.setItemCount(json.size());
         int index = 0;
@@ -160,7 +161,7 @@ final class JsonToBinary {
             try {
                 out.writeBytes(JsonScalars.toUtf8(entry.getKey()));
                 value(valueType, entry.getValue(), source, depth);
-            } catch (ValueException e) {
+            } catch (FieldException e) {
                 throw e.inItem(index);
             }
             index++;
@@ -168,14 +169,14 @@ final class JsonToBinary {
         out.writeMapEnd();
     }
 
-    private void union(Schema union, JsonNode json, Source source, int depth) throws ValueException, IOException {
+    private void union(Schema union, JsonNode json, Source source, int depth) throws FieldException, IOException {
         int index = source == Source.DEFAULT ? firstMatchingBranch(union.getTypes(), json) : namedBranch(union, json);
         out.writeIndex(index);
         boolean wrapped = source == Source.INPUT && !json.isNull();
         value(union.getTypes().get(index), wrapped ? json.iterator().next() : json, source, depth);
     }
 
-    private static int namedBranch(Schema union, JsonNode json) throws ValueException {
+    private static int namedBranch(Schema union, JsonNode json) throws FieldException {
         Integer index = null;
         if (json.isNull()) {
             index = union.getIndexNamed("null");
@@ -183,12 +184,12 @@ final class JsonToBinary {
             index = union.getIndexNamed(json.fieldNames().next());
         }
         if (index == null) {
-            throw new ValueException("expected {\"BRANCH\": value} with a branch of " + TypeNames.of(union));
+            throw new FieldException("expected {\"BRANCH\": value} with a branch of " + TypeNames.of(union));
         }
         return index;
     }
 
-    private int firstMatchingBranch(List<Schema> branches, JsonNode json) throws ValueException {
+    private int firstMatchingBranch(List<Schema> branches, JsonNode json) throws FieldException {
         try {
             for (int i = 0; i < branches.size(); i++) {
                 // The usual default needs no check, so that a long list of records does not reach the check's limit.
@@ -198,8 +199,8 @@ final class JsonToBinary {
                 }
             }
         } catch (LimitExceededException e) {
-            throw new ValueException("the field is missing, and its default " + e.getMessage());
+            throw new FieldException("the field is missing, and its default " + e.getMessage());
         }
-        throw new ValueException("the field is missing, and its default matches no branch of its union");
+        throw new FieldException("the field is missing, and its default matches no branch of its union");
     }
 }

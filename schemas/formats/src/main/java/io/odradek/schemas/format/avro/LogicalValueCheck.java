@@ -1,5 +1,6 @@
 package io.odradek.schemas.format.avro;
 
+import io.odradek.schemas.format.FieldException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
@@ -22,27 +23,27 @@ final class LogicalValueCheck {
 
     private LogicalValueCheck() {}
 
-    static void checkNumber(LogicalType type, long value) throws ValueException {
+    static void checkNumber(LogicalType type, long value) throws FieldException {
         if ((type instanceof LogicalTypes.TimeMillis && (value < 0 || value >= MILLIS_PER_DAY))
                 || (type instanceof LogicalTypes.TimeMicros && (value < 0 || value >= MILLIS_PER_DAY * 1000))) {
-            throw new ValueException("the " + type.getName() + " value is not a time of day");
+            throw new FieldException("the " + type.getName() + " value is not a time of day");
         }
     }
 
-    static void checkString(LogicalType type, ByteBuffer bytes, int start, int length) throws ValueException {
+    static void checkString(LogicalType type, ByteBuffer bytes, int start, int length) throws FieldException {
         if (type.getName().equals("uuid") && !isUuid(bytes, start, length)) {
-            throw new ValueException("the string is not a UUID");
+            throw new FieldException("the string is not a UUID");
         }
     }
 
-    static void checkBytes(Schema type, ByteBuffer bytes, int start, int length) throws ValueException {
+    static void checkBytes(Schema type, ByteBuffer bytes, int start, int length) throws FieldException {
         if (type.getLogicalType() instanceof LogicalTypes.Decimal decimal) {
             if (length == 0) {
-                throw new ValueException("the decimal has no bytes");
+                throw new FieldException("the decimal has no bytes");
             }
             if (!fitsPrecision(bytes, start, start + length, decimal.getPrecision())
                     && !hasPlaceholderPrecision(type, decimal)) {
-                throw new ValueException("the decimal has more than " + decimal.getPrecision() + " digits");
+                throw new FieldException("the decimal has more than " + decimal.getPrecision() + " digits");
             }
         }
     }

@@ -1,5 +1,6 @@
 package io.odradek.schemas.format.avro;
 
+import io.odradek.schemas.format.FieldException;
 import io.odradek.schemas.format.SchemaLimits;
 import io.odradek.schemas.format.Utf8Check;
 import java.nio.ByteBuffer;
@@ -24,18 +25,18 @@ final class PayloadValidator {
         this.freeValuesLeft = limits.collectionItemsMax() + (long) FREE_VALUES_PER_BYTE * payload.remaining();
     }
 
-    static void validate(Schema type, ByteBuffer payload, SchemaLimits limits) throws ValueException {
+    static void validate(Schema type, ByteBuffer payload, SchemaLimits limits) throws FieldException {
         PayloadValidator validator = new PayloadValidator(payload, limits);
         validator.value(type, 0);
         int extra = validator.in.remaining();
         if (extra > 0) {
-            throw new ValueException(
+            throw new FieldException(
                     "the payload has " + extra + (extra == 1 ? " byte" : " bytes") + " after the value");
         }
     }
 
     /** Unions cannot contain unions, so they need no recursion. */
-    private void value(Schema declared, int depth) throws ValueException {
+    private void value(Schema declared, int depth) throws FieldException {
         Schema type = declared.getType() == Schema.Type.UNION ? branch(declared) : declared;
         switch (type.getType()) {
             case NULL -> countFreeValue();
@@ -58,39 +59,39 @@ final class PayloadValidator {
         }
     }
 
-    private Schema branch(Schema union) throws ValueException {
+    private Schema branch(Schema union) throws FieldException {
         List<Schema> branches = union.getTypes();
         return branches.get(index(branches.size(), "union", "branches"));
     }
 
-    private int index(int count, String kind, String members) throws ValueException {
+    private int index(int count, String kind, String members) throws FieldException {
         int index = in.readInt();
         if (index < 0 || index >= count) {
-            throw new ValueException("the " + kind + " index is not that of one of its " + count + " " + members);
+            throw new FieldException("the " + kind + " index is not that of one of its " + count + " " + members);
         }
         return index;
     }
 
-    private void record(List<Schema.Field> fields, int depth) throws ValueException {
+    private void record(List<Schema.Field> fields, int depth) throws FieldException {
         countFreeValue();
         int i = 0;
         try {
             for (; i < fields.size(); i++) {
                 value(fields.get(i).schema(), depth);
             }
-        } catch (ValueException e) {
+        } catch (FieldException e) {
             throw e.inField(fields.get(i).name());
         }
     }
 
     /** An array or a map is a series of blocks. A negative count is followed by the block's size in bytes. */
-    private void blocks(Schema itemType, boolean hasKeys, int depth) throws ValueException {
+    private void blocks(Schema itemType, boolean hasKeys, int depth) throws FieldException {
         long index = 0;
         for (long signedCount = in.readLong(); signedCount != 0; signedCount = in.readLong()) {
             long count = Math.abs(signedCount);
             int statedSize = signedCount < 0 ? in.readLength() : -1;
             if (count < 0 || count > in.remaining() + freeValuesLeft) {
-                throw new ValueException("the item count is too large for the size of the payload");
+                throw new FieldException("the item count is too large for the size of the payload");
             }
             int start = in.position();
             try {
@@ -100,24 +101,24 @@ final class PayloadValidator {
                     }
                     value(itemType, depth);
                 }
-            } catch (ValueException e) {
+            } catch (FieldException e) {
                 throw e.inItem(index);
             }
             // Readers that skip the field trust the size, and would continue at a different place than others.
             if (statedSize >= 0 && statedSize != in.position() - start) {
-                throw new ValueException("the block's stated size differs from the size of its items");
+                throw new FieldException("the block's stated size differs from the size of its items");
             }
         }
     }
 
-    private static void number(Schema type, long value) throws ValueException {
+    private static void number(Schema type, long value) throws FieldException {
         LogicalType logical = type.getLogicalType();
         if (logical != null) {
             LogicalValueCheck.checkNumber(logical, value);
         }
     }
 
-    private void string(Schema type) throws ValueException {
+    private void string(Schema type) throws FieldException {
         int length = in.readLength();
         int start = utf8(length, "the string is not valid UTF-8");
         LogicalType logical = type.getLogicalType();
@@ -126,29 +127,29 @@ final class PayloadValidator {
         }
     }
 
-    private int utf8(int length, String reasonIfInvalid) throws ValueException {
+    private int utf8(int length, String reasonIfInvalid) throws FieldException {
         int start = in.skip(length);
         if (!Utf8Check.isValid(payload, start, start + length)) {
-            throw new ValueException(reasonIfInvalid);
+            throw new FieldException(reasonIfInvalid);
         }
         return start;
     }
 
-    private void bytes(Schema type, int length) throws ValueException {
+    private void bytes(Schema type, int length) throws FieldException {
         int start = in.skip(length);
         LogicalValueCheck.checkBytes(type, payload, start, length);
     }
 
-    private int deeper(int depth) throws ValueException {
+    private int deeper(int depth) throws FieldException {
         if (depth >= limits.payloadDepthMax()) {
-            throw new ValueException("the value nests more than " + limits.payloadDepthMax() + " levels");
+            throw new FieldException("the value nests more than " + limits.payloadDepthMax() + " levels");
         }
         return depth + 1;
     }
 
-    private void countFreeValue() throws ValueException {
+    private void countFreeValue() throws FieldException {
         if (--freeValuesLeft < 0) {
-            throw new ValueException("the payload has more nulls and records than " + limits.collectionItemsMax()
+            throw new FieldException("the payload has more nulls and records than " + limits.collectionItemsMax()
                     + " plus " + FREE_VALUES_PER_BYTE + " per byte");
         }
     }

@@ -3,6 +3,7 @@ package io.odradek.schemas.format.protobuf;
 import static com.google.protobuf.WireFormat.WIRETYPE_LENGTH_DELIMITED;
 
 import com.google.protobuf.Descriptors.OneofDescriptor;
+import io.odradek.schemas.format.FieldException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -4,6 +4,7 @@ import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.Descriptors.EnumDescriptor;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
+import io.odradek.schemas.format.FieldException;
 import io.odradek.schemas.format.protobuf.JsonValue.JsonLiteral;
 import io.odradek.schemas.format.protobuf.JsonValue.JsonNumber;
 import io.odradek.schemas.format.protobuf.JsonValue.JsonString;

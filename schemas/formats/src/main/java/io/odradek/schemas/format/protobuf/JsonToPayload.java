@@ -7,6 +7,7 @@ import static com.google.protobuf.WireFormat.WIRETYPE_VARINT;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.OneofDescriptor;
 import com.google.protobuf.Value;
+import io.odradek.schemas.format.FieldException;
 import io.odradek.schemas.format.SchemaLimits;
 import io.odradek.schemas.format.protobuf.JsonValue.JsonArray;
 import io.odradek.schemas.format.protobuf.JsonValue.JsonLiteral;

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
+import io.odradek.schemas.format.FieldException;
 import io.odradek.schemas.format.SchemaLimits;
 import io.odradek.schemas.format.protobuf.FieldValues.Span;
 import java.nio.ByteBuffer;

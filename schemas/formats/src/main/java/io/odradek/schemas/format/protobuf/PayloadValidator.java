@@ -7,6 +7,7 @@ import static com.google.protobuf.WireFormat.WIRETYPE_LENGTH_DELIMITED;
 import static com.google.protobuf.WireFormat.WIRETYPE_START_GROUP;
 import static com.google.protobuf.WireFormat.WIRETYPE_VARINT;
 
+import io.odradek.schemas.format.FieldException;
 import java.nio.ByteBuffer;
 import java.util.BitSet;
 import java.util.List;

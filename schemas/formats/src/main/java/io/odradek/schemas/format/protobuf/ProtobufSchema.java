@@ -2,6 +2,7 @@ package io.odradek.schemas.format.protobuf;
 
 import com.google.protobuf.Descriptors.Descriptor;
 import io.odradek.schemas.format.CompatibilityPolicy;
+import io.odradek.schemas.format.FieldException;
 import io.odradek.schemas.format.InvalidPayloadException;
 import io.odradek.schemas.format.MessagePath;
 import io.odradek.schemas.format.ParsedSchema;

@@ -1,5 +1,6 @@
 package io.odradek.schemas.format.protobuf;
 
+import io.odradek.schemas.format.FieldException;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;

@@ -27,4 +27,8 @@ public record RegisteredSchema(
     public RegisteredSchema asDeleted() {
         return new RegisteredSchema(subject, version, id, guid, content, true, timestampMs);
     }
+
+    public RegisteredSchema withContent(SchemaContent other) {
+        return new RegisteredSchema(subject, version, id, guid, other, deleted, timestampMs);
+    }
 }

@@ -1,4 +1,7 @@
-/** The registry's requests, results, settings and errors: immutable values, and their JSON form. */
+/**
+ * The registry's requests, results, settings and errors: immutable values, and their JSON form. The REST API and
+ * {@code _schemas} share that form, which is in {@link ModelJson}.
+ */
 @NullMarked
 package io.odradek.schemas.registry.model;
 

@@ -12,18 +12,10 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /** Checks the names and the {@link RegistryLimits} of what a request would add. */
-final class Admission {
+record Admission(RegistryState state, RegistryLimits limits) {
     private static final int EXEMPT_SETTING_BYTES = 1024;
     private static final Pattern CONTEXT = Pattern.compile("\\.[^\\p{Cc}\\p{Cs}:]{0,254}");
     private static final Set<String> RESERVED_NAMES = Set.of("__GLOBAL", "__EMPTY");
-
-    private final RegistryState state;
-    private final RegistryLimits limits;
-
-    Admission(RegistryState state, RegistryLimits limits) {
-        this.state = state;
-        this.limits = limits;
-    }
 
     void checkSubject(QualifiedSubject subject) {
         if (Scopes.isTopLevel(subject) && state.versions().count(subject) == 0) {

@@ -1,4 +1,7 @@
-/** Queries, and the decisions that turn a request into records. They never change the state and perform no I/O. */
+/**
+ * Queries, and the decisions that turn a request into records. They never change the state and perform no I/O. Read
+ * {@link RegistryRules}, then {@link Submission} and {@link Registration}.
+ */
 @NullMarked
 package io.odradek.schemas.registry.rules;
 

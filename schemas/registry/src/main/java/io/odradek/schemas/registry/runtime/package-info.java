@@ -1,4 +1,7 @@
-/** The registry's only thread. */
+/**
+ * Bounds the heap and the CPU that requests use to parse schemas, because a short request can refer to much stored
+ * text.
+ */
 @NullMarked
 package io.odradek.schemas.registry.runtime;
 

@@ -159,7 +159,7 @@ public final class VersionTable {
         }
         // The versions of one id share one copy of the text.
         StoredVersion version =
-                new StoredVersion(sameAsOthers ? withContent(schema, shared) : schema, offset, recordBytes);
+                new StoredVersion(sameAsOthers ? schema.withContent(shared) : schema, offset, recordBytes);
         byId.put(schema.contextId(), version);
         List<UUID> guids = guids(schema);
         guids.forEach(guid -> byGuid.put(guid, version));
@@ -235,16 +235,5 @@ public final class VersionTable {
     private static List<UUID> guids(RegisteredSchema schema) {
         UUID hash = Guids.of(schema.content());
         return hash.equals(schema.guid()) ? List.of(hash) : List.of(schema.guid(), hash);
-    }
-
-    private static RegisteredSchema withContent(RegisteredSchema schema, SchemaContent content) {
-        return new RegisteredSchema(
-                schema.subject(),
-                schema.version(),
-                schema.id(),
-                schema.guid(),
-                content,
-                schema.deleted(),
-                schema.timestampMs());
     }
 }

@@ -5,6 +5,7 @@ import io.odradek.common.schemas.validation.Violation;
 import io.odradek.schemas.format.ParsedSchema;
 import io.odradek.schemas.format.PayloadError;
 import io.odradek.schemas.format.SchemaType;
+import io.odradek.schemas.registry.validation.FramingResolver.Framing;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

@@ -1,4 +1,7 @@
-/** Checks produced keys and values against the registry, for the node's partition leaders. */
+/**
+ * Checks produced keys and values against the registry, for the node's partition leaders. Read
+ * {@link RegistryValidator}, then {@link FramingResolver}.
+ */
 @NullMarked
 package io.odradek.schemas.registry.validation;
 

@@ -88,4 +88,11 @@ final class BrokerNetwork implements NetworkInterceptor {
         lifecycle = Lifecycle.KILLED;
         watchers.onChange();
     }
+
+    /** How far an incarnation of a broker has come. */
+    enum Lifecycle {
+        RUNNING,
+        STOPPING,
+        KILLED
+    }
 }

@@ -7,6 +7,7 @@ import io.odradek.broker.net.handler.HandlerRegistry;
 import io.odradek.broker.net.handler.RequestContext;
 import io.odradek.broker.net.handler.Responder;
 import io.odradek.log.shard.Shard;
+import io.odradek.testkit.node.fault.BrokerNetwork.Lifecycle;
 import io.odradek.wire.codec.Request;
 import io.odradek.wire.message.FetchRequest;
 import java.util.ArrayDeque;

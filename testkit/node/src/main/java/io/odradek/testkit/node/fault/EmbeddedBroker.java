@@ -3,10 +3,14 @@ package io.odradek.testkit.node.fault;
 import io.odradek.broker.app.Embedding;
 import io.odradek.broker.app.Node;
 import io.odradek.broker.app.startup.StartupException;
+import io.odradek.broker.schemas.runtime.SchemaClassLoader;
 import io.odradek.config.node.BrokerConfig;
 import io.odradek.log.io.Disk;
 import io.odradek.wire.runtime.InProcessControl;
+import java.io.IOException;
+import java.net.URL;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -106,6 +110,27 @@ final class EmbeddedBroker implements BrokerProcess {
             close.accept(node());
         } finally {
             disk.closeFiles();
+        }
+    }
+
+    /** The class loader of the schema modules that are nested in the kit's jar. All clusters share it. Thread-safe. */
+    static final class NestedSchemaLibraries {
+        private static @Nullable ClassLoader loader;
+
+        private NestedSchemaLibraries() {}
+
+        static synchronized ClassLoader loader() throws IOException {
+            if (loader == null) {
+                @Nullable
+                URL directory = NestedSchemaLibraries.class.getClassLoader().getResource("odradek-schemas/");
+                if (directory == null) {
+                    throw new IOException("the nodes do not run from the jar of odradek-testkit");
+                }
+                loader = new SchemaClassLoader(List.of(directory));
+                // Test runners pass -ea, which is meant for the application.
+                loader.clearAssertionStatus();
+            }
+            return loader;
         }
     }
 }

@@ -109,14 +109,12 @@ final class ErrorResponses {
         request.serve(response -> {
             DescribeLogDirsResponse real = (DescribeLogDirsResponse) response;
             request.responder()
-                    .reply(real.toBuilder()
-                            .results(real.results().stream()
-                                    .map(directory -> directory.toBuilder()
-                                            .errorCode(error.code())
-                                            .topics(List.of())
-                                            .build())
-                                    .toList())
-                            .build());
+                    .reply(real.withResults(real.results().stream()
+                            .map(directory -> directory.toBuilder()
+                                    .errorCode(error.code())
+                                    .topics(List.of())
+                                    .build())
+                            .toList()));
         });
     }
 

@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -225,5 +226,22 @@ public final class Faults implements AutoCloseable {
     @Override
     public void close() {
         state.requests().cancelAll();
+    }
+
+    /** What the faults need from their cluster. */
+    public interface FaultTarget {
+        /** The brokers have the ids from 1 to this number. */
+        int brokerCount();
+
+        /** Runs {@code action} while no broker is starting or stopping. */
+        void exclusively(Runnable action);
+
+        /**
+         * Polls until {@code condition} holds in the controller's metadata, and every reachable broker has that metadata.
+         *
+         * @param what completes the message "Timed out waiting for"
+         * @throws IllegalStateException on a timeout
+         */
+        void awaitMetadata(String what, Predicate<ClusterImage> condition);
     }
 }

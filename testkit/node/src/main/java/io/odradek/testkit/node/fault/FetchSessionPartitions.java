@@ -38,14 +38,12 @@ final class FetchSessionPartitions {
 
     /** Returns the latest request with all partitions of its session. */
     FetchRequest expand(FetchRequest request) {
-        return request.toBuilder()
-                .topics(partitions.entrySet().stream()
-                        .map(topic -> FetchTopic.builder()
-                                .topic(topic.getKey().name())
-                                .topicId(topic.getKey().id())
-                                .partitions(List.copyOf(topic.getValue().values()))
-                                .build())
-                        .toList())
-                .build();
+        return request.withTopics(partitions.entrySet().stream()
+                .map(topic -> FetchTopic.builder()
+                        .topic(topic.getKey().name())
+                        .topicId(topic.getKey().id())
+                        .partitions(List.copyOf(topic.getValue().values()))
+                        .build())
+                .toList());
     }
 }

@@ -1,15 +1,14 @@
 package io.odradek.tools.mirror.read;
 
+import io.odradek.common.plugin.IsolatedClassLoader;
+import io.odradek.log.io.NioDisk;
 import io.odradek.tools.cli.CommandException;
 import java.io.File;
 import java.io.IOException;
 import java.net.URISyntaxException;
-import java.net.URL;
-import java.net.URLClassLoader;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Reruns a mirror command on kafka-clients 3.9, which supports all broker versions. The 4.x client cannot send every
@@ -32,26 +31,22 @@ public final class LegacyClientLauncher {
                         .getLocation()
                         .toURI())
                 .resolveSibling(DIRECTORY);
-        var path = new ArrayList<URL>();
-        if (Files.isDirectory(directory)) {
-            try (var jars = Files.newDirectoryStream(directory, "kafka-clients-3.*.jar")) {
-                for (Path jar : jars) {
-                    path.add(jar.toUri().toURL());
-                }
-            }
-        }
-        if (path.isEmpty()) {
+        List<Path> library = IsolatedClassLoader.jars(new NioDisk(), directory, "kafka-clients-3.");
+        if (library.isEmpty()) {
             throw new CommandException(
                     ("Brokers before Kafka 2.4 need kafka-clients 3.9, which is missing from %s; extract"
                                     + " the distribution again")
                             .formatted(directory));
         }
-        for (String part : System.getProperty("java.class.path").split(File.pathSeparator)) {
-            if (!new File(part).getName().startsWith("kafka-clients-")) {
-                path.add(Path.of(part).toUri().toURL());
-            }
-        }
-        try (var loader = new URLClassLoader(path.toArray(URL[]::new), ClassLoader.getPlatformClassLoader())) {
+        List<Path> others = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
+                .filter(part -> !new File(part).getName().startsWith("kafka-clients-"))
+                .map(Path::of)
+                .toList();
+        try (var loader = new IsolatedClassLoader(
+                "kafka-3.9",
+                IsolatedClassLoader.urls(library, others),
+                List.of(),
+                ClassLoader.getPlatformClassLoader())) {
             Thread.currentThread().setContextClassLoader(loader);
             loader.loadClass(command.getName())
                     .getMethod("main", String[].class)

@@ -1,6 +1,6 @@
 /**
  * Reconstructs the metadata of a ZooKeeper-mode cluster, from the saved output of Apache Kafka's tools and from the
- * logs themselves.
+ * logs themselves. Begin with {@link ZooKeeperMetadata}.
  */
 @NullMarked
 package io.odradek.tools.transfer.zookeeper;

@@ -25,12 +25,7 @@ import org.apache.kafka.common.config.ConfigResource;
  * Adds the balancer's replication throttles (KIP-73) to those that an operator has set, and later removes exactly what
  * it added.
  */
-final class BalancerThrottles {
-    private final BalancerCluster cluster;
-
-    BalancerThrottles(BalancerCluster cluster) {
-        this.cluster = cluster;
-    }
+record BalancerThrottles(BalancerCluster cluster) {
 
     static ThrottlePlan needed(List<PartitionMove> moves) {
         return ThrottlePlan.of(

@@ -30,10 +30,6 @@ public record DataIntegrity(
         tiering = Collections.unmodifiableMap(new TreeMap<>(tiering));
     }
 
-    public DataIntegrity(List<DamagedReplica> damaged, Map<Integer, String> unchecked) {
-        this(damaged, unchecked, Map.of());
-    }
-
     /** Sends one small request to each broker, which needs DescribeConfigs on the cluster. Blocks for at most the timeout. */
     public static DataIntegrity check(Map<String, ?> settings, Collection<Node> brokers, Duration timeout) {
         var results = new ReportSource(settings, brokers, new HedgedAdminCalls(timeout))

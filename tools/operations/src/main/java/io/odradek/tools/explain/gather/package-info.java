@@ -1,6 +1,6 @@
 /**
  * Collects the facts for {@code kafka-explain.sh} from a cluster. It changes nothing, every wait has a deadline, and
- * every failed request is recorded as a missing fact.
+ * every failed request is recorded as a missing fact. Begin with {@link FactCollector}.
  */
 @NullMarked
 package io.odradek.tools.explain.gather;

@@ -21,16 +21,12 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /** Handles JoinGroup for classic groups: admits or rejects the member, and starts a rebalance if one is needed. */
-final class ClassicJoinHandler {
+record ClassicJoinHandler(GroupSettings.Classic settings, RandomGenerator random, ClassicRebalancer rebalancer) {
     /**
      * From this version (KIP-394) a new member joins twice, first to get its id, so that retries leave no orphaned
      * members.
      */
     private static final int MEMBER_ID_REQUIRED_VERSION = 4;
-
-    private final GroupSettings.Classic settings;
-    private final RandomGenerator random;
-    private final ClassicRebalancer rebalancer;
 
     /**
      * A JoinGroup request with the data that outlives it.
@@ -53,12 +49,6 @@ final class ClassicJoinHandler {
                     request.sessionTimeoutMs(),
                     protocols);
         }
-    }
-
-    ClassicJoinHandler(GroupSettings.Classic settings, RandomGenerator random, ClassicRebalancer rebalancer) {
-        this.settings = settings;
-        this.random = random;
-        this.rebalancer = rebalancer;
     }
 
     void checkSession(JoinGroupRequest request) {

@@ -5,7 +5,7 @@ import io.odradek.broker.coordinator.runtime.CoordinatorTimers;
 import io.odradek.broker.coordinator.runtime.StepTime;
 
 /** The session timeouts of the members of classic groups. */
-final class ClassicSessionTimers {
+record ClassicSessionTimers(CoordinatorTimers timers, Expiry expiry) {
     /** How long a new member may wait for its first generation; clients time out after the same interval. */
     private static final long NEW_MEMBER_JOIN_TIMEOUT_MS = 300_000;
 
@@ -15,14 +15,6 @@ final class ClassicSessionTimers {
     }
 
     private record Key(String groupId, String memberId) {}
-
-    private final CoordinatorTimers timers;
-    private final Expiry expiry;
-
-    ClassicSessionTimers(CoordinatorTimers timers, Expiry expiry) {
-        this.timers = timers;
-        this.expiry = expiry;
-    }
 
     /** Restarts the session after a request from the member. */
     void renew(ClassicGroup group, ClassicMember member, StepTime now) {

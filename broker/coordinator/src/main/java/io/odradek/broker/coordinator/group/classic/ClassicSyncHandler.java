@@ -18,12 +18,7 @@ import org.jspecify.annotations.Nullable;
  * Handles SyncGroup for classic groups: the leader submits the assignment, and each member waits until its own is
  * known.
  */
-final class ClassicSyncHandler {
-    private final ClassicRebalancer rebalancer;
-
-    ClassicSyncHandler(ClassicRebalancer rebalancer) {
-        this.rebalancer = rebalancer;
-    }
+record ClassicSyncHandler(ClassicRebalancer rebalancer) {
 
     void sync(
             ClassicGroup group,

@@ -14,9 +14,4 @@ public record RequestOrigin(
     public RequestOrigin(short apiVersion, String clientId, String clientHost, TopicVisibility visibility) {
         this(apiVersion, clientId, clientHost, visibility, "");
     }
-
-    /** Without an authorizer. */
-    public RequestOrigin(short apiVersion, String clientId, String clientHost) {
-        this(apiVersion, clientId, clientHost, TopicVisibility.ALL);
-    }
 }

@@ -23,17 +23,8 @@ import org.jspecify.annotations.Nullable;
  * Handles SyncGroup, Heartbeat and LeaveGroup from classic members of a consumer group (KIP-848). A member is made to
  * rejoin when its assignment must change, and receives that from the target assignment.
  */
-final class ClassicMemberHandler {
-    private final ConsumerRebalancer rebalancer;
-    private final ConsumerLeaveHandler leaveHandler;
-    private final ConsumerMemberTimers timers;
-
-    ClassicMemberHandler(
-            ConsumerRebalancer rebalancer, ConsumerLeaveHandler leaveHandler, ConsumerMemberTimers timers) {
-        this.rebalancer = rebalancer;
-        this.leaveHandler = leaveHandler;
-        this.timers = timers;
-    }
+record ClassicMemberHandler(
+        ConsumerRebalancer rebalancer, ConsumerLeaveHandler leaveHandler, ConsumerMemberTimers timers) {
 
     /**
      * @throws GroupException UNKNOWN_MEMBER_ID, FENCED_INSTANCE_ID, ILLEGAL_GENERATION,

@@ -23,7 +23,13 @@ import org.jspecify.annotations.Nullable;
  * Handles JoinGroup from classic members of a consumer group (KIP-848). There is no join barrier: each member gets its
  * response immediately, with its member epoch as the generation and without a leader.
  */
-final class ClassicMemberJoinHandler {
+record ClassicMemberJoinHandler(
+        MemberIdGenerator ids,
+        ConsumerMemberAdmission admission,
+        ConsumerRebalancer rebalancer,
+        ConsumerMemberTimers timers,
+        ConsumerGroupDowngrade downgrade,
+        io.odradek.broker.coordinator.group.classic.ClassicProtocol classic) {
     /**
      * From this version (KIP-394) a new member joins twice, first to get its id, so that retries leave no orphaned
      * members.
@@ -32,28 +38,6 @@ final class ClassicMemberJoinHandler {
 
     /** The first version whose response may have a null protocol name. */
     private static final int NULL_PROTOCOL_NAME_VERSION = 7;
-
-    private final MemberIdGenerator ids;
-    private final ConsumerMemberAdmission admission;
-    private final ConsumerRebalancer rebalancer;
-    private final ConsumerMemberTimers timers;
-    private final ConsumerGroupDowngrade downgrade;
-    private final io.odradek.broker.coordinator.group.classic.ClassicProtocol classic;
-
-    ClassicMemberJoinHandler(
-            MemberIdGenerator ids,
-            ConsumerMemberAdmission admission,
-            ConsumerRebalancer rebalancer,
-            ConsumerMemberTimers timers,
-            ConsumerGroupDowngrade downgrade,
-            io.odradek.broker.coordinator.group.classic.ClassicProtocol classic) {
-        this.ids = ids;
-        this.admission = admission;
-        this.rebalancer = rebalancer;
-        this.timers = timers;
-        this.downgrade = downgrade;
-        this.classic = classic;
-    }
 
     /**
      * @throws GroupException if the request is rejected; nothing has changed then

@@ -26,21 +26,11 @@ import org.jspecify.annotations.Nullable;
  * Converts a consumer group back to a classic group when all remaining members use the classic protocol. They keep
  * their partitions and are made to rejoin, so that one of them becomes the leader and assigns.
  */
-final class ConsumerGroupDowngrade {
+record ConsumerGroupDowngrade(GroupSettings settings, ClassicProtocol classic, ConsumerMemberTimers timers) {
     /** The newest record version that coordinators of every Apache release since 2.3 can read. */
     private static final int VERSION = 3;
 
     private static final ByteBuffer EMPTY_BYTES = ByteBuffer.allocate(0).asReadOnlyBuffer();
-
-    private final GroupSettings settings;
-    private final ClassicProtocol classic;
-    private final ConsumerMemberTimers timers;
-
-    ConsumerGroupDowngrade(GroupSettings settings, ClassicProtocol classic, ConsumerMemberTimers timers) {
-        this.settings = settings;
-        this.classic = classic;
-        this.timers = timers;
-    }
 
     boolean isDue(ConsumerGroup group) {
         return group.isAllClassic()

@@ -17,31 +17,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Finds, creates or converts the group that a member of the consumer protocol joins. */
-final class ConsumerGroupFactory {
-    private final GroupTable groups;
-    private final TopicSubscriberIndex index;
-    private final RegexResolver regexes;
-    private final ConsumerMemberAdmission admission;
-    private final ConsumerGroupUpgrade upgrade;
-    private final ClassicProtocol classic;
-    private final ConsumerMemberTimers timers;
-
-    ConsumerGroupFactory(
-            GroupTable groups,
-            TopicSubscriberIndex index,
-            RegexResolver regexes,
-            ConsumerMemberAdmission admission,
-            ConsumerGroupUpgrade upgrade,
-            ClassicProtocol classic,
-            ConsumerMemberTimers timers) {
-        this.groups = groups;
-        this.index = index;
-        this.regexes = regexes;
-        this.admission = admission;
-        this.upgrade = upgrade;
-        this.classic = classic;
-        this.timers = timers;
-    }
+record ConsumerGroupFactory(
+        GroupTable groups,
+        TopicSubscriberIndex index,
+        RegexResolver regexes,
+        ConsumerMemberAdmission admission,
+        ConsumerGroupUpgrade upgrade,
+        ClassicProtocol classic,
+        ConsumerMemberTimers timers) {
 
     /** Null if no consumer group has this id. */
     @Nullable

@@ -24,16 +24,7 @@ import org.jspecify.annotations.Nullable;
  * Applies records to consumer groups. Tolerates missing groups and members, because compaction may have removed the
  * earlier records.
  */
-final class ConsumerGroupReplay {
-    private final GroupTable groups;
-    private final TopicSubscriberIndex index;
-    private final RegexResolver regexes;
-
-    ConsumerGroupReplay(GroupTable groups, TopicSubscriberIndex index, RegexResolver regexes) {
-        this.groups = groups;
-        this.index = index;
-        this.regexes = regexes;
-    }
+record ConsumerGroupReplay(GroupTable groups, TopicSubscriberIndex index, RegexResolver regexes) {
 
     static boolean handles(CoordinatorKey key) {
         return switch (key.type()) {

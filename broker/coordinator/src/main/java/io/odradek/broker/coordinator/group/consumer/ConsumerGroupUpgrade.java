@@ -20,12 +20,7 @@ import java.util.Optional;
  * Converts a classic group to a consumer group while its members keep consuming (KIP-848). They keep their partitions,
  * with their generation as member epoch, until they rejoin.
  */
-final class ConsumerGroupUpgrade {
-    private final Migration policy;
-
-    ConsumerGroupUpgrade(Migration policy) {
-        this.policy = policy;
-    }
+record ConsumerGroupUpgrade(Migration policy) {
 
     /**
      * @throws GroupException GROUP_ID_NOT_FOUND if the group cannot be converted

@@ -22,31 +22,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * Handles ConsumerGroupHeartbeat, with which a member joins, renews its session, acknowledges assignments and leaves.
  */
-final class ConsumerHeartbeatProcessor {
-    private final GroupTable groups;
-    private final ConsumerTargetAssigner targetAssigner;
-    private final ConsumerJoinHandler joinHandler;
-    private final ConsumerLeaveHandler leaveHandler;
-    private final ConsumerRebalancer rebalancer;
-    private final ConsumerMemberTimers timers;
-    private final BoundedGroupConfig interval;
-
-    ConsumerHeartbeatProcessor(
-            GroupTable groups,
-            ConsumerTargetAssigner targetAssigner,
-            ConsumerJoinHandler joinHandler,
-            ConsumerLeaveHandler leaveHandler,
-            ConsumerRebalancer rebalancer,
-            ConsumerMemberTimers timers,
-            BoundedGroupConfig interval) {
-        this.groups = groups;
-        this.targetAssigner = targetAssigner;
-        this.joinHandler = joinHandler;
-        this.leaveHandler = leaveHandler;
-        this.rebalancer = rebalancer;
-        this.timers = timers;
-        this.interval = interval;
-    }
+record ConsumerHeartbeatProcessor(
+        GroupTable groups,
+        ConsumerTargetAssigner targetAssigner,
+        ConsumerJoinHandler joinHandler,
+        ConsumerLeaveHandler leaveHandler,
+        ConsumerRebalancer rebalancer,
+        ConsumerMemberTimers timers,
+        BoundedGroupConfig interval) {
 
     /**
      * @throws GroupException if the request is rejected; nothing has changed then

@@ -14,31 +14,14 @@ import org.jspecify.annotations.Nullable;
  * Handles a ConsumerGroupHeartbeat with epoch 0, which joins a group and may create it or upgrade it from the classic
  * protocol.
  */
-final class ConsumerJoinHandler {
-    private final GroupTable groups;
-    private final MemberIdGenerator ids;
-    private final ConsumerGroupFactory creation;
-    private final ConsumerMemberAdmission admission;
-    private final ClassicMemberJoinHandler classicJoins;
-    private final ConsumerRebalancer rebalancer;
-    private final ConsumerMemberTimers timers;
-
-    ConsumerJoinHandler(
-            GroupTable groups,
-            MemberIdGenerator ids,
-            ConsumerGroupFactory creation,
-            ConsumerMemberAdmission admission,
-            ClassicMemberJoinHandler classicJoins,
-            ConsumerRebalancer rebalancer,
-            ConsumerMemberTimers timers) {
-        this.groups = groups;
-        this.ids = ids;
-        this.creation = creation;
-        this.admission = admission;
-        this.classicJoins = classicJoins;
-        this.rebalancer = rebalancer;
-        this.timers = timers;
-    }
+record ConsumerJoinHandler(
+        GroupTable groups,
+        MemberIdGenerator ids,
+        ConsumerGroupFactory creation,
+        ConsumerMemberAdmission admission,
+        ClassicMemberJoinHandler classicJoins,
+        ConsumerRebalancer rebalancer,
+        ConsumerMemberTimers timers) {
 
     /** Returns the member that joined. */
     ConsumerGroupMember join(

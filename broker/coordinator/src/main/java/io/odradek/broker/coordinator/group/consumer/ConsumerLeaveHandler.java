@@ -10,25 +10,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Removes members from a consumer group when they leave, permanently or temporarily, or when their session expires. */
-final class ConsumerLeaveHandler {
+record ConsumerLeaveHandler(
+        GroupTable groups,
+        ConsumerRebalancer rebalancer,
+        ConsumerMemberTimers timers,
+        ConsumerGroupDowngrade downgrade) {
     /** A member to remove, and why. */
     record Departure(ConsumerGroupMember member, Cause cause) {}
-
-    private final GroupTable groups;
-    private final ConsumerRebalancer rebalancer;
-    private final ConsumerMemberTimers timers;
-    private final ConsumerGroupDowngrade downgrade;
-
-    ConsumerLeaveHandler(
-            GroupTable groups,
-            ConsumerRebalancer rebalancer,
-            ConsumerMemberTimers timers,
-            ConsumerGroupDowngrade downgrade) {
-        this.groups = groups;
-        this.rebalancer = rebalancer;
-        this.timers = timers;
-        this.downgrade = downgrade;
-    }
 
     /** Removes the members and releases their partitions. */
     void remove(

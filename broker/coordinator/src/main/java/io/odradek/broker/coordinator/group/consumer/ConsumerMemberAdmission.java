@@ -7,14 +7,7 @@ import io.odradek.wire.coordinator.ConsumerGroupMemberMetadataValue;
 import org.jspecify.annotations.Nullable;
 
 /** Adds new members and returning static members to a consumer group, whichever protocol they use. */
-final class ConsumerMemberAdmission {
-    private final ConsumerMemberTimers timers;
-    private final int maxSize;
-
-    ConsumerMemberAdmission(ConsumerMemberTimers timers, int maxSize) {
-        this.timers = timers;
-        this.maxSize = maxSize;
-    }
+record ConsumerMemberAdmission(ConsumerMemberTimers timers, int maxSize) {
 
     /** The existing member that the joining one is or replaces; null if it is a new member. */
     static @Nullable ConsumerGroupMember predecessor(

@@ -18,22 +18,11 @@ import org.jspecify.annotations.Nullable;
  * assignment, whichever is out of date. Metadata changes take effect at the next heartbeat of any member, because no
  * member could learn of them earlier; a burst of changes therefore causes one rebalance.
  */
-final class ConsumerRebalancer {
-    private final ConsumerTargetAssigner targetAssigner;
-    private final RegexResolver regexes;
-    private final ConsumerMemberTimers timers;
-    private final AssignmentInterval interval;
-
-    ConsumerRebalancer(
-            ConsumerTargetAssigner targetAssigner,
-            RegexResolver regexes,
-            ConsumerMemberTimers timers,
-            AssignmentInterval interval) {
-        this.interval = interval;
-        this.targetAssigner = targetAssigner;
-        this.regexes = regexes;
-        this.timers = timers;
-    }
+record ConsumerRebalancer(
+        ConsumerTargetAssigner targetAssigner,
+        RegexResolver regexes,
+        ConsumerMemberTimers timers,
+        AssignmentInterval interval) {
 
     /**
      * @param regex the member's subscribed regular expression, if any

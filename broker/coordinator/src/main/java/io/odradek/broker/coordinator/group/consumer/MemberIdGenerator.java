@@ -5,12 +5,7 @@ import java.util.UUID;
 import java.util.random.RandomGenerator;
 
 /** Generates ids for members that join without one. */
-final class MemberIdGenerator {
-    private final RandomGenerator random;
-
-    MemberIdGenerator(RandomGenerator random) {
-        this.random = random;
-    }
+record MemberIdGenerator(RandomGenerator random) {
 
     /** A UUID in Kafka's base64 form. It never starts with a dash, which would look like a command-line option. */
     String generate() {

@@ -30,21 +30,11 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Handles ShareGroupHeartbeat, with which a member joins, renews its session and leaves. */
-final class ShareHeartbeatProcessor {
+record ShareHeartbeatProcessor(ShareGroupSettings settings, GroupTable groups, CoordinatorTimers timers) {
     private static final int JOIN = 0;
     private static final int LEAVE = -1;
 
     private record Session(String groupId, String memberId) {}
-
-    private final ShareGroupSettings settings;
-    private final GroupTable groups;
-    private final CoordinatorTimers timers;
-
-    ShareHeartbeatProcessor(ShareGroupSettings settings, GroupTable groups, CoordinatorTimers timers) {
-        this.settings = settings;
-        this.groups = groups;
-        this.timers = timers;
-    }
 
     /**
      * @throws GroupException if the request is rejected; nothing has changed then

@@ -19,30 +19,16 @@ import org.jspecify.annotations.Nullable;
  * Admits members to a streams group, and creates the group for the first one. No record is written before all checks
  * have passed.
  */
-final class StreamsJoinHandler {
+record StreamsJoinHandler(
+        StreamsSettings settings,
+        GroupTable groups,
+        StreamsTargetAssigner targets,
+        StreamsMemberTimers sessions,
+        BiConsumer<Group, CoordinatorEffects> removal) {
     /**
      * @param changed whether the group needs a new target
      */
     record Joined(StreamsGroup group, boolean changed) {}
-
-    private final StreamsSettings settings;
-    private final GroupTable groups;
-    private final StreamsTargetAssigner targets;
-    private final StreamsMemberTimers sessions;
-    private final BiConsumer<Group, CoordinatorEffects> removal;
-
-    StreamsJoinHandler(
-            StreamsSettings settings,
-            GroupTable groups,
-            StreamsTargetAssigner targets,
-            StreamsMemberTimers sessions,
-            BiConsumer<Group, CoordinatorEffects> removal) {
-        this.settings = settings;
-        this.groups = groups;
-        this.targets = targets;
-        this.sessions = sessions;
-        this.removal = removal;
-    }
 
     Joined join(RequestOrigin from, StreamsGroupHeartbeatRequest request, StepContext context) {
         StreamsGroup group =

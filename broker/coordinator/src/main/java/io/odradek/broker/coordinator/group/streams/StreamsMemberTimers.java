@@ -11,26 +11,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * Removes the members of a streams group that leave, miss their session timeout, or do not revoke their tasks in time.
  */
-final class StreamsMemberTimers {
+record StreamsMemberTimers(
+        StreamsSettings settings,
+        CoordinatorTimers timers,
+        StreamsTargetAssigner targets,
+        Supplier<ClusterImage> image) {
     private record SessionKey(String groupId, String memberId) {}
 
     private record Revocation(String groupId, String memberId) {}
-
-    private final StreamsSettings settings;
-    private final CoordinatorTimers timers;
-    private final StreamsTargetAssigner targets;
-    private final Supplier<ClusterImage> image;
-
-    StreamsMemberTimers(
-            StreamsSettings settings,
-            CoordinatorTimers timers,
-            StreamsTargetAssigner targets,
-            Supplier<ClusterImage> image) {
-        this.settings = settings;
-        this.timers = timers;
-        this.targets = targets;
-        this.image = image;
-    }
 
     /** Restarts the session. A running revocation timeout is not extended. */
     void renewSession(StreamsGroup group, StreamsGroupMember member, StepContext context) {

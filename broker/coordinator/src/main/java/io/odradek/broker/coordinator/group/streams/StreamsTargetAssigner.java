@@ -8,18 +8,10 @@ import io.odradek.wire.coordinator.StreamsGroupMetadataValue;
 import java.util.List;
 
 /** Bumps the epoch of a streams group and computes a new target assignment whenever one of its inputs has changed. */
-final class StreamsTargetAssigner {
+record StreamsTargetAssigner(StreamsSettings settings, CoordinatorTimers timers) {
     private record Delay(String groupId) {}
 
     private static final int NOT_VALIDATED = -1;
-
-    private final StreamsSettings settings;
-    private final CoordinatorTimers timers;
-
-    StreamsTargetAssigner(StreamsSettings settings, CoordinatorTimers timers) {
-        this.settings = settings;
-        this.timers = timers;
-    }
 
     /**
      * Starts the initial rebalance delay, so that members that start together are assigned together and none restores

@@ -1,8 +1,10 @@
 package io.odradek.broker.coordinator.group.consumer;
 
 import io.odradek.broker.coordinator.group.GroupCoordinator;
+import io.odradek.broker.coordinator.group.common.GroupMemory;
 import io.odradek.broker.coordinator.group.common.GroupSettings;
 import io.odradek.broker.coordinator.group.common.RequestOrigin;
+import io.odradek.broker.coordinator.group.common.TopicVisibility;
 import io.odradek.broker.coordinator.runtime.CoordinatorEffects;
 import io.odradek.broker.coordinator.runtime.ReplyTo;
 import io.odradek.broker.coordinator.runtime.StepTime;
@@ -147,7 +149,8 @@ final class ConsumerSimulation {
     // The coordinator: commits after a delay, and loses uncommitted records in a failover.
 
     private GroupCoordinator loadCoordinator() {
-        GroupCoordinator made = new GroupCoordinator(settings, new Random(random.nextLong()));
+        GroupCoordinator made =
+                new GroupCoordinator(settings, new Random(random.nextLong()), _ -> {}, GroupMemory.unlimited());
         log.forEach(made::replay);
         return made;
     }
@@ -266,7 +269,7 @@ final class ConsumerSimulation {
         after(
                 1 + random.nextInt(30),
                 () -> step(out -> coordinator.consumerGroupHeartbeat(
-                        new RequestOrigin((short) 1, "c", "/h"), request, reply, now(), out)));
+                        new RequestOrigin((short) 1, "c", "/h", TopicVisibility.ALL), request, reply, now(), out)));
     }
 
     // Fault injection.
@@ -336,7 +339,7 @@ final class ConsumerSimulation {
             }
         };
         coordinator.describeConsumerGroup(
-                new RequestOrigin((short) 1, "c", "/h"),
+                new RequestOrigin((short) 1, "c", "/h", TopicVisibility.ALL),
                 GROUP,
                 new ReplyTo<>() {
                     @Override

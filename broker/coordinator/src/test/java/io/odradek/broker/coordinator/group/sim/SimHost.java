@@ -2,6 +2,7 @@ package io.odradek.broker.coordinator.group.sim;
 
 import io.odradek.broker.coordinator.group.GroupCoordinator;
 import io.odradek.broker.coordinator.group.GroupRequests;
+import io.odradek.broker.coordinator.group.common.GroupMemory;
 import io.odradek.broker.coordinator.group.common.GroupSettings;
 import io.odradek.broker.coordinator.group.common.RequestOrigin;
 import io.odradek.broker.coordinator.runtime.CoordinatorEffects;
@@ -142,7 +143,8 @@ final class SimHost {
     /** Another broker takes over, with a clock of its own. */
     void start() {
         clockMs = world.random.nextInt(1_000_000_000);
-        GroupCoordinator fresh = new GroupCoordinator(settings, new Random(world.random.nextLong()));
+        GroupCoordinator fresh =
+                new GroupCoordinator(settings, new Random(world.random.nextLong()), _ -> {}, GroupMemory.unlimited());
         log.forEach(fresh::replay);
         coordinator = fresh;
         image = world.image();

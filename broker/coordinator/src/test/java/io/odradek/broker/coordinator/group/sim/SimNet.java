@@ -1,6 +1,7 @@
 package io.odradek.broker.coordinator.group.sim;
 
 import io.odradek.broker.coordinator.group.common.RequestOrigin;
+import io.odradek.broker.coordinator.group.common.TopicVisibility;
 import io.odradek.broker.coordinator.runtime.ReplyTo;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.codec.Message;
@@ -59,7 +60,7 @@ final class SimNet {
     private <R> void arrive(
             String member, int version, SimHost.Request<R> request, Consumer<R> sent, Consumer<R> arrived) {
         host.submit(
-                new RequestOrigin((short) version, member, "/10.0.0.1"),
+                new RequestOrigin((short) version, member, "/10.0.0.1", TopicVisibility.ALL),
                 new ReplyTo<R>() {
                     private boolean responded;
 

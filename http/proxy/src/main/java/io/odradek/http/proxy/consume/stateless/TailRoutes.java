@@ -8,7 +8,6 @@ import io.odradek.http.proxy.consume.support.Slots;
 import io.odradek.http.proxy.fetch.Fetcher;
 import io.odradek.http.proxy.fetch.TopicLayout;
 import io.odradek.http.proxy.shared.ProxyRoute;
-import io.odradek.http.server.EventStream;
 import io.odradek.http.server.Exchange;
 import io.odradek.http.server.HttpError;
 import io.odradek.http.server.Reply;
@@ -39,7 +38,7 @@ public final class TailRoutes {
     private Route route(String name, String endpoint) {
         return ProxyRoute.v2(name, endpoint, ProxyRoute.onTopic(Operation.READ))
                 .query("offset", "timestamp", "format", "key_format", "isolation_level", "last_event_id")
-                .produces(List.of(EventStream.MEDIA_TYPE))
+                .produces(List.of("text/event-stream"))
                 .streaming()
                 .to(this::tail);
     }

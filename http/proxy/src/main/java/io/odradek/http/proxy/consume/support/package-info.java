@@ -1,4 +1,7 @@
-/** What consumer instances, reads and tails share: limits, fetchers, and the JSON form of a record. */
+/**
+ * What consumer instances, reads and tails share: limits, fetchers, and the JSON form of a record. Begin with
+ * {@link Readers}.
+ */
 @NullMarked
 package io.odradek.http.proxy.consume.support;
 

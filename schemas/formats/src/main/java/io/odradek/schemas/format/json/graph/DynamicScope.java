@@ -1,6 +1,7 @@
 package io.odradek.schemas.format.json.graph;
 
 import io.odradek.schemas.format.json.graph.ResourceIndex.Place;
+import io.odradek.schemas.format.json.graph.ResourceIndex.SchemaResource;
 import java.util.HashMap;
 import java.util.Map;
 

@@ -14,20 +14,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The keywords of one subschema by their kind of value. A malformed one is an error if strict, and else is absent. */
-final class KeywordValues {
+record KeywordValues(SchemaLinker linker, Subschema subschema, Budget budget, boolean strict) {
     private static final BigDecimal COUNT_MAX = BigDecimal.valueOf(SchemaNode.UNLIMITED);
-
-    private final SchemaLinker linker;
-    private final Subschema subschema;
-    private final Budget budget;
-    private final boolean strict;
-
-    KeywordValues(SchemaLinker linker, Subschema subschema, Budget budget, boolean strict) {
-        this.linker = linker;
-        this.subschema = subschema;
-        this.budget = budget;
-        this.strict = strict;
-    }
 
     boolean isStrict() {
         return strict;

@@ -1,4 +1,4 @@
-package io.odradek.broker.app.security;
+package io.odradek.common.runtime;
 
 import io.odradek.log.shard.Shard;
 import java.util.concurrent.Future;
@@ -10,16 +10,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** An event loop without sockets, whose thread starts with the first task. Thread-safe. Drops tasks once it is closed. */
-final class ExecutorShard implements Shard, AutoCloseable {
+public final class ExecutorShard implements Shard, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ExecutorShard.class);
 
     private final ScheduledThreadPoolExecutor executor;
     private volatile @Nullable Thread thread;
 
-    ExecutorShard(String name) {
+    public ExecutorShard(String name) {
         executor = new ScheduledThreadPoolExecutor(
                 1, task -> newThread(name, task), new ThreadPoolExecutor.DiscardPolicy());
         executor.setRemoveOnCancelPolicy(true);
+        executor.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
     }
 
     private Thread newThread(String name, Runnable task) {
@@ -62,6 +63,18 @@ final class ExecutorShard implements Shard, AutoCloseable {
     @Override
     public boolean inShard() {
         return Thread.currentThread().equals(thread);
+    }
+
+    /** Runs the tasks that are due, and waits up to 5 s for the thread to exit. */
+    public void drain() {
+        executor.shutdown();
+        try {
+            if (!executor.awaitTermination(5, TimeUnit.SECONDS)) {
+                LOG.warn("{} did not stop within 5 s", thread);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     @Override

@@ -1,27 +1,29 @@
-package io.odradek.broker.fetch;
+package io.odradek.broker.net;
 
 import io.netty.channel.FileRegion;
 import io.netty.util.AbstractReferenceCounted;
-import io.odradek.broker.net.ReadableRegion;
-import io.odradek.log.partition.LogSlice;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.WritableByteChannel;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A Netty file region that sends remote records from the cache, a chunk at a time. It keeps no reference to their memory,
- * so the cache can take it back from a client that does not read; the connection then fails.
+ * A Netty file region that sends bytes from memory a chunk at a time, so that heap bytes need direct memory for only one chunk. It
+ * asks for them each time: a cache can take its memory back from a client that does not read, and the connection then fails.
  */
-final class MemorySliceRegion extends AbstractReferenceCounted implements ReadableRegion {
-    private static final int CHUNK_BYTES = 256 << 10;
-
-    private final LogSlice slice;
+public final class MemoryRegion extends AbstractReferenceCounted implements ReadableRegion {
+    private final Supplier<@Nullable ByteBuffer> bytes;
+    private final int size;
+    private final int chunkBytes;
+    private final Runnable onRelease;
     private long transferred;
 
-    /** Takes ownership of the slice. */
-    MemorySliceRegion(LogSlice slice) {
-        this.slice = slice;
+    public MemoryRegion(Supplier<@Nullable ByteBuffer> bytes, int size, int chunkBytes, Runnable onRelease) {
+        this.bytes = bytes;
+        this.size = size;
+        this.chunkBytes = chunkBytes;
+        this.onRelease = onRelease;
     }
 
     @Override
@@ -42,12 +44,12 @@ final class MemorySliceRegion extends AbstractReferenceCounted implements Readab
 
     @Override
     public long count() {
-        return slice.sizeInBytes();
+        return size;
     }
 
     @Override
     public long transferTo(WritableByteChannel target, long position) throws IOException {
-        int written = target.write(part(position, CHUNK_BYTES));
+        int written = target.write(part(position, chunkBytes));
         transferred += Math.max(0, written);
         return written;
     }
@@ -61,16 +63,16 @@ final class MemorySliceRegion extends AbstractReferenceCounted implements Readab
     }
 
     private ByteBuffer part(long from, int bytesMax) throws IOException {
-        @Nullable ByteBuffer all = slice.buffer();
+        @Nullable ByteBuffer all = bytes.get();
         if (all == null) {
             throw new IOException("The client did not read its remote records before the cache needed their memory");
         }
-        return all.slice((int) from, (int) Math.min(bytesMax, count() - from));
+        return all.slice((int) from, (int) Math.min(bytesMax, size - from));
     }
 
     @Override
     protected void deallocate() {
-        LogSlices.close(slice);
+        onRelease.run();
     }
 
     @Override

@@ -1,4 +1,4 @@
-package io.odradek.common.concurrent;
+package io.odradek.common.runtime;
 
 import java.util.LinkedHashMap;
 import java.util.function.Supplier;
