@@ -2,6 +2,7 @@ package io.odradek.benchmarks;
 
 import io.odradek.benchmarks.load.CpuTime;
 import io.odradek.benchmarks.load.HttpProduceLoad;
+import io.odradek.benchmarks.load.StoredRecords;
 import io.odradek.it.cluster.Await;
 import io.odradek.it.cluster.ClusterSpec;
 import io.odradek.it.cluster.ProcessCluster;
@@ -12,13 +13,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.function.ToDoubleFunction;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
-import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -152,26 +149,17 @@ final class HttpProduceBenchmark implements Callable<Integer> {
     }
 
     private Sample measure(ProcessCluster cluster, Row row) throws Exception {
-        long before = storedRecords(cluster);
+        long before = StoredRecords.of(cluster, TOPIC, PARTITIONS);
         CpuTime cpu = CpuTime.of(cluster);
         long start = System.nanoTime();
         long sent = row.load().run(Duration.ofMillis(millis));
         double seconds = (System.nanoTime() - start) / 1e9;
         double cpuSeconds = CpuTime.of(cluster).since(cpu).sum();
-        long stored = storedRecords(cluster) - before;
+        long stored = StoredRecords.of(cluster, TOPIC, PARTITIONS) - before;
         if (stored != sent) {
             throw new IllegalStateException(row.name() + " sent " + sent + " records, but " + stored + " are stored");
         }
         return new Sample(sent / seconds, cpuSeconds * 1e6 / sent);
-    }
-
-    private static long storedRecords(ProcessCluster cluster) throws Exception {
-        Map<TopicPartition, OffsetSpec> ends = IntStream.range(0, PARTITIONS)
-                .boxed()
-                .collect(Collectors.toMap(partition -> new TopicPartition(TOPIC, partition), _ -> OffsetSpec.latest()));
-        return cluster.admin().listOffsets(ends).all().get().values().stream()
-                .mapToLong(end -> end.offset())
-                .sum();
     }
 
     private void print(List<Row> rows) {

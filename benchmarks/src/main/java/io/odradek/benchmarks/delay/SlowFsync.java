@@ -1,5 +1,6 @@
 package io.odradek.benchmarks.delay;
 
+import io.odradek.benchmarks.load.NativeBuild;
 import io.odradek.it.cluster.ClusterSpec;
 import java.io.IOException;
 import java.time.Duration;

@@ -14,7 +14,7 @@ public record CpuTime(List<Double> seconds) {
         return of(cluster.nodes().stream().map(NodeProcess::pid).toList());
     }
 
-    static CpuTime of(List<Long> pids) {
+    public static CpuTime of(List<Long> pids) {
         return new CpuTime(pids.stream().map(ProcessStats::cpuSeconds).toList());
     }
 

@@ -1,11 +1,17 @@
 package io.odradek.benchmarks.load;
 
+import com.sun.management.ThreadMXBean;
+import com.sun.tools.attach.AttachNotSupportedException;
+import com.sun.tools.attach.VirtualMachine;
 import io.odradek.it.cluster.Command;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
+import javax.management.remote.JMXConnectorFactory;
+import javax.management.remote.JMXServiceURL;
 
 /** Reads a process's CPU time and memory, from /proc and with jcmd. */
 public final class ProcessStats {
@@ -50,6 +56,17 @@ public final class ProcessStats {
             throw new IllegalStateException("No total in the class histogram of process " + pid + ": " + histogram);
         }
         return Long.parseLong(total.group(1));
+    }
+
+    /** Returns the heap bytes that all threads of a JVM have allocated so far. The first call starts its local JMX agent. */
+    public static long allocatedBytes(long pid) throws IOException, AttachNotSupportedException {
+        VirtualMachine jvm = VirtualMachine.attach(String.valueOf(pid));
+        try (var jmx = JMXConnectorFactory.connect(new JMXServiceURL(jvm.startLocalManagementAgent()))) {
+            return ManagementFactory.getPlatformMXBean(jmx.getMBeanServerConnection(), ThreadMXBean.class)
+                    .getTotalThreadAllocatedBytes();
+        } finally {
+            jvm.detach();
+        }
     }
 
     private static String read(long pid, String file) {

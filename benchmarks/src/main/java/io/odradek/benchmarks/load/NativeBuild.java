@@ -1,4 +1,4 @@
-package io.odradek.benchmarks.delay;
+package io.odradek.benchmarks.load;
 
 import io.odradek.it.cluster.Command;
 import java.io.IOException;
@@ -8,14 +8,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Compiles a program of {@code benchmarks/src/main/c}. */
-final class NativeBuild {
+public final class NativeBuild {
     private static final Path SOURCES = Path.of("benchmarks/src/main/c");
     private static final Path TARGET = Path.of("benchmarks/target/native").toAbsolutePath();
 
     private NativeBuild() {}
 
     /** Returns the absolute path of the result. */
-    static Path compile(String name, String... options) throws IOException {
+    public static Path compile(String name, String... options) throws IOException {
         Path output = Files.createDirectories(TARGET).resolve(name);
         var args = new ArrayList<>(List.of("-O2", "-Wall", "-U_FORTIFY_SOURCE", "-o", output.toString()));
         args.add(SOURCES.resolve(name + ".c").toString());
