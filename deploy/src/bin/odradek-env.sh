@@ -85,12 +85,13 @@ server_class_path() {
 # The jars of the commands: few, because a command lives for a second.
 tools_class_path() {
   local LC_ALL=C jar path=
-  for jar in "$ODRADEK_HOME"/libs/*.jar "$ODRADEK_HOME"/libs/schemas/jackson-{annotations,core,databind}-*.jar; do
+  for jar in "$ODRADEK_HOME"/libs/*.jar; do
     case ${jar##*/} in
-      odradek-tools-*|odradek-client-*|odradek-common-*|odradek-log-storage-*|odradek-wire-*|kafka-clients-*|picocli-*|re2j-*|jackson-*|HdrHistogram-*|slf4j-api-*|slf4j-simple-*|zstd-jni-*|lz4-java-*|snappy-java-*)
+      odradek-tools-*|odradek-client-*|odradek-common-*|odradek-log-storage-*|odradek-wire-*|kafka-clients-*|picocli-*|re2j-*|HdrHistogram-*|slf4j-api-*|slf4j-simple-*|zstd-jni-*|lz4-java-*|snappy-java-*)
         path=$path:$jar ;;
     esac
   done
+  for jar in "$ODRADEK_HOME"/libs/schemas/jackson-{annotations,core,databind}-*.jar; do path=$path:$jar; done
   echo "${path#:}${CLASSPATH:+:$CLASSPATH}"
 }
 
@@ -270,7 +271,7 @@ find_aot() {
   if ! [ -r "$cache" ] || ! [ -r "$marks" ]; then return; fi
   noted=$(< "$marks")
   # The first form is jar_marks on Linux, with one process fewer.
-  found=$(cd "$ODRADEK_HOME/libs" && exec stat -c '%n %s %Y' -- *.jar 2> /dev/null) || found=$(jar_marks 2> /dev/null) || return 0 # has a fallback
+  found=$(cd "$ODRADEK_HOME/libs" && exec stat -c '%n %s %Y' -- *.jar schemas/jackson-*.jar 2> /dev/null) || found=$(jar_marks 2> /dev/null) || return 0 # has a fallback
   if [ "$found" = "$noted" ] || restore_times "$noted" "$found" "$1"; then
     aot_options=("-XX:AOTCache=$cache" '-Xlog:aot*=off' '-Xlog:cds*=off')
   fi

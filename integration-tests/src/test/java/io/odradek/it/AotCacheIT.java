@@ -30,7 +30,9 @@ final class AotCacheIT {
     @BeforeEach
     void install() throws IOException {
         Files.createDirectories(home.resolve("bin"));
-        Files.createDirectories(home.resolve("libs"));
+        Files.writeString(
+                Files.createDirectories(home.resolve("libs/schemas")).resolve("jackson-core-2.jar"),
+                "a library of the commands");
         Files.copy(Distribution.underTest().home().resolve("bin/odradek-env.sh"), home.resolve("bin/odradek-env.sh"));
         jar = Files.writeString(home.resolve("libs/odradek-broker-1.jar"), "the first build");
         Files.writeString(home.resolve("libs/server.aot"), "what the JVM learned from it");
@@ -50,7 +52,7 @@ final class AotCacheIT {
     /** {@code cp -r} gives every file the time of the copy. */
     @Test
     void aCopyKeepsItsCache() throws Exception {
-        Path other = Files.writeString(home.resolve("libs/netty-4.jar"), "a library");
+        Path other = Files.writeString(home.resolve("libs/schemas/jackson-core-2.jar"), "a library");
         FileTime originalTime = FileTime.fromMillis(1_000_000_000_000L);
         Files.setLastModifiedTime(jar, originalTime);
         Files.setLastModifiedTime(other, originalTime);

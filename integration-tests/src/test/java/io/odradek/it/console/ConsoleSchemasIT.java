@@ -259,11 +259,14 @@ final class ConsoleSchemasIT {
     @Order(2)
     void failedLoginsAtTheRegistryAndTheConsoleShareOneLimit() throws Exception {
         // A guess is allowed again every 3 s, so the console may get one or two, but not a burst of its own.
-        var guessing = registry.basic("guessed", "wrong");
+
         Await.until(
                 "the registry's limit",
                 DEADLINE,
-                () -> guessing.get("/subjects").status() == 503);
+                () -> registry.basic("guessed", "guess-" + System.nanoTime())
+                                .get("/subjects")
+                                .status()
+                        == 503);
         var browser = new ConsoleHttpClient(cluster.url());
         List<Integer> statuses = new ArrayList<>();
         for (int i = 0; i < 5; i++) {
