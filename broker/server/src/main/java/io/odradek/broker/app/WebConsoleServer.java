@@ -38,7 +38,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The port of {@code console.listener}. Checks that the address is safe to expose, and loads the web console and its server at
+/**
+ * The port of {@code console.listener}. Checks that the address is safe to expose, and loads the web console and its server at
  * the first connection, so that a node starts without them. Thread-safe.
  */
 final class WebConsoleServer implements AutoCloseable {

@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  * {@code toString()}. Pure.
  */
 public final class Json {
-    /** Beyond RFC 8259, it accepts raw control characters in strings and leading zeros in numbers. */
+    /** Beyond RFC 8259, it accepts a byte order mark, raw control characters in strings and leading zeros in numbers. */
     private static final JsonMapper MAPPER = JsonMapper.builder(JsonFactory.builder()
                     .enable(
                             JsonReadFeature.ALLOW_LEADING_ZEROS_FOR_NUMBERS,
@@ -123,7 +123,7 @@ public final class Json {
      */
     public static <T> @Nullable T read(String text, Class<T> type) {
         try {
-            return MAPPER.readValue(text, type);
+            return MAPPER.readValue(text.startsWith("\uFEFF") ? text.substring(1) : text, type);
         } catch (JsonProcessingException e) {
             // Jackson adds advice for programmers, which a user cannot act on.
             String reason = e.getOriginalMessage()

@@ -17,7 +17,7 @@ final class JsonTest {
     @Test
     void parsingAndWritingRoundTrips() {
         String text = "{\"a\":[1,-2,1.5,true,false,null],\"b\":{},\"c\":[],\"d\":\"q\\\"\\\\\\n\\u0001ü\"}";
-        assertEquals(text, Json.write(Json.parse("  " + text + "\n")));
+        assertEquals(text, Json.write(Json.parse("\uFEFF  " + text + "\n")));
     }
 
     @Test

@@ -40,10 +40,9 @@ public final class QuotaPages {
                     rows.add(row);
                 }));
         return ListPage.of(
-                        rows.stream().sorted(Comparator.comparing(Object::toString)),
-                        row -> row.values().toString(),
-                        params)
-                .map(row -> row);
+                rows.stream().sorted(Comparator.comparing(Object::toString)),
+                row -> row.values().toString(),
+                params);
     }
 
     public static Object alter(UserContext context, RequestParams params)
