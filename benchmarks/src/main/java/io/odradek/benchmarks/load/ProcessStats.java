@@ -59,6 +59,7 @@ public final class ProcessStats {
     }
 
     /** Returns the heap bytes that all threads of a JVM have allocated so far. The first call starts its local JMX agent. */
+    @SuppressWarnings("BanJNDI") // The address is that of the local agent of a node that the benchmark started.
     public static long allocatedBytes(long pid) throws IOException, AttachNotSupportedException {
         VirtualMachine jvm = VirtualMachine.attach(String.valueOf(pid));
         try (var jmx = JMXConnectorFactory.connect(new JMXServiceURL(jvm.startLocalManagementAgent()))) {
