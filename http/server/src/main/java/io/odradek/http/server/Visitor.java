@@ -6,7 +6,7 @@ import io.odradek.common.http.Permission;
 import io.odradek.common.http.RequestSummary;
 import java.time.Duration;
 
-/** Whoever asks for a page. It has no permission on this server: the console acts through the Kafka client of a session's user. */
+/** The anonymous caller of a page. It has no permissions here: the console uses the Kafka client of the signed-in user. */
 enum Visitor implements Caller, AccessControl {
     INSTANCE;
 

@@ -1,6 +1,6 @@
 /**
  * The handlers of the web console's JSON API: each takes request parameters and returns a value to serialize as JSON.
- * They hold no state between requests; {@link AclPages} is typical.
+ * {@link AclPages} is typical.
  */
 @NullMarked
 package io.odradek.http.console.pages;
