@@ -11,7 +11,7 @@
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
     <!-- Validates regular expressions with the parser that brokers use for subscriptions. -->
     <dependency><groupId>com.google.re2j</groupId><artifactId>re2j</artifactId></dependency>
-    <!-- JSON input and output. The distribution has it once, in libs/schemas. -->
+    <!-- JSON input and output. -->
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <!-- The latency percentiles of the performance tests. -->
     <dependency><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId></dependency>

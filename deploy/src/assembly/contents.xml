@@ -108,7 +108,7 @@
       <outputDirectory>libs</outputDirectory>
       <useProjectArtifact>false</useProjectArtifact>
       <scope>runtime</scope>
-      <excludes><exclude>org.webjars.npm:*</exclude><exclude>org.mvnpm:*</exclude><exclude>com.fasterxml.jackson.core:*</exclude></excludes>
+      <excludes><exclude>org.webjars.npm:*</exclude><exclude>org.mvnpm:*</exclude></excludes>
     </dependencySet>
     <!-- Off the class path of nodes and commands. -->
     <dependencySet>

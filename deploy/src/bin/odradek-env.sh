@@ -67,15 +67,21 @@ find_java() {
   die "Odradek needs Java $ODRADEK_JAVA_MIN or newer and found none (looked at JAVA_HOME, the PATH, /usr/lib/jvm, /opt, ~/.sdkman, ~/.jdks, /Library/Java and Homebrew). Install one, or set JAVA_HOME to it."
 }
 
+# Whether the jar $1 came with the distribution, and was not added to libs. The caller has a local variable shipped.
+is_shipped() {
+  if [[ -z $shipped && -r $ODRADEK_HOME/libs/distribution.jars ]]; then shipped=:$(< "$ODRADEK_HOME/libs/distribution.jars"):; fi
+  [[ -z $shipped || $shipped == */"${1##*/}":* ]]
+}
+
 # The jars of a node: all but those that only the commands use. Jars alone and always in one order, as the AOT cache asks. Jars that were added
 # to libs come last, so that a plug-in's libraries cannot shadow the node's.
 server_class_path() {
   local LC_ALL=C jar path='' added='' shipped=''
-  if [ -r "$ODRADEK_HOME/libs/distribution.jars" ]; then shipped=:$(< "$ODRADEK_HOME/libs/distribution.jars"):; fi
   for jar in "$ODRADEK_HOME"/libs/*.jar; do
     case ${jar##*/} in
       kafka-clients-*|odradek-client-*|picocli-*|slf4j-simple-*|odradek-tools-*|odradek-http-console-*|odradek-broker-plugins-*|log4j-layout-template-json-*|connect-file-*) ;;
-      *) if [[ -z $shipped || $shipped == */"${jar##*/}":* ]]; then path=$path:$jar; else added=$added:$jar; fi ;;
+      jackson-*) is_shipped "$jar" || added=$added:$jar ;;
+      *) if is_shipped "$jar"; then path=$path:$jar; else added=$added:$jar; fi ;;
     esac
   done
   path=$path$added
@@ -84,14 +90,14 @@ server_class_path() {
 
 # The jars of the commands: few, because a command lives for a second.
 tools_class_path() {
-  local LC_ALL=C jar path=
+  local LC_ALL=C jar path='' shipped=''
   for jar in "$ODRADEK_HOME"/libs/*.jar; do
     case ${jar##*/} in
       odradek-tools-*|odradek-client-*|odradek-common-*|odradek-log-storage-*|odradek-wire-*|kafka-clients-*|picocli-*|re2j-*|HdrHistogram-*|slf4j-api-*|slf4j-simple-*|zstd-jni-*|lz4-java-*|snappy-java-*)
         path=$path:$jar ;;
+      jackson-*) if is_shipped "$jar"; then path=$path:$jar; fi ;;
     esac
   done
-  for jar in "$ODRADEK_HOME"/libs/schemas/jackson-{annotations,core,databind}-*.jar; do path=$path:$jar; done
   echo "${path#:}${CLASSPATH:+:$CLASSPATH}"
 }
 
@@ -259,7 +265,7 @@ run_tool() {
 }
 
 # Names, sizes and times of the jars: odradek-train-aot.sh notes what it made its caches from. Call it in a subshell.
-jar_marks() { cd "$ODRADEK_HOME/libs" && file_status '%n %s %Y' '%N %z %m' *.jar schemas/jackson-*.jar; }
+jar_marks() { cd "$ODRADEK_HOME/libs" && file_status '%n %s %Y' '%N %z %m' *.jar; }
 # What tells our jars from those of another build. The same.
 jar_sums() { cd "$ODRADEK_HOME/libs" && exec cksum odradek-*.jar; }
 
@@ -271,7 +277,7 @@ find_aot() {
   if ! [ -r "$cache" ] || ! [ -r "$marks" ]; then return; fi
   noted=$(< "$marks")
   # The first form is jar_marks on Linux, with one process fewer.
-  found=$(cd "$ODRADEK_HOME/libs" && exec stat -c '%n %s %Y' -- *.jar schemas/jackson-*.jar 2> /dev/null) || found=$(jar_marks 2> /dev/null) || return 0 # has a fallback
+  found=$(cd "$ODRADEK_HOME/libs" && exec stat -c '%n %s %Y' -- *.jar 2> /dev/null) || found=$(jar_marks 2> /dev/null) || return 0 # has a fallback
   if [ "$found" = "$noted" ] || restore_times "$noted" "$found" "$1"; then
     aot_options=("-XX:AOTCache=$cache" '-Xlog:aot*=off' '-Xlog:cds*=off')
   fi

@@ -30,9 +30,7 @@ final class AotCacheIT {
     @BeforeEach
     void install() throws IOException {
         Files.createDirectories(home.resolve("bin"));
-        Files.writeString(
-                Files.createDirectories(home.resolve("libs/schemas")).resolve("jackson-core-2.jar"),
-                "a library of the commands");
+        Files.createDirectories(home.resolve("libs"));
         Files.copy(Distribution.underTest().home().resolve("bin/odradek-env.sh"), home.resolve("bin/odradek-env.sh"));
         jar = Files.writeString(home.resolve("libs/odradek-broker-1.jar"), "the first build");
         Files.writeString(home.resolve("libs/server.aot"), "what the JVM learned from it");
@@ -52,7 +50,7 @@ final class AotCacheIT {
     /** {@code cp -r} gives every file the time of the copy. */
     @Test
     void aCopyKeepsItsCache() throws Exception {
-        Path other = Files.writeString(home.resolve("libs/schemas/jackson-core-2.jar"), "a library");
+        Path other = Files.writeString(home.resolve("libs/netty-4.jar"), "a library");
         FileTime originalTime = FileTime.fromMillis(1_000_000_000_000L);
         Files.setLastModifiedTime(jar, originalTime);
         Files.setLastModifiedTime(other, originalTime);
@@ -66,6 +64,16 @@ final class AotCacheIT {
 
         Files.writeString(jar, "the other build", StandardCharsets.UTF_8);
         assertEquals("", bash(OPTIONS), "a jar of the same size but with different content");
+    }
+
+    @Test
+    void onlyCommandsGetTheShippedJacksonAndOnlyNodesAnAddedOne() throws Exception {
+        Files.createFile(home.resolve("libs/jackson-core-2.jar"));
+        Files.createFile(home.resolve("libs/jackson-core-1.jar"));
+        Files.writeString(home.resolve("libs/distribution.jars"), "./jackson-core-2.jar:./odradek-broker-1.jar");
+        assertEquals(
+                "odradek-broker-1.jar:jackson-core-1.jar\njackson-core-2.jar",
+                bash("unset CLASSPATH; server_class_path; tools_class_path").replace(home.toRealPath() + "/libs/", ""));
     }
 
     private String bash(String command) throws IOException, InterruptedException {

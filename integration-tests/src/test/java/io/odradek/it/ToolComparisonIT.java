@@ -19,7 +19,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -125,7 +124,7 @@ final class ToolComparisonIT {
                 .with("delegation.token.secret.key", "secret");
         try (var cluster = ProcessCluster.start(spec)) {
             theirs = run(cluster, situations, 0, JARS + "/*");
-            ours = run(cluster, situations, 1, ourClassPath(cluster));
+            ours = run(cluster, situations, 1, cluster.distribution().home() + "/libs/*");
         }
         compare(situations, theirs, ours);
     }
@@ -141,7 +140,7 @@ final class ToolComparisonIT {
                 .with("share.coordinator.state.topic.replication.factor", "1")
                 .with("share.coordinator.state.topic.min.isr", "1");
         try (var cluster = ProcessCluster.start(spec)) {
-            List<String> jars = List.of(JARS + "/*", ourClassPath(cluster));
+            List<String> jars = List.of(JARS + "/*", cluster.distribution().home() + "/libs/*");
             for (int side = 0; side < jars.size(); side++) {
                 try (var _ = new ToolGroups(cluster.node(1).config().kafkaPort(), suffix(side))) {
                     outputs.add(run(cluster, situations, side, jars.get(side)));
@@ -209,15 +208,5 @@ final class ToolComparisonIT {
     private static String classes() {
         var source = ToolRunner.class.getProtectionDomain().getCodeSource();
         return Path.of(URI.create(source.getLocation().toString())).toString();
-    }
-
-    /** Jackson is not in {@code libs} itself. */
-    private static String ourClassPath(ProcessCluster cluster) throws IOException {
-        Path libs = cluster.distribution().home().resolve("libs");
-        try (Stream<Path> jars = Files.list(libs.resolve("schemas"))) {
-            return jars.map(Path::toString)
-                    .filter(jar -> jar.contains("/jackson-"))
-                    .collect(Collectors.joining(":", libs + "/*:", ""));
-        }
     }
 }

@@ -58,7 +58,7 @@ public final class PluginClassPath {
 
     /**
      * In order: the adapters and Apache's client library, {@code libs/plugins/}, the jars that the operator added to {@code
-     * libs/}, and the entries of {@code CLASSPATH}.
+     * libs/}, the entries of {@code CLASSPATH}, and Jackson, which plug-ins find in Apache Kafka's distribution too.
      */
     static List<Path> of(Disk disk, Path libs, @Nullable String classPathVariable) throws IOException {
         Set<String> own = ownJars(disk, libs);
@@ -80,6 +80,9 @@ public final class PluginClassPath {
                 path.addAll(expand(disk, entry));
             }
         }
+        IsolatedClassLoader.jars(disk, libs, "jackson-").stream()
+                .filter(jar -> !path.contains(jar))
+                .forEachOrdered(path::add);
         return path;
     }
 

@@ -23,7 +23,8 @@ final class PluginClassPathTest {
                 "libs/kafka-clients-3.jar",
                 "libs/netty-1.jar",
                 "wild/a.jar",
-                "one.jar");
+                "one.jar",
+                "libs/jackson-core-2.jar");
         for (String file : Stream.concat(expected.stream(), Stream.of("libs/netty-2.jar", "wild/notes.txt"))
                 .toList()) {
             Files.createDirectories(home.resolve(file).resolveSibling(""));
@@ -31,7 +32,7 @@ final class PluginClassPathTest {
         }
         Files.writeString(
                 home.resolve("libs/distribution.jars"),
-                "./netty-2.jar:./kafka-clients-4.jar:./odradek-broker-plugins-1.jar");
+                "./jackson-core-2.jar:./netty-2.jar:./kafka-clients-4.jar:./odradek-broker-plugins-1.jar");
         assertEquals(
                 expected.stream().map(home::resolve).toList(),
                 PluginClassPath.of(new NioDisk(), home.resolve("libs"), home + "/wild/*::" + home + "/one.jar"));

@@ -231,7 +231,6 @@ final class PortableScriptsIT {
         String options = quiet("""
                 export TZ=EST5
                 . bin/odradek-env.sh
-                mkdir -p libs/schemas; touch libs/schemas/jackson-core-2.jar
                 (jar_sums) > libs/aot.sums; (jar_marks) > libs/aot.jars
                 touch libs/server.aot libs/*.jar
                 find_aot server; echo "${aot_options[0]}"
