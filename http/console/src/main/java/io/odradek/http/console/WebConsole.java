@@ -38,9 +38,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Serves the web console on the port that a node has bound. The node loads this class by its name. Thread-safe. */
 public final class WebConsole implements AutoCloseable {
-    /** Downloads are the streams. */
+    /** More requests than connections, because only the limit on connections evicts stalled clients. Downloads are the streams. */
     private static final HttpLimits LIMITS =
-            HttpLimits.DEFAULT.withBodyBytes(512 << 10, 8 << 20).withConcurrency(1024, 512, 2);
+            HttpLimits.DEFAULT.withBodyBytes(512 << 10, 8 << 20).withConcurrency(1024, 2048, 2);
 
     /** Trusted types without a policy: no script can turn a string into markup. */
     private static final String POLICY =

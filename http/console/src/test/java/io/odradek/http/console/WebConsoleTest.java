@@ -12,6 +12,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.channels.ServerSocketChannel;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -60,13 +61,13 @@ final class WebConsoleTest {
     private String response(String request, String... headers) throws IOException {
         try (var socket = new Socket()) {
             socket.connect(port.getLocalAddress());
-            socket.setSoTimeout(60_000);
+            socket.setSoTimeout(20_000);
             socket.getOutputStream()
                     .write((request + " HTTP/1.1\r\nConnection: close\r\n" + String.join("\r\n", headers) + "\r\n\r\n")
                             .getBytes(UTF_8));
             String response = new String(socket.getInputStream().readAllBytes(), UTF_8);
             assertTrue(response.contains("nosniff"), response);
-            assertTrue(response.contains("default-src 'none'") || response.contains("{\"error_code\":"), response);
+            assertTrue(response.contains("default-src 'none'"), response);
             return response;
         }
     }
@@ -90,6 +91,7 @@ final class WebConsoleTest {
         for (String host : List.of("other.test", "localhost.other.test", "127.0.0.1.other.test:80")) {
             assertEquals(403, status("GET /api/session", CONSOLE_HEADER, "Host: " + host), host);
         }
+        assertEquals(400, status("GET /api/session", CONSOLE_HEADER, "Host: "));
     }
 
     @Test
@@ -126,6 +128,26 @@ final class WebConsoleTest {
         }
         for (String path : List.of("WebConsole.class", "pages/../app.js", "a/%2e%2e/app.js", "pages/", "none.js")) {
             assertEquals(404, status("GET /" + path, HOST), path);
+        }
+    }
+
+    @Test
+    void stalledSignInsDoNotLockOthersOut() throws IOException {
+        listener = listener("a:1", "PLAIN");
+        String head =
+                String.join("\r\n", "POST /api/sign-in HTTP/1.1", HOST, CONSOLE_HEADER, "Content-Length: 99", "", "u");
+        List<Socket> stalled = new ArrayList<>();
+        try {
+            for (int i = 0; i < 1024; i++) {
+                stalled.add(new Socket(
+                        InetAddress.getLoopbackAddress(), port.socket().getLocalPort()));
+                stalled.getLast().getOutputStream().write(head.getBytes(UTF_8));
+            }
+            assertEquals(200, status("GET /", HOST));
+        } finally {
+            for (Socket socket : stalled) {
+                socket.close();
+            }
         }
     }
 }

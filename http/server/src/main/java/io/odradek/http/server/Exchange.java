@@ -17,6 +17,7 @@ import java.util.function.Predicate;
 import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.eclipse.jetty.io.Connection;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.BufferUtil;
@@ -30,7 +31,7 @@ public final class Exchange {
 
     private final Request request;
     private final Response response;
-    private final BrowserGuard browserGuard;
+    private final JettyServer.Context server;
     private final Route route;
     private final Map<String, String> pathParameters;
     private final QueryParameters query;
@@ -52,7 +53,7 @@ public final class Exchange {
             Caller caller) {
         this.request = response.getRequest();
         this.response = response;
-        this.browserGuard = server.browserGuard();
+        this.server = server;
         this.route = match.route();
         this.pathParameters = match.parameters();
         this.query = new QueryParameters(
@@ -107,14 +108,20 @@ public final class Exchange {
 
     /** The fields of a form, still encoded: the body of a POST, and otherwise the query. */
     public String form() throws IOException {
-        return route.method().equals("POST")
-                ? body.text()
-                : Objects.toString(request.getHttpURI().getQuery(), "");
+        if (!route.method().equals("POST")) {
+            return Objects.toString(request.getHttpURI().getQuery(), "");
+        }
+        // Anybody may send a form, so one that stalls must make room for others, like stalled headers.
+        Connection connection = request.getConnectionMetaData().getConnection();
+        server.reaper().setBusy(connection, false);
+        String form = body.text();
+        server.reaper().setBusy(connection, true);
+        return form;
     }
 
     /** Prevents DNS rebinding, for a page that needs no sign-in. */
     public void requireFixedHost() {
-        browserGuard.requireFixedHost(request.getHeaders());
+        server.browserGuard().requireFixedHost(request.getHeaders());
     }
 
     /** Which of the types that the route consumes the body has. */

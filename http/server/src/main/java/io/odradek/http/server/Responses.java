@@ -25,6 +25,7 @@ final class Responses {
         // A handler may have described the file that it then failed to send.
         response.getHeaders().remove("Content-Length");
         response.getHeaders().remove("Content-Disposition");
+        response.getHeaders().put("Content-Security-Policy", "default-src 'none'");
         error.headers().forEach(header -> response.getHeaders().add(header.getKey(), header.getValue()));
         response.write(true, ByteBuffer.wrap(error.body()), callback);
     }
