@@ -3,6 +3,7 @@ package io.odradek.broker.app;
 import io.odradek.broker.app.hosted.ConsoleRegistryConfigurer;
 import io.odradek.broker.app.hosted.ControllerConsoleClientSource;
 import io.odradek.broker.app.hosted.HostedTools;
+import io.odradek.broker.app.hosted.OnDemandServer;
 import io.odradek.broker.app.security.NodeTls;
 import io.odradek.broker.app.startup.StartupException;
 import io.odradek.broker.sasl.config.ConsoleOidcConfigurer;
@@ -23,9 +24,6 @@ import io.odradek.log.io.Disk;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.nio.channels.SelectionKey;
-import java.nio.channels.Selector;
-import java.nio.channels.ServerSocketChannel;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -45,15 +43,12 @@ import org.slf4j.LoggerFactory;
 final class WebConsoleServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(WebConsoleServer.class);
 
-    private final ConsoleHost host;
-    private final Thread loader;
+    private final OnDemandServer server;
     private final Thread certificateReloader;
-    private volatile @Nullable AutoCloseable console;
 
-    private WebConsoleServer(ConsoleHost host, HostedTools tools, List<KeyStoreReloader<?>> keys) {
-        this.host = host;
+    private WebConsoleServer(OnDemandServer server, List<KeyStoreReloader<?>> keys) {
+        this.server = server;
         this.certificateReloader = NodeTls.startReloader(keys);
-        this.loader = Thread.ofPlatform().name("odradek-console").daemon().start(() -> load(tools));
     }
 
     /**
@@ -109,12 +104,13 @@ final class WebConsoleServer implements AutoCloseable {
                 return listener(clientSource.get(), host, !oidc.isEmpty());
             };
             LoginThrottle throttle = broker == null ? new LoginThrottle(System::nanoTime) : broker.loginThrottle();
-            ServerSocketChannel port = bind(new InetSocketAddress(host, configured.port()));
-            LOG.info("The console is at {}/", address.localUrl(port.socket().getLocalPort()));
-            return Optional.of(new WebConsoleServer(
-                    new ConsoleHost(port, tls == null ? null : tls.settings(), throttle, options, cluster),
-                    tools,
-                    keys));
+            LongSupplier clockMs = () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+            var server = new OnDemandServer("console", new InetSocketAddress(host, configured.port()), port -> {
+                var node = new ConsoleHost(port, tls == null ? null : tls.settings(), throttle, options, cluster);
+                return tools.create("http.console.WebConsole", AutoCloseable.class, node, clockMs);
+            });
+            LOG.info("The console is at {}/", address.localUrl(server.port()));
+            return Optional.of(new WebConsoleServer(server, keys));
         } catch (IOException | StartupException | ConfigException | IllegalArgumentException e) {
             LOG.warn("Failed to start the web console at console.listener={}: {}", listener, e.getMessage());
             return Optional.empty();
@@ -167,45 +163,9 @@ final class WebConsoleServer implements AutoCloseable {
         }
     }
 
-    private static ServerSocketChannel bind(InetSocketAddress address) throws IOException {
-        ServerSocketChannel port = ServerSocketChannel.open();
-        try {
-            return port.bind(address, 128);
-        } catch (IOException e) {
-            port.close();
-            throw new IOException("the port cannot be opened (%s): choose another.".formatted(e.getMessage()), e);
-        }
-    }
-
-    private void load(HostedTools tools) {
-        try {
-            try (Selector selector = Selector.open()) {
-                host.port().configureBlocking(false).register(selector, SelectionKey.OP_ACCEPT);
-                while (selector.select() == 0) {
-                    if (Thread.currentThread().isInterrupted()) {
-                        return;
-                    }
-                }
-            }
-            host.port().configureBlocking(true);
-            LongSupplier clockMs = () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
-            console = tools.create("http.console.WebConsole", AutoCloseable.class, host, clockMs);
-        } catch (IOException e) {
-            LOG.warn("Failed to start the web console: {}", e.getMessage());
-            HostedTools.close(host.port());
-        }
-    }
-
     @Override
     public void close() {
         certificateReloader.interrupt();
-        loader.interrupt();
-        try {
-            loader.join();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
-        HostedTools.close(console);
-        HostedTools.close(host.port());
+        server.close();
     }
 }
