@@ -21,6 +21,14 @@ public interface DiskFile extends AutoCloseable {
         return true;
     }
 
+    /** Returns whether the bytes from this position to the end of the last write are in this process's own memory. */
+    default boolean isBuffered(long position) {
+        return false;
+    }
+
+    /** Passes the writes that this process has buffered to the operating system. Unlike {@link #sync}, it may be retried. */
+    default void writeOut() throws IOException {}
+
     /** Writes every remaining byte of {@code src}. */
     void write(ByteBuffer src, long position) throws IOException;
 

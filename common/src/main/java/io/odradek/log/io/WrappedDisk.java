@@ -97,6 +97,16 @@ public abstract class WrappedDisk implements Disk {
         }
 
         @Override
+        public boolean isBuffered(long position) {
+            return delegate.isBuffered(position);
+        }
+
+        @Override
+        public void writeOut() throws IOException {
+            delegate.writeOut();
+        }
+
+        @Override
         public void write(ByteBuffer src, long position) throws IOException {
             delegate.write(src, position);
         }

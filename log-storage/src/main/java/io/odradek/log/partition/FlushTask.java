@@ -26,7 +26,7 @@ public final class FlushTask {
     private final List<SharedFile> files;
     private final AuxiliaryWrites auxiliary;
     private final @Nullable Piece piece;
-    private boolean synced;
+    private boolean syncing;
     private boolean journaled;
     private boolean ran;
     private boolean released;
@@ -150,9 +150,13 @@ public final class FlushTask {
     private void syncOwnFiles() {
         try {
             for (SharedFile file : files) {
+                // Only the active segment can have buffered bytes. It follows the sealed ones, which no retry would
+                // fsync.
+                file.file().writeOut();
+                syncing = true;
                 file.file().sync();
+                syncing = false;
             }
-            synced = true;
             if (journal != null && auxiliary.ticket.issued().isPresent()) {
                 ensureFile(journal);
             }
@@ -211,9 +215,9 @@ public final class FlushTask {
         return auxiliary.ticket;
     }
 
-    /** Returns whether the segment files were fsynced, even if an auxiliary write failed afterwards. */
-    boolean hasSynced() {
-        return synced;
+    /** Returns whether the failure is that of a segment's fsync, which must not be repeated. */
+    boolean failedInFsync() {
+        return syncing;
     }
 
     List<Path> directories() {

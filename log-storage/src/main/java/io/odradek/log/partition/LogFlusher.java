@@ -216,7 +216,7 @@ final class LogFlusher {
                 completeCheckpoint(task, current);
             }
         } catch (IOException e) {
-            if (e == failure && task.hasSynced() && LogException.isTransient(e)) {
+            if (e == failure && !task.failedInFsync() && LogException.isTransient(e)) {
                 parts.dirty.directories.addAll(task.directories());
                 throw parts.health.failed(e, "flush");
             }

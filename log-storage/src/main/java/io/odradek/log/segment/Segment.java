@@ -262,13 +262,16 @@ public final class Segment {
      */
     public void prepareAppend() throws IOException {
         log();
-        if (offsetIndex().entries().isTailFull()) {
-            offsetIndex().entries().writeTail();
-        }
-        if (timeIndex().entries().isTailFull()) {
-            timeIndex().entries().writeTail();
-        }
+        writeIfFull(offsetIndex().entries());
+        writeIfFull(timeIndex().entries());
         aborted().prepareAppend();
+    }
+
+    private void writeIfFull(IndexFile index) throws IOException {
+        if (index.isTailFull()) {
+            log().writeOut();
+            index.writeTail();
+        }
     }
 
     /** Records an aborted transaction whose marker was just passed to {@link #index}. Performs no I/O. */
@@ -327,8 +330,12 @@ public final class Segment {
         nextOffset = batch.nextOffset();
     }
 
-    /** Completes the time index and writes the buffered index entries, without an fsync. */
+    /**
+     * Completes the time index and writes the buffered index entries, without an fsync. The batches come first, so that the
+     * end of the process cannot leave an index or the next segment ahead of them.
+     */
     public void sealIndexes() throws IOException {
+        log().writeOut();
         timeIndex().maybeAppend(maxTimestamp, offsetOfMaxTimestamp);
         offsetIndex().entries().writeTail();
         timeIndex().entries().writeTail();

@@ -206,11 +206,16 @@ public final class SimDisk implements Disk {
             crash();
             return;
         }
-        generation++;
-        openFiles.clear();
+        closeAll();
         crashAt = -1;
         failAt = -1;
         failNth.clear();
+    }
+
+    /** Like {@link #kill}, but the planned faults remain. */
+    public synchronized void closeAll() {
+        generation++;
+        openFiles.clear();
     }
 
     /**

@@ -27,6 +27,7 @@ final class CrashTest {
         w.appendOneByOne(1, 10); // takes a ticket
         w.runMaintenance();
         w.appendOneByOne(5, 400);
+        w.sweep();
         w.append(1, 10, 7);
         w.flush(false, true);
         w.truncate(4);
@@ -48,6 +49,11 @@ final class CrashTest {
             w.runMaintenance();
             w.appendOneByOne(4, 1800);
         }
+        w.appendOneByOne(2, 10);
+        w.sweep();
+        w.appendOneByOne(2, 10);
+        w.kill();
+        w.runMaintenance();
         w.restartAt(0);
         w.appendOneByOne(3, 10);
         w.release();

@@ -11,6 +11,7 @@ import io.odradek.log.io.Disk;
 import io.odradek.log.io.SimDisk;
 import io.odradek.log.journal.Journal;
 import io.odradek.log.journal.JournalConfig;
+import io.odradek.log.tail.TailBufferDisk;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -52,8 +53,12 @@ final class CrashWorkload {
 
     private final SimDisk disk;
 
-    /** The disk as the log and the journal see it. */
-    private final Disk files;
+    private final Disk device;
+
+    /** The disk as the log and the journal of the current process see it. */
+    private Disk files;
+
+    private @Nullable Runnable sweep;
 
     private final RandomGenerator random;
     private final CheckpointFile recoveryPoints;
@@ -101,8 +106,9 @@ final class CrashWorkload {
         this(disk, disk, random, journalBytes);
     }
 
-    CrashWorkload(SimDisk disk, Disk files, RandomGenerator random, int journalBytes) throws IOException {
-        this.files = files;
+    CrashWorkload(SimDisk disk, Disk device, RandomGenerator random, int journalBytes) throws IOException {
+        this.device = device;
+        this.files = device;
         this.journalBytes = journalBytes;
         this.disk = disk;
         this.random = random;
@@ -155,6 +161,10 @@ final class CrashWorkload {
         maintenanceTasks.clear();
         inFlight = null;
         ended = LogException.Category.FAILED;
+        sweep = null;
+        // The smaller budget allows 2 KiB, so that the buffer wraps, fills up, and refuses large batches.
+        files = new TailBufferDisk(
+                device, processes % 2 == 0 ? 1 << 24 : 1 << 16, journalBytes > 0, next -> sweep = next);
         var opened = new Journal(files, ROOT);
         journal = opened;
         openLog();
@@ -199,6 +209,16 @@ final class CrashWorkload {
         note("upkeep");
         for (Runnable next = maintenanceTasks.poll(); next != null; next = maintenanceTasks.poll()) {
             next.run();
+        }
+    }
+
+    /** Writes the buffered bytes to the segments. */
+    void sweep() {
+        note("sweep");
+        Runnable due = sweep;
+        sweep = null;
+        if (due != null) {
+            due.run();
         }
     }
 
@@ -379,10 +399,12 @@ final class CrashWorkload {
 
     void kill() throws IOException {
         note("kill");
-        closeFiles();
+        disk.closeAll();
         ended = LogException.Category.FAILED;
-        if (abandoned != null && journalBytes > 0) {
-            recoverAndCheck(); // Until a truncation is durable, the journal restores the truncated records.
+        if (journalBytes > 0) {
+            // Buffered records are lost unless they were flushed, and the journal undoes a truncation that is not
+            // durable.
+            recoverAndCheck();
             return;
         }
         open();
@@ -399,7 +421,7 @@ final class CrashWorkload {
 
     /** Performs one random operation. */
     void randomStep() throws IOException {
-        switch (random.nextInt(27)) {
+        switch (random.nextInt(28)) {
             case 0 -> newEpoch();
             case 1, 2, 3 -> flush(false, false);
             case 4 -> flush(false, true);
@@ -423,6 +445,7 @@ final class CrashWorkload {
             case 12 -> kill();
             case 13, 14 -> runMaintenance();
             case 15, 16 -> appendOneByOne(1 + random.nextInt(8), random.nextInt(600));
+            case 18 -> sweep();
             case 17 -> {
                 if (end() > start + 1) {
                     truncateDuringFlush(random.nextLong(Math.max(start + 1, end() - 5), end()));
@@ -466,6 +489,7 @@ final class CrashWorkload {
             ended = null;
         } else if (ended != null) {
             Objects.requireNonNull(journal).close(false);
+            disk.closeAll();
             open();
         }
         complete(log().beginFlush());

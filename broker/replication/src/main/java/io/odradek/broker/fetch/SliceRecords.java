@@ -12,7 +12,7 @@ import java.nio.channels.FileChannel;
 import java.util.function.IntPredicate;
 
 /**
- * Record batches of a log in a fetch response. Small slices are copied from the page cache into the response buffer,
+ * Record batches of a log in a fetch response. Small slices are copied from memory or the page cache into the response buffer,
  * which takes one system call instead of two. Large slices use zero-copy transfer from file to socket
  * ({@code sendfile}), as do all slices while the budget for copies is used up. Remote records are sent from the cache instead.
  *
@@ -84,8 +84,9 @@ final class SliceRecords implements OutboundRecords {
             released = true;
             return new MemoryRegion(slice::buffer, slice.sizeInBytes(), 256 << 10, () -> LogSlices.close(slice));
         }
-        FileChannel file = slice.sendable();
-        if (file != null && (bytes > COPIED_BYTES_MAX || !reserveCopy.test(bytes))) {
+        FileChannel file =
+                !slice.isInMemory() && (bytes > COPIED_BYTES_MAX || !reserveCopy.test(bytes)) ? slice.sendable() : null;
+        if (file != null) {
             released = true;
             return new ZeroCopySliceRegion(file, slice);
         }

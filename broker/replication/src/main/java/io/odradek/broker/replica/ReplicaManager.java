@@ -49,6 +49,7 @@ import io.odradek.log.batch.BatchRules;
 import io.odradek.log.io.Disk;
 import io.odradek.log.partition.PartitionLog;
 import io.odradek.log.shard.Shard;
+import io.odradek.log.tail.TailBufferDisk;
 import io.odradek.wire.api.ErrorCode;
 import java.io.IOException;
 import java.nio.file.InvalidPathException;
@@ -84,6 +85,9 @@ public final class ReplicaManager implements MetadataListener {
     /** Converted records that wait to be sent may use this fraction (1/n) of the heap. */
     private static final int CONVERSION_HEAP_DIVISOR = 8;
 
+    /** The same for the latest bytes of segments. */
+    private static final int TAIL_HEAP_DIVISOR = 32;
+
     private static final long QUARANTINE_CHECK_NANOS = 30_000_000_000L;
 
     private final ReplicaSettings settings;
@@ -113,6 +117,7 @@ public final class ReplicaManager implements MetadataListener {
 
     private ReplicaManager(
             ReplicaContext context,
+            Disk disk,
             ConfiguredLogDirs dirs,
             List<LogDirectory> found,
             ReplicaSettings settings,
@@ -124,7 +129,6 @@ public final class ReplicaManager implements MetadataListener {
         this.tier = context.tier();
         this.control = context.control();
         this.io = context.io();
-        Disk disk = new ReservedSpaceDisk(context.disk());
         ControlTransport transport = context.transport();
         this.reports = new LogDirAssignmentReporter(
                 transport, control, settings.rules().brokerId(), () -> brokerEpoch);
@@ -193,8 +197,15 @@ public final class ReplicaManager implements MetadataListener {
     public static ReplicaManager start(
             ReplicaContext context, ConfiguredLogDirs dirs, ReplicaSettings settings, TopicConfigs configs)
             throws IOException {
-        List<LogDirectory> found = LogDirScanner.scan(context.disk(), dirs, context.io());
-        var service = new ReplicaManager(context, dirs, found, settings, new TopicSettings.Source(configs));
+        Shard control = context.control();
+        Disk disk = new ReservedSpaceDisk(new TailBufferDisk(
+                context.disk(),
+                settings.heapBytes() / TAIL_HEAP_DIVISOR,
+                settings.journal().bytesMax() > 0,
+                sweep -> control.execute(
+                        () -> control.schedule(() -> context.io().execute(sweep), TailBufferDisk.SWEEP_NANOS))));
+        List<LogDirectory> found = LogDirScanner.scan(disk, dirs, context.io());
+        var service = new ReplicaManager(context, disk, dirs, found, settings, new TopicSettings.Source(configs));
         service.store.finishDeletions();
         service.store.retained().scan();
         service.store.startup().start(settings.journal(), settings.rules().durability());

@@ -1,0 +1,4 @@
+@NullMarked
+package io.odradek.log.tail;
+
+import org.jspecify.annotations.NullMarked;
