@@ -28,7 +28,8 @@ final class ChannelDisk implements Disk {
     public DiskFile open(Path path, Mode mode) throws IOException {
         try {
             FileChannel direct = mode == Mode.BLOCKS ? direct(path) : null;
-            return new NioFile(path, direct == null ? channel(path, mode) : direct, direct != null);
+            var file = new NioFile(path, direct == null ? channel(path, mode) : direct, direct != null);
+            return direct != null && IoUring.isWanted() ? new IoUringFile(file, path) : file;
         } catch (FileSystemException e) {
             throw SystemErrors.classify(path, e);
         }

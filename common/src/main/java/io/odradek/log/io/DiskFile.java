@@ -3,6 +3,7 @@ package io.odradek.log.io;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** An open file with positional reads and writes, so that many threads can read it while its single owner writes. */
@@ -36,6 +37,21 @@ public interface DiskFile extends AutoCloseable {
      * Writes every remaining byte of every buffer, in order, with as few system calls as it can.
      */
     void write(ByteBuffer[] sources, long position) throws IOException;
+
+    /** Returns whether the calling thread is an event loop that may call {@link #startWrite}. Wrappers must opt in. */
+    default boolean canStartWrite() {
+        return false;
+    }
+
+    /**
+     * Starts a write and its fsync in a file of {@link Disk.Mode#BLOCKS}, without blocking.
+     *
+     * @param done told on the calling event loop whether all of it is durable. If not, {@link #write} can repeat it, and reports the
+     *     cause. Until then, the file must stay open and the buffer unchanged.
+     */
+    default void startWrite(ByteBuffer src, long position, Consumer<Boolean> done) {
+        done.accept(false);
+    }
 
     /**
      * Returns the channel for zero-copy transfer (sendfile), or null if the data must go through {@link #read}. The

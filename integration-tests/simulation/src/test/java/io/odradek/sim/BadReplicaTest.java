@@ -216,8 +216,10 @@ final class BadReplicaTest {
                 BugHooks.NONE);
         SimHost ahead = cluster.replicas(AT).getFirst();
         SimHost behind = cluster.replicas(AT).getLast();
+        cluster.run(1_000); // The segments are measured without their journals.
         behind.kill();
         cluster.produce(AT, 2_000);
+        cluster.run(1_000);
         Path partition = DamageCase.LOG_DIR.resolve("t-0");
         long lostBytes = logBytes(ahead, partition) - logBytes(behind, partition);
         assertTrue(lostBytes > 0);

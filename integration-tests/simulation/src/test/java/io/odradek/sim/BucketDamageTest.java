@@ -233,6 +233,7 @@ final class BucketDamageTest {
         topic.awaitUploaded();
         script.awaitNoOrphans();
         topic.objects().forEach(object -> script.bucket.remove(object.key()));
+        script.run(1_000); // Until then the batches are read from memory.
         // The third batch.
         script.host(1)
                 .disk()

@@ -177,6 +177,7 @@ final class TieredUploadTest {
         var script = new TieredScript(Map.of("log.local.retention.ms", "-2"));
         ScriptedPartition events = script.createTopic("events", Map.of("remote.log.copy.disable", "true"));
         events.fill(20);
+        script.run(1_000); // Until then they are read from memory.
         var disk = script.host(1).disk();
         disk.flipBit(events.replica(1).log().directory().resolve("0".repeat(20) + ".log"), 100 * Byte.SIZE);
 

@@ -1,6 +1,7 @@
 package io.odradek.log.journal;
 
 import io.odradek.log.io.Disk;
+import io.odradek.log.io.DiskFile;
 import io.odradek.log.io.DiskFullException;
 import io.odradek.log.io.Fsync;
 import io.odradek.log.io.OpenFilesException;
@@ -8,15 +9,17 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The write-ahead log of a log directory, in the file {@code .journal}. A small fsync is much cheaper here, on
- * preallocated blocks, than at the growing end of a segment, and one fsync serves all partitions. Segments are still
- * written as usual, and are fsynced before their journal entries are overwritten. Writers never wait for space: a log
+ * preallocated blocks, than at the growing end of a segment, and one fsync serves all partitions. Segments are written and fsynced before their journal entries are overwritten. Writers never wait for space: a log
  * fsyncs its own segment if the journal does not accept the data.
  *
  * <p>After a restart it restores the bytes that a power loss took from segments ({@link #replay}), and accepts no
@@ -35,6 +38,7 @@ public final class Journal {
     private volatile @Nullable JournalMaintenance upkeep;
     private volatile Consumer<IOException> onFailure = _ -> {};
     private volatile @Nullable IOException failure;
+    private final Lock lock = new ReentrantLock();
     private final JournalAppenders appenders;
     private final JournalOverlap overlap = new JournalOverlap();
 
@@ -149,9 +153,7 @@ public final class Journal {
             return write(pieces, activeUpkeep);
         } catch (DiskFullException | OpenFilesException e) {
             // Copy-on-write file systems need free space even to overwrite a block.
-            synchronized (this) {
-                appenders.close();
-            }
+            closeAppenders();
             return 0;
         } catch (IOException e) {
             onFailure(e);
@@ -166,13 +168,16 @@ public final class Journal {
         JournalAppender to = null;
         try {
             int taken;
-            synchronized (this) {
+            lock.lock();
+            try {
                 if (upkeep == null) {
                     return 0; // Closed meanwhile.
                 }
                 to = appenders.acquire(activeUpkeep.partBytes());
                 requireHealthy();
                 taken = add(pieces, to, activeUpkeep);
+            } finally {
+                lock.unlock();
             }
             to.commit();
             return taken;
@@ -185,6 +190,55 @@ public final class Journal {
             if (to != null) {
                 to.release();
             }
+        }
+    }
+
+    /**
+     * Like {@link #write}, for an event loop: it starts the write if that needs no blocking, which is usual where the disk
+     * {@linkplain DiskFile#canStartWrite can}. No other write may be in flight, or begin before this one is done.
+     *
+     * @param done told on that loop whether all ranges are durable; otherwise they still need {@link #write}
+     * @return false if nothing was started
+     */
+    public boolean tryStartWrite(List<Piece> pieces, Consumer<Boolean> done) {
+        JournalMaintenance activeUpkeep = upkeep;
+        JournalAppender to = activeUpkeep == null ? null : tryAdd(pieces, activeUpkeep);
+        if (activeUpkeep == null || to == null) {
+            return false;
+        }
+        to.startCommit(durable -> {
+            to.release();
+            activeUpkeep.wake();
+            done.accept(durable);
+        });
+        return true;
+    }
+
+    /** Returns the appender that has taken all pieces, still acquired. */
+    private @Nullable JournalAppender tryAdd(List<Piece> pieces, JournalMaintenance activeUpkeep) {
+        if (pieces.isEmpty() || failure != null || !lock.tryLock()) {
+            return null;
+        }
+        JournalAppender to = appenders.tryAcquire();
+        try {
+            if (to == null || (to.canStart(pieces) && add(pieces, to, activeUpkeep) == pieces.size())) {
+                return to;
+            }
+        } catch (IOException e) {
+            halt(e); // The next write reports it.
+        } finally {
+            lock.unlock();
+        }
+        Objects.requireNonNull(to).release();
+        return null;
+    }
+
+    private void closeAppenders() throws IOException {
+        lock.lock();
+        try {
+            appenders.close();
+        } finally {
+            lock.unlock();
         }
     }
 
@@ -253,13 +307,13 @@ public final class Journal {
      * @param clean whether all open logs were closed cleanly; the file is then deleted, unless a log that could
      *     not be opened still needs it
      */
-    public synchronized void close(boolean clean) throws IOException {
+    public void close(boolean clean) throws IOException {
         JournalMaintenance activeUpkeep = upkeep;
         upkeep = null;
         if (activeUpkeep != null) {
             activeUpkeep.stop();
         }
-        appenders.close();
+        closeAppenders();
         if (clean && backlog == null && failure == null) {
             // A log may have been closed earlier without an fsync, for example during a move to another directory.
             for (Path segment : activeUpkeep == null ? List.<Path>of() : activeUpkeep.unsynced()) {

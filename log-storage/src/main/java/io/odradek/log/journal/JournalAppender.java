@@ -4,7 +4,9 @@ import io.odradek.log.io.Disk;
 import io.odradek.log.io.DiskFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.concurrent.Semaphore;
+import java.util.function.Consumer;
 
 /**
  * Appends entries to the journal in whole blocks; a partly filled block is rewritten with its earlier contents. Entries
@@ -81,7 +83,7 @@ final class JournalAppender {
     }
 
     /**
-     * Copies a range that {@link #fits} from the page cache. A range that is no longer in its file is skipped: the log
+     * Copies a range that {@link #fits} from its file. A range that is no longer in its file is skipped: the log
      * was truncated meanwhile and ignores this flush.
      */
     void add(Piece piece) throws IOException {
@@ -107,6 +109,30 @@ final class JournalAppender {
         unwritten = true;
     }
 
+    /** Whether {@link #add} and {@link #startCommit} can take all these pieces without blocking. */
+    boolean canStart(List<Piece> pieces) {
+        long needed = used;
+        for (Piece piece : pieces) {
+            if (!piece.file().isBuffered(piece.position())) {
+                return false;
+            }
+            needed += JournalEntry.HEADER_BYTES + piece.length();
+        }
+        return start + needed <= partEnd
+                && needed <= Math.min(buffer.capacity(), INITIAL_BUFFER_BYTES)
+                && file.canStartWrite();
+    }
+
+    /** @param done told whether the entries are durable; otherwise the next commit writes them again */
+    void startCommit(Consumer<Boolean> done) {
+        file.startWrite(blocks(), start, durable -> {
+            if (durable) {
+                keepLastBlock();
+            }
+            done.accept(durable);
+        });
+    }
+
     void commit() throws IOException {
         write();
         if (unsynced) {
@@ -116,14 +142,20 @@ final class JournalAppender {
     }
 
     private void write() throws IOException {
-        if (!unwritten) {
-            return;
+        if (unwritten) {
+            file.write(blocks(), start);
+            unsynced = true;
+            keepLastBlock();
         }
+    }
+
+    private ByteBuffer blocks() {
         int end = Math.ceilDiv(used, Disk.BLOCK_BYTES) * Disk.BLOCK_BYTES;
-        buffer.put(used, ZEROS, 0, end - used);
-        file.write(buffer.slice(0, end), start);
+        return buffer.put(used, ZEROS, 0, end - used).slice(0, end);
+    }
+
+    private void keepLastBlock() {
         unwritten = false;
-        unsynced = true;
         int full = used / Disk.BLOCK_BYTES * Disk.BLOCK_BYTES;
         buffer.put(0, buffer, full, used - full);
         start += full;

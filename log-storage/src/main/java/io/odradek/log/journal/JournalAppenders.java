@@ -39,6 +39,12 @@ final class JournalAppenders {
         return next;
     }
 
+    /** Like {@link #acquire}, but null instead of an appender that would have to be opened or awaited. */
+    @Nullable
+    JournalAppender tryAcquire() {
+        return last != null && last.tryAcquire() ? last : null;
+    }
+
     private JournalAppender acquireAny(int partBytes) throws IOException {
         for (JournalAppender appender : all) {
             if (appender.tryAcquire()) {

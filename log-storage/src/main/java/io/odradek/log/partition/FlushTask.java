@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -117,20 +118,42 @@ public final class FlushTask {
      * journal has no space still need {@link #run}: see {@link #hasRun}.
      */
     public static void runTogether(Journal journal, List<FlushTask> tasks) {
-        List<Piece> pieces = new ArrayList<>(tasks.size());
-        for (FlushTask task : tasks) {
-            pieces.add(Objects.requireNonNull(task.piece));
-        }
         try {
-            for (FlushTask task : tasks.subList(0, journal.write(pieces))) {
-                task.journaled = true;
-                task.ran = true;
-            }
+            markJournaled(tasks.subList(0, journal.write(pieces(tasks))));
         } catch (IOException e) {
             for (FlushTask task : tasks) {
                 task.failure = e;
                 task.ran = true;
             }
+        }
+    }
+
+    /**
+     * Like {@link #runTogether}, under the conditions of {@link Journal#tryStartWrite}.
+     *
+     * @param done told whether the tasks have run; otherwise they still need {@link #runTogether}
+     */
+    public static boolean tryStartTogether(Journal journal, List<FlushTask> tasks, Consumer<Boolean> done) {
+        return journal.tryStartWrite(pieces(tasks), durable -> {
+            if (durable) {
+                markJournaled(tasks);
+            }
+            done.accept(durable);
+        });
+    }
+
+    private static List<Piece> pieces(List<FlushTask> tasks) {
+        List<Piece> pieces = new ArrayList<>(tasks.size());
+        for (FlushTask task : tasks) {
+            pieces.add(Objects.requireNonNull(task.piece));
+        }
+        return pieces;
+    }
+
+    private static void markJournaled(List<FlushTask> tasks) {
+        for (FlushTask task : tasks) {
+            task.journaled = true;
+            task.ran = true;
         }
     }
 

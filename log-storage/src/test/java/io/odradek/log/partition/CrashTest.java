@@ -1,5 +1,6 @@
 package io.odradek.log.partition;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.log.io.SimDisk;
@@ -129,6 +130,8 @@ final class CrashTest {
         SimDisk whole = new SimDisk(new SplittableRandom(0));
         var undisturbed = new CrashWorkload(whole, new SplittableRandom(0), journalBytes);
         script.run(undisturbed);
+        assertEquals(
+                journalBytes > 0, undisturbed.startedWrites() > 8, undisturbed.startedWrites() + " started writes");
         long operations = whole.operations();
         assertTrue(operations > 300, () -> "only " + operations + " operations");
         // With less effort, successive operations take turns with the 4 seeds, which differ in what follows the crash.

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.odradek.log.batch.BatchBuilder;
 import io.odradek.log.batch.BatchRules;
 import io.odradek.log.batch.TimestampType;
+import io.odradek.log.io.AsyncWriteDisk;
 import io.odradek.log.io.Disk;
 import io.odradek.log.io.SimDisk;
 import io.odradek.log.journal.Journal;
@@ -24,6 +25,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -89,6 +92,7 @@ final class CrashWorkload {
     private @Nullable Journal journal;
     private long processes;
     private int journaled;
+    private int startedWrites;
     private boolean marking;
     private @Nullable FlushTask inFlight;
 
@@ -107,7 +111,18 @@ final class CrashWorkload {
     }
 
     CrashWorkload(SimDisk disk, Disk device, RandomGenerator random, int journalBytes) throws IOException {
-        this.device = device;
+        this.device = new AsyncWriteDisk(device) {
+            @Override
+            protected boolean canStart() {
+                return journaled % 5 > 0;
+            }
+
+            @Override
+            protected void start(BooleanSupplier write, Consumer<Boolean> done) {
+                startedWrites++;
+                done.accept(write.getAsBoolean());
+            }
+        };
         this.files = device;
         this.journalBytes = journalBytes;
         this.disk = disk;
@@ -204,6 +219,11 @@ final class CrashWorkload {
         return journaled;
     }
 
+    /** How many of them an event loop would have started itself. */
+    int startedWrites() {
+        return startedWrites;
+    }
+
     /** Runs the journal's pending background tasks. */
     void runMaintenance() {
         note("upkeep");
@@ -225,7 +245,8 @@ final class CrashWorkload {
     private void complete(FlushTask task) throws LogException {
         inFlight = task;
         Journal taskJournal = task.journal();
-        if (taskJournal != null) {
+        if (taskJournal != null
+                && !(FlushTask.tryStartTogether(taskJournal, List.of(task), _ -> {}) && task.hasRun())) {
             FlushTask.runTogether(taskJournal, List.of(task));
         }
         if (task.hasRun()) {

@@ -2,6 +2,7 @@ package io.odradek.broker.net;
 
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
+import io.netty.channel.IoEventLoop;
 import io.netty.channel.IoHandlerFactory;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.epoll.Epoll;
@@ -56,6 +57,9 @@ public final class Shards implements AutoCloseable {
         List<EventLoopShard> all = new ArrayList<>(count);
         for (EventExecutor loop : group) {
             DeferredWakeups.enable((EventLoop) loop);
+            if (epoll) {
+                EpollRingHandle.attach((IoEventLoop) loop);
+            }
             all.add(new EventLoopShard((EventLoop) loop));
         }
         shards = List.copyOf(all);

@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
@@ -76,10 +77,37 @@ public final class TimedDisk extends WrappedDisk {
 
     private final class TimedFile extends WrappedDisk.File {
         private final Path file;
+        private final DiskFile delegate;
 
         TimedFile(DiskFile delegate, Path file) {
             super(delegate);
             this.file = file;
+            this.delegate = delegate;
+        }
+
+        private Fsync begin() {
+            var fsync = new Fsync(file, nanoTime.getAsLong());
+            inFlight.add(fsync);
+            return fsync;
+        }
+
+        private void end(Fsync fsync) {
+            inFlight.remove(fsync);
+            latencies.add(nanoTime.getAsLong() - fsync.sinceNanos);
+        }
+
+        @Override
+        public boolean canStartWrite() {
+            return delegate.canStartWrite();
+        }
+
+        @Override
+        public void startWrite(ByteBuffer source, long position, Consumer<Boolean> done) {
+            Fsync fsync = begin();
+            delegate.startWrite(source, position, durable -> {
+                end(fsync);
+                done.accept(durable);
+            });
         }
 
         @Override
@@ -102,13 +130,11 @@ public final class TimedDisk extends WrappedDisk {
 
         @Override
         public void sync() throws IOException {
-            var fsync = new Fsync(file, nanoTime.getAsLong());
-            inFlight.add(fsync);
+            Fsync fsync = begin();
             try {
                 super.sync();
             } finally {
-                inFlight.remove(fsync);
-                latencies.add(nanoTime.getAsLong() - fsync.sinceNanos);
+                end(fsync);
             }
         }
     }

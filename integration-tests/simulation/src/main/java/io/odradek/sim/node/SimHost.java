@@ -22,6 +22,8 @@ import io.odradek.controller.runtime.LivenessProbe;
 import io.odradek.controller.state.context.BrokerSessionTimeouts;
 import io.odradek.log.dir.InitialFeatures;
 import io.odradek.log.dir.InitialUsers;
+import io.odradek.log.io.AsyncWriteDisk;
+import io.odradek.log.io.Disk;
 import io.odradek.log.io.FlakyDisk;
 import io.odradek.log.io.SimBucket;
 import io.odradek.log.io.SimDisk;
@@ -49,6 +51,7 @@ import java.util.SplittableRandom;
 import java.util.UUID;
 import java.util.concurrent.Executor;
 import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -478,7 +481,7 @@ public final class SimHost {
                     NodeTopology.of(config),
                     new BrokerCore.Identity(plan.clusterId(), drives.mounted()),
                     new BrokerCore.Environment(
-                            world.bugs().disk(id(), brokerDisk),
+                            withAsyncWrites(world.bugs().disk(id(), brokerDisk)),
                             shards,
                             control,
                             io(4),
@@ -506,6 +509,28 @@ public final class SimHost {
             });
             var _ = caughtUp.thenRun(() -> world.streams().listen(id(), process, SimKafkaPort.SERVICE, port));
             opened.start(List.of(new BrokerImage.Endpoint(LISTENER, nameOf(id()), 9092, "PLAINTEXT")));
+        }
+
+        /** Every other process writes to its journals as with io_uring. */
+        private Disk withAsyncWrites(Disk device) {
+            Executor kernel = io(1);
+            boolean enabled = (id() + startCount) % 2 == 0;
+            return new AsyncWriteDisk(device) {
+                @Override
+                protected boolean canStart() {
+                    return enabled && shards.stream().anyMatch(Shard::inShard);
+                }
+
+                @Override
+                protected void start(BooleanSupplier write, Consumer<Boolean> done) {
+                    Shard caller =
+                            shards.stream().filter(Shard::inShard).findAny().orElseThrow();
+                    kernel.execute(() -> {
+                        boolean durable = write.getAsBoolean();
+                        caller.execute(() -> done.accept(durable));
+                    });
+                }
+            };
         }
 
         private ObjectStore openStore() {

@@ -6,6 +6,7 @@ import io.odradek.log.partition.FlushTask;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -39,7 +40,7 @@ final class JournalQueue {
 
     /**
      * @param clock returns nanoseconds, on any thread
-     * @param done runs on an I/O thread, after {@link FlushTask#runTogether}
+     * @param done runs on an I/O thread or any event loop, after the write
      */
     void flush(List<FlushTask> tasks, LongSupplier clock, Runnable done) {
         @Nullable Round round;
@@ -64,9 +65,33 @@ final class JournalQueue {
         return round;
     }
 
+    /** An event loop starts the write itself where it can. Only a completed write enables overlapping, so none joins it. */
     private void dispatch(Round round, LongSupplier clock) {
         long startNanos = clock.getAsLong();
-        io.execute(() -> write(round, clock, startNanos));
+        Consumer<Boolean> completion = durable -> {
+            if (!durable) {
+                io.execute(() -> write(round, clock, startNanos));
+            } else if (finish(round, clock.getAsLong() - startNanos) instanceof Round following) {
+                dispatch(following, clock);
+            }
+        };
+        if (round.concurrent
+                || journal.overlap().isEnabled()
+                || !FlushTask.tryStartTogether(journal, round.tasks, completion)) {
+            completion.accept(false);
+        }
+    }
+
+    /** Returns the next round, if the caller must write one. */
+    private @Nullable Round finish(Round round, long nanos) {
+        if (!round.tasks.isEmpty() && round.tasks.getFirst().hasRun()) {
+            journal.overlap().onWritten(nanos, round.concurrent);
+        }
+        round.done.forEach(Runnable::run);
+        synchronized (this) {
+            writers--;
+            return tryStart();
+        }
     }
 
     /** What arrived while the thread woke up would otherwise wait for this write. */
@@ -85,15 +110,8 @@ final class JournalQueue {
         for (@Nullable Round round = first; round != null; ) {
             FlushTask.runTogether(journal, round.tasks);
             long endNanos = clock.getAsLong();
-            if (!round.tasks.isEmpty() && round.tasks.getFirst().hasRun()) {
-                journal.overlap().onWritten(endNanos - startNanos, round.concurrent);
-            }
+            round = finish(round, endNanos - startNanos);
             startNanos = endNanos;
-            round.done.forEach(Runnable::run);
-            synchronized (this) {
-                writers--;
-                round = tryStart();
-            }
             if (round != null && endNanos - firstNanos >= MAX_CONSECUTIVE_NANOS) {
                 dispatch(round, clock);
                 return;
