@@ -131,7 +131,7 @@ final class CrashTest {
         var undisturbed = new CrashWorkload(whole, new SplittableRandom(0), journalBytes);
         script.run(undisturbed);
         assertEquals(
-                journalBytes > 0, undisturbed.startedWrites() > 8, undisturbed.startedWrites() + " started writes");
+                journalBytes > 0, undisturbed.startedWrites() > 5, undisturbed.startedWrites() + " started writes");
         long operations = whole.operations();
         assertTrue(operations > 300, () -> "only " + operations + " operations");
         // With less effort, successive operations take turns with the 4 seeds, which differ in what follows the crash.
