@@ -86,33 +86,29 @@ public final class OutFrame {
         out.drainTo(start, chunks);
     }
 
-    /** The whole frame in one buffer, record data copied. */
-    public ByteBuffer toBuffer() {
-        ByteBuffer structure = ByteBuffer.allocate(bufferBytes());
-        if (recordBytes == 0) {
-            write(structure, NO_CHUNKS);
-            return structure.flip();
-        }
-        ByteBuffer whole = ByteBuffer.allocate(totalBytes());
+    /** Writes all {@link #totalBytes} from the buffer's position on, record data copied. */
+    public void writeWhole(ByteBuffer buffer) {
+        // The structure is written to the end, and its ranges move forward as the record data is put between them.
+        ByteBuffer structure = recordBytes == 0 ? buffer : buffer.slice(buffer.position() + recordBytes, bufferBytes());
         write(structure, new WireWriter.Chunks() {
             @Override
             public void bytes(int from, int to) {
-                whole.put(structure.array(), from, to - from);
+                if (recordBytes > 0) {
+                    buffer.put(buffer.position(), structure, from, to - from).position(buffer.position() + to - from);
+                }
             }
 
             @Override
             public void records(RecordData data) {
-                data.copyTo(whole);
+                data.copyTo(buffer);
             }
         });
-        return whole.flip();
     }
 
-    private static final WireWriter.Chunks NO_CHUNKS = new WireWriter.Chunks() {
-        @Override
-        public void bytes(int from, int to) {}
-
-        @Override
-        public void records(RecordData data) {}
-    };
+    /** The whole frame in one buffer, record data copied. */
+    public ByteBuffer toBuffer() {
+        ByteBuffer whole = ByteBuffer.allocate(totalBytes());
+        writeWhole(whole);
+        return whole.flip();
+    }
 }

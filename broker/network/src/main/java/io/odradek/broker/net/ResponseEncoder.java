@@ -14,10 +14,12 @@ import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serializes a response for the channel into one buffer of the exact size, passing record data through without copying
- * it.
+ * Serializes a response for the channel into one buffer of the exact size, passing large record data through without copying it.
  */
 final class ResponseEncoder {
+    /** Up to this much record data is copied into the response's buffer, instead of two more buffers for each partition. */
+    private static final int COPIED_BYTES_MAX = 64 << 10;
+
     private ResponseEncoder() {}
 
     /**
@@ -32,10 +34,17 @@ final class ResponseEncoder {
             Response response,
             IntPredicate reserveMemory) {
         OutFrame frame = OutFrame.response(inFlightRequest.correlationId, response, inFlightRequest.version);
-        int bytes = frame.bufferBytes();
+        int recordBytes = frame.totalBytes() - frame.bufferBytes();
+        boolean whole = recordBytes == 0 || (recordBytes <= COPIED_BYTES_MAX && reserveMemory.test(recordBytes));
+        int bytes = whole ? frame.totalBytes() : frame.bufferBytes();
         ByteBuf buffer = context.alloc().directBuffer(bytes, bytes);
         try {
-            frame.write(buffer.nioBuffer(0, bytes), new Sender(context, writer, buffer, reserveMemory));
+            if (whole) {
+                frame.writeWhole(buffer.internalNioBuffer(0, bytes));
+                writer.send(context, buffer.writerIndex(bytes).retain());
+            } else {
+                frame.write(buffer.nioBuffer(0, bytes), new Sender(context, writer, buffer, reserveMemory));
+            }
         } finally {
             buffer.release();
         }

@@ -11,12 +11,10 @@ import io.odradek.broker.sasl.KerberosMechanism;
 import io.odradek.broker.sasl.SaslLogin;
 import io.odradek.wire.api.ApiKey;
 import io.odradek.wire.codec.MalformedMessageException;
-import io.odradek.wire.codec.RecordData;
 import io.odradek.wire.codec.Request;
 import io.odradek.wire.codec.Response;
 import io.odradek.wire.codec.UnsupportedVersionException;
 import io.odradek.wire.codec.WireReader;
-import io.odradek.wire.codec.WireWriter;
 import io.odradek.wire.frame.Frames;
 import io.odradek.wire.frame.OutFrame;
 import io.odradek.wire.frame.OutFrame.Identity;
@@ -193,9 +191,10 @@ final class PeerConnection extends ChannelInboundHandlerAdapter implements PeerL
         int id = nextCorrelationId++;
         inFlight.add(new SentRequest(request.apiKey(), version, id));
         OutFrame frame = OutFrame.request(identity, id, request, version);
-        ByteBuf buffer = context.alloc().directBuffer(frame.bufferBytes(), frame.bufferBytes());
+        ByteBuf buffer = context.alloc().directBuffer(frame.totalBytes(), frame.totalBytes());
         try {
-            frame.write(buffer.nioBuffer(0, frame.bufferBytes()), new Sender(context, buffer));
+            frame.writeWhole(buffer.internalNioBuffer(0, frame.totalBytes()));
+            var _ = context.write(buffer.writerIndex(frame.totalBytes()).retain(), context.voidPromise());
         } finally {
             buffer.release();
         }
@@ -205,24 +204,6 @@ final class PeerConnection extends ChannelInboundHandlerAdapter implements PeerL
                 flushPending = false;
                 context.flush();
             });
-        }
-    }
-
-    /**
-     * Writes the chunks of a frame in order. Among inter-broker requests, only those with dead-letter records carry
-     * record data.
-     */
-    private record Sender(ChannelHandlerContext context, ByteBuf buffer) implements WireWriter.Chunks {
-        @Override
-        public void bytes(int from, int to) {
-            var _ = context.write(buffer.retainedSlice(from, to - from), context.voidPromise());
-        }
-
-        @Override
-        public void records(RecordData data) {
-            ByteBuf copy = context.alloc().directBuffer(data.sizeInBytes());
-            data.copyTo(copy.nioBuffer(0, data.sizeInBytes()));
-            var _ = context.write(copy.writerIndex(data.sizeInBytes()), context.voidPromise());
         }
     }
 
