@@ -16,7 +16,11 @@ public final class SlowFsync {
         if (library.contains(" ") || library.contains(":")) {
             throw new IOException("LD_PRELOAD cannot name a path with a space or a colon: " + library);
         }
-        return spec.withEnvironment("LD_PRELOAD", library)
+        // The library cannot delay a write through io_uring, which a slow disk's overlapping writes would not use
+        // either.
+        return spec.withEnvironment(
+                        "KAFKA_OPTS", System.getenv().getOrDefault("KAFKA_OPTS", "") + " -Dodradek.io_uring=false")
+                .withEnvironment("LD_PRELOAD", library)
                 .withEnvironment("SLOW_FSYNC_MICROS", Long.toString(TimeUnit.MICROSECONDS.convert(fsync)));
     }
 }

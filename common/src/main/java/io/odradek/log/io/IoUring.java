@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class IoUring {
     /** The property that turns it off with the value {@code false}. */
-    public static final String PROPERTY = "odradek.io_uring";
+    private static final String PROPERTY = "odradek.io_uring";
 
     private static final Logger LOG = LoggerFactory.getLogger(IoUring.class);
     private static final ThreadLocal<IoUring> CURRENT = new ThreadLocal<>();
