@@ -3,6 +3,7 @@ package io.odradek.it;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.odradek.it.cluster.ClusterSpec;
 import io.odradek.it.cluster.Command;
 import io.odradek.it.cluster.NodeProcess;
 import io.odradek.it.cluster.ProcessCluster;

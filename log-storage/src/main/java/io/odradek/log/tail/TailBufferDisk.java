@@ -208,11 +208,6 @@ public final class TailBufferDisk extends WrappedDisk {
         }
 
         @Override
-        public boolean isCached(long position, int bytes) {
-            return buffer.holds(position) || super.isCached(position, bytes);
-        }
-
-        @Override
         public void write(ByteBuffer src, long position) throws IOException {
             if (!writable || closed.get()) {
                 throw new IOException(this + " is not open for writing");

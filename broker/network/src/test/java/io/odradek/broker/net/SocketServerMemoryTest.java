@@ -267,6 +267,8 @@ final class SocketServerMemoryTest {
 
         @Override
         public void copyTo(ByteBuffer target) {
+            released = true;
+            copies.incrementAndGet();
             target.position(target.position() + bytes);
         }
 
@@ -287,17 +289,20 @@ final class SocketServerMemoryTest {
             FetchRequest.builder().maxWaitMs(0).topics(List.of()).build();
 
     /** The client would read the next response as the rest of this one. */
-    @Test
-    void nothingIsSentAfterAPartiallyWrittenResponse() throws Exception {
+    @ParameterizedTest
+    @ValueSource(ints = {1_000, 100_000})
+    void nothingIsSentAfterAPartiallyWrittenResponse(int bytes) throws Exception {
         Slice never = new Slice(10, new AtomicInteger());
         OutboundRecords broken = new OutboundRecords() {
             @Override
             public int sizeInBytes() {
-                return 1000;
+                return bytes;
             }
 
             @Override
-            public void copyTo(ByteBuffer target) {}
+            public void copyTo(ByteBuffer target) {
+                throw new OutOfMemoryError("injected by the test");
+            }
 
             @Override
             public Object toMessage(IntPredicate reserveMemory) {
