@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The write-ahead log of a log directory, in the file {@code .journal}. A small fsync is much cheaper here, on
- * preallocated blocks, than at the growing end of a segment, and one fsync serves all partitions. Segments are written and fsynced before their journal entries are overwritten. Writers never wait for space: a log
+ * preallocated blocks, than at the growing end of a segment, and one fsync serves all partitions. Segments are
+ * written and fsynced before their journal entries are overwritten. Writers never wait for space: a log
  * fsyncs its own segment if the journal does not accept the data.
  *
  * <p>After a restart it restores the bytes that a power loss took from segments ({@link #replay}), and accepts no

@@ -173,8 +173,7 @@ public final class FlushTask {
     private void syncOwnFiles() {
         try {
             for (SharedFile file : files) {
-                // Only the active segment can have buffered bytes. It follows the sealed ones, which no retry would
-                // fsync.
+                // Only the active segment has buffered bytes. It follows the sealed ones, which a retry would omit.
                 file.file().writeOut();
                 syncing = true;
                 file.file().sync();

@@ -63,6 +63,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -197,13 +198,11 @@ public final class ReplicaManager implements MetadataListener {
     public static ReplicaManager start(
             ReplicaContext context, ConfiguredLogDirs dirs, ReplicaSettings settings, TopicConfigs configs)
             throws IOException {
-        Shard control = context.control();
         Disk disk = new ReservedSpaceDisk(new TailBufferDisk(
                 context.disk(),
                 settings.heapBytes() / TAIL_HEAP_DIVISOR,
                 settings.journal().bytesMax() > 0,
-                sweep -> control.execute(
-                        () -> control.schedule(() -> context.io().execute(sweep), TailBufferDisk.SWEEP_NANOS))));
+                sweep -> scheduleSweep(context, sweep)));
         List<LogDirectory> found = LogDirScanner.scan(disk, dirs, context.io());
         var service = new ReplicaManager(context, disk, dirs, found, settings, new TopicSettings.Source(configs));
         service.store.finishDeletions();
@@ -487,6 +486,15 @@ public final class ReplicaManager implements MetadataListener {
                     }
                 },
                 cleaner.backoffNanos());
+    }
+
+    private static void scheduleSweep(ReplicaContext context, Runnable sweep) {
+        Shard control = context.control();
+        try {
+            control.execute(() -> control.schedule(() -> context.io().execute(sweep), TailBufferDisk.SWEEP_NANOS));
+        } catch (RejectedExecutionException stopped) {
+            // Buffers outlast their logs, which wrote them when they closed.
+        }
     }
 
     /** Repeats until this service is closed. */

@@ -119,7 +119,9 @@ final class TwoShardBroker {
 
     /** Advances time and empties the page cache. */
     void dropPageCache() {
-        advanceMs(5_000);
+        for (int i = 0; i < 10; i++) {
+            advanceMs(500); // The tails in memory take several sweeps to expire.
+        }
         disk.dropCaches();
     }
 
