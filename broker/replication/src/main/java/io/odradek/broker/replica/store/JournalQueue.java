@@ -71,7 +71,10 @@ final class JournalQueue {
         Consumer<Boolean> completion = durable -> {
             if (!durable) {
                 io.execute(() -> write(round, clock, startNanos));
-            } else if (finish(round, clock.getAsLong() - startNanos) instanceof Round following) {
+                return;
+            }
+            @Nullable Round following = finish(round, clock.getAsLong() - startNanos);
+            if (following != null) {
                 dispatch(following, clock);
             }
         };
