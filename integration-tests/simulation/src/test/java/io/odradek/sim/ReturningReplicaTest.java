@@ -9,7 +9,6 @@ import io.odradek.log.io.DiskFile;
 import io.odradek.log.io.SimDisk;
 import io.odradek.log.io.WholeFile;
 import io.odradek.log.segment.SegmentFiles;
-import io.odradek.log.tail.TailBufferDisk;
 import io.odradek.sim.ScriptedCluster.Shutdown;
 import io.odradek.sim.node.Drives;
 import io.odradek.sim.node.SimHost;
@@ -21,7 +20,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -99,8 +97,7 @@ final class ReturningReplicaTest {
     void logDirectoriesThatWereMovedWithoutTheirHiddenFilesAreServed(Shutdown shutdown) throws IOException {
         ScriptedPartition events = onBrokers4And5(Map.of());
         events.fill(10);
-        script.run(TimeUnit.NANOSECONDS.toMillis(
-                2 * TailBufferDisk.SWEEP_NANOS)); // Until then only the journals have them.
+        script.run(200); // Until then only the journals have them.
         script.cluster.shutDown(shutdown);
         for (SimHost host : script.cluster.hosts) {
             for (Path file : host.disk().list(DamageCase.LOG_DIR)) {

@@ -198,13 +198,15 @@ public final class ReplicaManager implements MetadataListener {
     public static ReplicaManager start(
             ReplicaContext context, ConfiguredLogDirs dirs, ReplicaSettings settings, TopicConfigs configs)
             throws IOException {
-        Disk disk = new ReservedSpaceDisk(new TailBufferDisk(
+        var tails = new TailBufferDisk(
                 context.disk(),
                 settings.heapBytes() / TAIL_HEAP_DIVISOR,
                 settings.journal().bytesMax() > 0,
-                sweep -> scheduleSweep(context, sweep)));
-        List<LogDirectory> found = LogDirScanner.scan(disk, dirs, context.io());
-        var service = new ReplicaManager(context, disk, dirs, found, settings, new TopicSettings.Source(configs));
+                sweep -> scheduleSweep(context, sweep));
+        // The scan may rewrite records in place, which the reserve must not refuse.
+        List<LogDirectory> found = LogDirScanner.scan(tails, dirs, context.io());
+        var service = new ReplicaManager(
+                context, new ReservedSpaceDisk(tails), dirs, found, settings, new TopicSettings.Source(configs));
         service.store.finishDeletions();
         service.store.retained().scan();
         service.store.startup().start(settings.journal(), settings.rules().durability());

@@ -18,20 +18,18 @@ final class OnDemandServerTest {
     private final AtomicInteger attempts = new AtomicInteger();
 
     private AutoCloseable start(ServerSocketChannel port) throws IOException {
-        switch (attempts.incrementAndGet()) {
-            case 1 -> throw new IOException("a jar is missing");
-            case 2 -> {
-                port.close();
-                throw new IOException("no thread");
-            }
-            default -> {
-                try (Socket client = port.socket().accept()) {
-                    assertEquals('G', client.getInputStream().read());
-                    client.getOutputStream().write("served".getBytes(StandardCharsets.UTF_8));
-                }
-                return port;
-            }
+        int attempt = attempts.incrementAndGet();
+        if (attempt == 2) {
+            port.close();
         }
+        if (attempt <= 2) {
+            throw new IOException("a jar is missing");
+        }
+        try (Socket client = port.socket().accept()) {
+            assertEquals('G', client.getInputStream().read());
+            client.getOutputStream().write("served".getBytes(StandardCharsets.UTF_8));
+        }
+        return port;
     }
 
     private static String get(OnDemandServer server) {
