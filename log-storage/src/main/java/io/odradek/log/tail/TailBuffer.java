@@ -240,6 +240,13 @@ final class TailBuffer {
         }
     }
 
+    /** Returns the memory. The file must have all bytes, as it does once it is closed. */
+    synchronized void free() {
+        if (ring.length > 0) {
+            resize(0);
+        }
+    }
+
     /** The file has no name any more, so its bytes are given up if they cannot be written. */
     void markDeleted() {
         deleted = true;
@@ -255,7 +262,7 @@ final class TailBuffer {
         synchronized (this) {
             idleSweeps = bytesSinceSweep > 0 ? 0 : idleSweeps + 1;
             if (written == end && idleSweeps >= IDLE_SWEEPS) {
-                resize(0);
+                free();
             } else if (written == end
                     && bytesSinceSweep > 0
                     && Math.max(MIN_BYTES, 16 * bytesSinceSweep) < ring.length) {

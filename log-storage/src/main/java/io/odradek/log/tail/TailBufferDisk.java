@@ -98,6 +98,7 @@ public final class TailBufferDisk extends WrappedDisk {
     private synchronized void release(Entry entry) {
         if (--entry.files == 0) {
             entries.remove(entry.name, entry);
+            entry.buffer.free();
         }
     }
 

@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
@@ -97,16 +98,14 @@ final class TailBufferDiskTest {
     void buffersStayWithinTheBudgetAndReturnIt() throws IOException {
         Disk disk = disk(64 << 10, true);
         for (int round = 0; round < 2; round++) {
-            int buffered = 0;
+            List<DiskFile> files = new ArrayList<>();
             for (int i = 0; i < 100; i++) {
-                try (DiskFile file = disk.open(SEGMENT.resolveSibling(i + ".log"), Disk.Mode.CREATE)) {
-                    file.write(bytes(0, 100, 0), 0);
-                    buffered += file.isBuffered(0) ? 1 : 0;
-                }
+                files.add(disk.open(SEGMENT.resolveSibling(i + ".log"), Disk.Mode.CREATE));
+                files.getLast().write(bytes(0, 100, 0), 0);
             }
-            assertEquals(33, buffered);
-            while (!sweeps.isEmpty()) {
-                sweep();
+            assertEquals(33, files.stream().filter(file -> file.isBuffered(0)).count());
+            for (DiskFile file : files) {
+                file.close();
             }
         }
     }

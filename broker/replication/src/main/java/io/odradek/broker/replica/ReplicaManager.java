@@ -495,7 +495,7 @@ public final class ReplicaManager implements MetadataListener {
         try {
             control.execute(() -> control.schedule(() -> context.io().execute(sweep), TailBufferDisk.SWEEP_NANOS));
         } catch (RejectedExecutionException stopped) {
-            // Buffers outlast their logs, which wrote them when they closed.
+            // The logs are closed, and the journal has whatever could not be written.
         }
     }
 

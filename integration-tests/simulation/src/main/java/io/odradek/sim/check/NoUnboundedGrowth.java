@@ -70,8 +70,7 @@ public final class NoUnboundedGrowth implements ClusterChecker {
             Map.entry("ApiVersionsHandler.versions", _ -> ApiKey.values().length),
             Map.entry("SegmentList.entries", ResourceCounts::segments),
             Map.entry("TailBufferDisk.entries", ResourceCounts::segments),
-            // A buffer outlasts its last write by half a second, also if its segment is deleted.
-            Map.entry("Sweeper.buffers", c -> (long) BASE_LIMIT + c.segments()),
+            Map.entry("Sweeper.buffers", ResourceCounts::segments),
             Map.entry("FlushTask.files", c -> 3L * c.segments()),
             Map.entry("ProducerSnapshotFiles.offsets", c -> c.segments() + 2L),
             Map.entry("AuxiliaryWrites.indexed", ResourceCounts::segments),
