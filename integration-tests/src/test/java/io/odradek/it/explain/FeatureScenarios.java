@@ -59,8 +59,10 @@ record FeatureScenarios(ExplainFixture fixture, ScenarioClients clients, Diagnos
     private void writeAndCorrupt(String topic) throws Exception {
         var producer = clients.producer(Map.of());
         for (int i = 0; i < 10; i++) {
-            producer.send(new ProducerRecord<>(
-                            topic, 0, System.currentTimeMillis() - 600_000, "key", "x".repeat(1_000)))
+            // The last is too large for the tail buffer, so that the broker writes all ten and reads them from the
+            // file.
+            String value = "x".repeat(i < 9 ? 1_000 : 300_000);
+            producer.send(new ProducerRecord<>(topic, 0, System.currentTimeMillis() - 600_000, "key", value))
                     .get();
         }
         Path segment = fixture.logDirectory(1, topic).resolve(topic + "-0/00000000000000000000.log");
