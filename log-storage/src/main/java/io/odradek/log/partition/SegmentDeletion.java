@@ -1,7 +1,6 @@
 package io.odradek.log.partition;
 
 import io.odradek.log.segment.Segment;
-import io.odradek.log.segment.SegmentFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -69,18 +68,6 @@ public final class SegmentDeletion {
         if (firstSnapshot != null) {
             firstSnapshot.secure(baseOffsets, firstBase);
         }
-        // Deleting must work even on a full copy-on-write file system, where overwriting needs space.
-        boolean stored = OptionalWrites.tryWrite(() -> storedStart.advance(logStart, generation));
-        // Fsync the directory first, so that later segments are durable and a crash cannot leave a log with a later
-        // start.
-        disk.syncDirectory(directory);
-        for (long baseOffset : baseOffsets) {
-            SegmentFiles.delete(disk, directory, baseOffset);
-            disk.syncDirectory(directory);
-        }
-        if (!stored) {
-            storedStart.advance(logStart, generation);
-            disk.syncDirectory(directory);
-        }
+        storedStart.deleteBelow(logStart, generation, disk, directory, baseOffsets);
     }
 }

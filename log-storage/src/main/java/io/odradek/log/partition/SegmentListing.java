@@ -136,18 +136,12 @@ final class SegmentListing {
     void deleteBelow(long logStart, long nowMs) throws IOException {
         Long first = bases.floor(logStart);
         if (first != null && first > bases.first()) {
-            new FirstSnapshot(disk, directory, parts.storedStart, parts.storedStart.generation(), nowMs)
-                    .secure(List.copyOf(bases.headSet(first)), first);
-            disk.syncDirectory(directory);
+            List<Long> below = List.copyOf(bases.headSet(first));
+            int generation = parts.storedStart.generation();
+            new FirstSnapshot(disk, directory, parts.storedStart, generation, nowMs).secure(below, first);
+            parts.storedStart.deleteBelow(logStart, generation, disk, directory, below);
             parts.snapshots.discover(first);
-        }
-        while (bases.size() > 1) {
-            Long second = bases.higher(bases.first());
-            if (second == null || second > logStart) {
-                break;
-            }
-            SegmentFiles.delete(disk, directory, bases.first());
-            bases.pollFirst();
+            bases.headSet(first).clear();
         }
         if (!bases.isEmpty()) {
             // Replay from such a snapshot would miss the markers in the deleted segments.

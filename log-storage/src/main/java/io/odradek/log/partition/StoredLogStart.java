@@ -2,7 +2,11 @@ package io.odradek.log.partition;
 
 import static io.odradek.log.partition.ReplicaFact.LOG_START;
 
+import io.odradek.log.io.Disk;
+import io.odradek.log.segment.SegmentFiles;
 import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
 
 /**
  * Keeps {@link ReplicaFact#LOG_START}, which is durable before any segment below it is deleted, and so distinguishes
@@ -36,6 +40,24 @@ final class StoredLogStart {
 
     void advance(long offset, int ofGeneration) throws IOException {
         runIfCurrent(ofGeneration, () -> state.set(LOG_START, Math.max(offset, offset())));
+    }
+
+    /** Makes {@code offset} durable, and deletes these segments below it, oldest first. Blocks. */
+    void deleteBelow(long offset, int ofGeneration, Disk disk, Path directory, List<Long> baseOffsets)
+            throws IOException {
+        boolean stored = OptionalWrites.tryWrite(() -> advance(offset, ofGeneration));
+        // Also makes later segments durable, so that a crash cannot leave a log with a later start.
+        disk.syncDirectory(directory);
+        for (long baseOffset : baseOffsets) {
+            SegmentFiles.delete(disk, directory, baseOffset);
+            // On a full copy-on-write file system, even overwriting needs the space that deleting frees.
+            stored = stored || OptionalWrites.tryWrite(() -> advance(offset, ofGeneration));
+            disk.syncDirectory(directory);
+        }
+        if (!stored) {
+            advance(offset, ofGeneration);
+            disk.syncDirectory(directory);
+        }
     }
 
     /** The log restarts, or ends below its start. */

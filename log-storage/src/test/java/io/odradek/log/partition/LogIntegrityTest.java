@@ -175,4 +175,16 @@ final class LogIntegrityTest {
                         .integrity()
                         .condition());
     }
+
+    @Test
+    void aDeletionThatRecoveryFinishesIsNoLossWithoutItsCheckpoint() throws IOException {
+        long start = bases().get(2);
+        PartitionLog log = open(CLEAN);
+        var _ = log.advanceLogStart(start, 0);
+        log.close(false);
+        open(new OpenInfo(false, END, start));
+        assertEquals(start, bases().getFirst());
+        disk.crash();
+        assertEquals(List.of(), open(new OpenInfo(false, END, 0)).integrity().findings());
+    }
 }
