@@ -156,7 +156,6 @@ final class TieredOldDiskTest {
         events.fill(10);
         switchOff(events);
         events.deleteRecords(25);
-        script.run(100); // The response does not wait until the new log start is stored.
         script.host(5).cutPower();
         script.run(100);
         script.start(5);

@@ -41,6 +41,8 @@ public final class RecordDeleter implements IdleReplicaSweeper.Part {
     private final PendingDeleteRecords deletions = new PendingDeleteRecords();
     private final Runnable onProgress;
     private boolean retentionPending;
+    /** The DeleteRecords requests up to this offset are durable here. */
+    private long storedStart;
 
     /** Where a tiered partition's local log is to start in this leader epoch, once that is safe, and why. */
     private long wantedLocalStart;
@@ -98,6 +100,13 @@ public final class RecordDeleter implements IdleReplicaSweeper.Part {
             return;
         }
         deletions.add(start, index, sink);
+        long reached = Math.max(start, access.logStartOffset());
+        context.disk().afterDeletions(() -> {
+            storedStart = Math.max(storedStart, reached);
+            if (!host.isClosed()) {
+                host.afterStateChange();
+            }
+        });
         host.afterStateChange();
     }
 
@@ -247,15 +256,16 @@ public final class RecordDeleter implements IdleReplicaSweeper.Part {
         return !deletions.isEmpty();
     }
 
-    /** Completes the DeleteRecords requests that every in-sync replica has applied. */
+    /** Completes the DeleteRecords requests that are durable here, and that every in-sync replica has applied. */
     void completePending() {
         if (!deletions.isEmpty() && replica.isLeader()) {
-            deletions.onLowWatermark(Math.min(replica.lowWatermark(), access.logStartOffset()));
+            deletions.onLowWatermark(Math.min(storedStart, Math.min(replica.lowWatermark(), access.logStartOffset())));
         }
     }
 
     void onRoleEnded() {
         wantedLocalStart = 0;
+        storedStart = 0;
         deletions.onRoleEnded();
     }
 
