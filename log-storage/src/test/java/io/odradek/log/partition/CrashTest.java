@@ -125,6 +125,22 @@ final class CrashTest {
                 0);
     }
 
+    /** No sweep and no roll writes the tail buffer, so the journal must, before it overwrites the entries. */
+    @Test
+    void recordsSurviveALapOfTheJournalWithinOneSegment() throws IOException {
+        SimDisk disk = new SimDisk(new SplittableRandom(0));
+        var w = new CrashWorkload(disk, new SplittableRandom(0), JOURNAL_BYTES);
+        w.segmentBytes(1 << 20);
+        w.open();
+        for (int i = 0; i < 60; i++) {
+            w.runMaintenance();
+            w.appendOneByOne(1, 1800);
+        }
+        assertTrue(w.journaled() * 1800 > JOURNAL_BYTES, w.journaled() + " flushes went to the journal");
+        disk.crash();
+        w.recoverAndCheck();
+    }
+
     /** Returns how many flushes go to the journal in a run without a crash. */
     private static int crashAtEveryOperation(Script script, int journalBytes) throws IOException {
         SimDisk whole = new SimDisk(new SplittableRandom(0));

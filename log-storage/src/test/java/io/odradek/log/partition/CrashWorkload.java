@@ -94,6 +94,7 @@ final class CrashWorkload {
     private int journaled;
     private int startedWrites;
     private boolean marking;
+    private LogConfig config = CONFIG;
     private @Nullable FlushTask inFlight;
 
     /** Why the log is unusable or closed; null while it is in use. */
@@ -198,8 +199,13 @@ final class CrashWorkload {
         if (marking && journalBytes == 0) {
             info = info.withDeferredFsync();
         }
-        log = PartitionLog.open(files, ROOT.resolve("t-0"), CONFIG, info, journal, 0);
+        log = PartitionLog.open(files, ROOT.resolve("t-0"), config, info, journal, 0);
         log.whenUnusable(e -> ended = e.category());
+    }
+
+    /** Takes effect when the log is next opened. */
+    void segmentBytes(int bytes) {
+        config = CONFIG.withSegmentBytes(bytes);
     }
 
     /** Has half of the flushes write a recovery mark. Without a journal, recovery also defers its fsyncs. */
