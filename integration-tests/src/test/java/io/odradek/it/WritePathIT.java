@@ -5,17 +5,23 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.it.cluster.ClusterSpec;
 import io.odradek.it.cluster.Command;
+import io.odradek.it.cluster.Distribution;
 import io.odradek.it.cluster.NodeProcess;
 import io.odradek.it.cluster.ProcessCluster;
+import io.odradek.testing.Prerequisite;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -58,6 +64,7 @@ final class WritePathIT {
             Calls before = Calls.of(node);
             produce(producer, RECORDS);
             Calls after = Calls.of(node);
+            boolean submitted = hasSubmittedToIoUring(node);
             node.kill();
 
             long slack = RECORDS / 2 + BACKGROUND_CALLS_PER_SECOND * (after.nanos - before.nanos) / 1_000_000_000;
@@ -66,6 +73,7 @@ final class WritePathIT {
             assertTrue(after.writes - before.writes < 2 * RECORDS + slack, before + " " + after);
             assertTrue(ioUring || after.writes - before.writes >= RECORDS, before + " " + after);
 
+            assertTrue(ioUring || !submitted);
             String segment = node.config()
                     .dataDir()
                     .resolve("t-0/" + "0".repeat(20) + ".log")
@@ -80,6 +88,41 @@ final class WritePathIT {
             assertEquals(
                     2 * RECORDS,
                     producer.send(new ProducerRecord<>("t", "last")).get().offset());
+            if (ioUring && kernelAllowsIoUring()) {
+                Prerequisite.require(submitted, "io_uring was not used; it needs a file system with direct I/O");
+            }
+        }
+    }
+
+    @Test
+    void anUnknownValueOfThePropertyIsRefused() {
+        var spec = ClusterSpec.combined("write-path", 1)
+                .withEnvironment("KAFKA_OPTS", "-XX:TieredStopAtLevel=1 -Dodradek.io_uring=off")
+                .withoutJvmReuse();
+        try (var cluster = ProcessCluster.formatted(spec, Distribution.underTest())) {
+            NodeProcess node = cluster.node(1);
+            node.start();
+            assertEquals(1, node.waitForExit(Duration.ofSeconds(60)));
+            node.awaitLog("must be true or false, not 'off'");
+        }
+    }
+
+    private static boolean kernelAllowsIoUring() throws IOException {
+        Path disabled = Path.of("/proc/sys/kernel/io_uring_disabled");
+        return Files.exists(disabled)
+                && Files.readAllLines(disabled).equals(List.of("0"))
+                && Files.readAllLines(Path.of("/proc/self/status")).contains("Seccomp:\t0");
+    }
+
+    private static boolean hasSubmittedToIoUring(NodeProcess node) throws IOException {
+        try (Stream<Path> descriptors = Files.list(Path.of("/proc/" + node.pid() + "/fdinfo"))) {
+            return descriptors.anyMatch(info -> {
+                try {
+                    return Files.readAllLines(info).stream().anyMatch(line -> line.matches("SqTail:\\s+[1-9].*"));
+                } catch (IOException _) {
+                    return false; // It was closed meanwhile.
+                }
+            });
         }
     }
 

@@ -19,7 +19,6 @@ import org.slf4j.LoggerFactory;
  * writes, so a hung disk does not block the loop. After any failure the loop does without it. Confined to its event loop.
  */
 public final class IoUring {
-    /** The property that turns it off with the value {@code false}. */
     private static final String PROPERTY = "odradek.io_uring";
 
     private static final Logger LOG = LoggerFactory.getLogger(IoUring.class);
@@ -76,12 +75,19 @@ public final class IoUring {
         this.poller = poller;
     }
 
+    /** @throws IllegalArgumentException if the property is neither {@code true} nor {@code false} */
+    public static boolean isEnabled() {
+        String value = System.getProperty(PROPERTY, "true").strip();
+        if (!value.equalsIgnoreCase("true") && !value.equalsIgnoreCase("false")) {
+            throw new IllegalArgumentException("-D%s must be true or false, not '%s'.".formatted(PROPERTY, value));
+        }
+        return Boolean.parseBoolean(value);
+    }
+
     /** Gives the calling event loop an instance, which is set up at its first use. Only for Linux on x86-64 or AArch64. */
     public static void attach(Poller poller) {
-        if (!System.getProperty(PROPERTY, "").strip().equalsIgnoreCase("false")) {
-            CURRENT.set(new IoUring(poller));
-            wanted = true;
-        }
+        CURRENT.set(new IoUring(poller));
+        wanted = true;
     }
 
     /** Whether any event loop has an instance. */

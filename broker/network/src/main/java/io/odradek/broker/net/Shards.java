@@ -10,6 +10,7 @@ import io.netty.channel.epoll.EpollIoHandler;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.EventExecutor;
+import io.odradek.log.io.IoUring;
 import io.odradek.log.shard.Shard;
 import io.odradek.log.shard.Turn;
 import java.util.ArrayList;
@@ -46,6 +47,7 @@ public final class Shards implements AutoCloseable {
     private Shards(int count, NetworkInterceptor interceptor, boolean epoll) {
         this.interceptor = interceptor;
         this.epoll = epoll;
+        boolean rings = IoUring.isEnabled() && epoll;
         IterationTrackingIoHandlerFactory shardIterations = new IterationTrackingIoHandlerFactory(io(epoll));
         IterationTrackingIoHandlerFactory controlIterations =
                 new IterationTrackingIoHandlerFactory(NioIoHandler.newFactory());
@@ -57,7 +59,7 @@ public final class Shards implements AutoCloseable {
         List<EventLoopShard> all = new ArrayList<>(count);
         for (EventExecutor loop : group) {
             DeferredWakeups.enable((EventLoop) loop);
-            if (epoll) {
+            if (rings) {
                 EpollRingHandle.attach((IoEventLoop) loop);
             }
             all.add(new EventLoopShard((EventLoop) loop));
