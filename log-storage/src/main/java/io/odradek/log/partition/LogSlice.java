@@ -113,6 +113,17 @@ public final class LogSlice implements ReadOutcome, AutoCloseable {
         return target.position() - start;
     }
 
+    /** Returns a heap copy of a part of the slice. */
+    public ByteBuffer copy(int from, int length) throws IOException {
+        ByteBuffer part = ByteBuffer.allocate(length);
+        while (part.hasRemaining()) {
+            if (file.file().read(part, position + from + part.position()) < 0) {
+                throw new IOException("A log truncation shortened the " + this);
+            }
+        }
+        return part.flip();
+    }
+
     /**
      * Returns the channel for a zero-copy transfer from {@link #position}, valid until the slice is closed; null if the
      * slice must be copied.

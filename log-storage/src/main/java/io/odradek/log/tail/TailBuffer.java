@@ -2,6 +2,7 @@ package io.odradek.log.tail;
 
 import io.odradek.log.io.DiskFile;
 import io.odradek.log.io.SharedFile;
+import io.odradek.log.partition.LogException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
@@ -45,6 +46,9 @@ final class TailBuffer {
 
     /** After a failed write, the next append must repeat it, and so learns of the error. */
     private boolean failed;
+
+    /** Sweeps leave a disk alone after an error that does not pass. */
+    private volatile boolean broken;
 
     private volatile boolean deleted;
 
@@ -233,6 +237,7 @@ final class TailBuffer {
                 file = target;
                 target = null;
                 failed = false;
+                broken = false;
             }
         }
         if (file != null) {
@@ -255,10 +260,13 @@ final class TailBuffer {
     /** Writes what the file lacks, and frees memory that the recent writes did not need. */
     void sweep() {
         try {
-            writeOut();
+            if (!broken) {
+                writeOut();
+            }
         } catch (IOException e) {
-            abandonIfDeleted(); // Otherwise the next append or fsync reports it.
+            broken = !LogException.isTransient(e); // The next append or fsync reports it.
         }
+        abandonIfDeleted();
         synchronized (this) {
             idleSweeps = bytesSinceSweep > 0 ? 0 : idleSweeps + 1;
             if (written == end && idleSweeps >= IDLE_SWEEPS) {
@@ -272,8 +280,12 @@ final class TailBuffer {
         }
     }
 
+    private synchronized boolean hasFailed() {
+        return failed;
+    }
+
     private void abandonIfDeleted() {
-        if (deleted) {
+        if (deleted && hasFailed()) {
             synchronized (io) {
                 synchronized (this) {
                     restartAt(written);

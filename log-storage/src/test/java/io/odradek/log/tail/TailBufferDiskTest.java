@@ -132,6 +132,20 @@ final class TailBufferDiskTest {
     }
 
     @Test
+    void sweepsLeaveAFailedDiskAlone() throws IOException {
+        try (DiskFile file = disk(1 << 24, true).open(SEGMENT, Disk.Mode.CREATE)) {
+            file.write(bytes(0, 100, 0), 0);
+            device.failAtOperation(device.operations() + 1);
+            sweep();
+            long before = device.operations();
+            sweep();
+            assertEquals(before, device.operations());
+            file.sync();
+            assertEquals(bytes(0, 100, 0), content(device, SEGMENT));
+        }
+    }
+
+    @Test
     void aDeletedFileGivesUpWhatCannotBeWritten() throws IOException {
         Disk disk = disk(1 << 24, true);
         device.quota(0);

@@ -13,14 +13,23 @@ import org.jspecify.annotations.Nullable;
  * asks for them each time: a cache can take its memory back from a client that does not read, and the connection then fails.
  */
 public final class MemoryRegion extends AbstractReferenceCounted implements ReadableRegion {
-    private final Supplier<@Nullable ByteBuffer> bytes;
+    /** Returns a part of the region, which is used at once. */
+    public interface Source {
+        ByteBuffer part(int from, int length) throws IOException;
+    }
+
+    private final Source source;
     private final int size;
     private final int chunkBytes;
     private final Runnable onRelease;
     private long transferred;
 
     public MemoryRegion(Supplier<@Nullable ByteBuffer> bytes, int size, int chunkBytes, Runnable onRelease) {
-        this.bytes = bytes;
+        this((from, length) -> required(bytes.get()).slice(from, length), size, chunkBytes, onRelease);
+    }
+
+    public MemoryRegion(Source source, int size, int chunkBytes, Runnable onRelease) {
+        this.source = source;
         this.size = size;
         this.chunkBytes = chunkBytes;
         this.onRelease = onRelease;
@@ -63,11 +72,14 @@ public final class MemoryRegion extends AbstractReferenceCounted implements Read
     }
 
     private ByteBuffer part(long from, int bytesMax) throws IOException {
-        @Nullable ByteBuffer all = bytes.get();
+        return source.part((int) from, (int) Math.min(bytesMax, size - from));
+    }
+
+    private static ByteBuffer required(@Nullable ByteBuffer all) throws IOException {
         if (all == null) {
             throw new IOException("The client did not read its remote records before the cache needed their memory");
         }
-        return all.slice((int) from, (int) Math.min(bytesMax, size - from));
+        return all;
     }
 
     @Override

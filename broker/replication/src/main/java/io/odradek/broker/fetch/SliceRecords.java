@@ -84,11 +84,12 @@ final class SliceRecords implements OutboundRecords {
             released = true;
             return new MemoryRegion(slice::buffer, slice.sizeInBytes(), 256 << 10, () -> LogSlices.close(slice));
         }
-        FileChannel file =
-                !slice.isInMemory() && (bytes > COPIED_BYTES_MAX || !reserveCopy.test(bytes)) ? slice.sendable() : null;
-        if (file != null) {
+        if (!slice.isInMemory() && (bytes > COPIED_BYTES_MAX || !reserveCopy.test(bytes))) {
+            FileChannel file = slice.sendable();
             released = true;
-            return new ZeroCopySliceRegion(file, slice);
+            return file != null
+                    ? new ZeroCopySliceRegion(file, slice)
+                    : new MemoryRegion(slice::copy, bytes, 64 << 10, () -> LogSlices.close(slice));
         }
         ByteBuf buffer = PooledByteBufAllocator.DEFAULT.directBuffer(bytes);
         boolean copied = false;

@@ -4,8 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.odradek.broker.net.MemoryRegion;
 import io.odradek.log.batch.BatchBuilder;
+import io.odradek.log.io.Disk;
 import io.odradek.log.io.NioDisk;
+import io.odradek.log.io.SimDisk;
 import io.odradek.log.partition.LogConfig;
 import io.odradek.log.partition.LogSlice;
 import io.odradek.log.partition.OpenInfo;
@@ -16,9 +19,9 @@ import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
+import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -27,9 +30,13 @@ final class ZeroCopySliceRegionTest {
     private Path directory;
 
     private PartitionLog open() throws IOException {
+        return open(new NioDisk());
+    }
+
+    private PartitionLog open(Disk disk) throws IOException {
         Path path = directory.resolve("spool-0");
-        Files.createDirectories(path);
-        PartitionLog log = PartitionLog.open(new NioDisk(), path, LogConfig.DEFAULT, OpenInfo.UNKNOWN, 0);
+        disk.createDirectories(path);
+        PartitionLog log = PartitionLog.open(disk, path, LogConfig.DEFAULT, OpenInfo.UNKNOWN, 0);
         for (int i = 0; i < 2; i++) {
             BatchBuilder batch = new BatchBuilder();
             batch.add(1000, null, ByteBuffer.wrap(new byte[10]));
@@ -59,6 +66,15 @@ final class ZeroCopySliceRegionTest {
         region.release();
         assertEquals(copy.flip(), ByteBuffer.wrap(sent.toByteArray()));
         log.close(false);
+    }
+
+    @Test
+    void withoutAChannelASliceBeyondTheBudgetIsReadAsItIsSent() throws IOException {
+        PartitionLog log = open(new SimDisk(new SplittableRandom(1)));
+        var region = assertInstanceOf(MemoryRegion.class, new SliceRecords(slice(log)).toMessage(_ -> false));
+        ByteBuffer read = ByteBuffer.allocate(1000);
+        region.read(read, 7);
+        assertEquals(slice(log).copyValid().position(7), read.flip());
     }
 
     /** The file serves other readers, too. */
