@@ -15,6 +15,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Measures the fsync latency of a broker's files, including fsyncs that have not returned, and notes which files a
@@ -69,7 +70,7 @@ public final class TimedDisk extends WrappedDisk {
     public DiskFile open(Path path, Disk.Mode mode) throws IOException {
         try {
             DiskFile file = super.open(path, mode);
-            return mode == Disk.Mode.READ ? file : new TimedFile(file, path);
+            return mode == Disk.Mode.READ ? file : new TimedFile(file, path, mode == Disk.Mode.BLOCKS);
         } catch (IOException e) {
             throw noted(path, e);
         }
@@ -79,8 +80,14 @@ public final class TimedDisk extends WrappedDisk {
         private final Path file;
         private final DiskFile delegate;
 
-        TimedFile(DiskFile delegate, Path file) {
+        /** Its writes may be synchronous, and so count towards the fsync that follows them. */
+        private final boolean blocks;
+
+        private long writeNanos;
+
+        TimedFile(DiskFile delegate, Path file, boolean blocks) {
             super(delegate);
+            this.blocks = blocks;
             this.file = file;
             this.delegate = delegate;
         }
@@ -93,7 +100,8 @@ public final class TimedDisk extends WrappedDisk {
 
         private void end(Fsync fsync) {
             inFlight.remove(fsync);
-            latencies.add(nanoTime.getAsLong() - fsync.sinceNanos);
+            latencies.add(nanoTime.getAsLong() - fsync.sinceNanos + writeNanos);
+            writeNanos = 0;
         }
 
         @Override
@@ -112,10 +120,16 @@ public final class TimedDisk extends WrappedDisk {
 
         @Override
         public void write(ByteBuffer source, long position) throws IOException {
+            @Nullable Fsync write = blocks ? begin() : null;
             try {
                 super.write(source, position);
             } catch (IOException e) {
                 throw noted(file, e);
+            } finally {
+                if (write != null) {
+                    inFlight.remove(write);
+                    writeNanos += nanoTime.getAsLong() - write.sinceNanos;
+                }
             }
         }
 

@@ -10,12 +10,16 @@ import io.odradek.config.node.ConfiguredLogDirs.State;
 import io.odradek.log.io.Disk;
 import io.odradek.log.io.DiskFile;
 import io.odradek.log.io.SimDisk;
+import io.odradek.log.io.WrappedDisk;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -73,5 +77,32 @@ final class LogDirHealthTest {
         files.quota(Long.MAX_VALUE);
         rounds(1);
         assertFalse(health.rejectsWrites());
+    }
+
+    @Test
+    void aJournalWriteThatHangsCountsAsAnFsync() throws IOException {
+        List<Long> ages = new ArrayList<>();
+        var timed = new AtomicReference<TimedDisk>(disk);
+        timed.set(new TimedDisk(
+                new WrappedDisk(files) {
+                    @Override
+                    public DiskFile open(Path path, Mode mode) throws IOException {
+                        return new File(super.open(path, Mode.CREATE)) {
+                            @Override
+                            public void write(ByteBuffer source, long position) {
+                                control.advanceMs(700);
+                                ages.add(Objects.requireNonNull(timed.get()).oldestInFlightMs(FIRST.path()));
+                            }
+                        };
+                    }
+                },
+                control::nanoTime));
+        for (Disk.Mode mode : List.of(Disk.Mode.BLOCKS, Disk.Mode.READ_WRITE)) {
+            try (DiskFile file =
+                    Objects.requireNonNull(timed.get()).open(FIRST.path().resolve("f"), mode)) {
+                file.write(ByteBuffer.allocate(1), 0);
+            }
+        }
+        assertEquals(List.of(700L, 0L), ages);
     }
 }
