@@ -35,6 +35,7 @@ public final class LogDirAssignments {
     private final List<LogDirectory> directories;
     private final boolean hasUnreadableDirs;
     private final Map<Partition, LogDirectory> located = new HashMap<>();
+    private final Map<LogDirectory, Integer> counts = new HashMap<>();
 
     /** The directories that operators requested for replicas that do not exist yet; the oldest entries are evicted. */
     private final Map<Partition, LogDirectory> preferred = new LinkedHashMap<>() {
@@ -55,8 +56,10 @@ public final class LogDirAssignments {
         this.hasUnreadableDirs = hasUnreadableDirs;
         for (LogDirectory directory : directories) {
             for (Partition partition : directory.partitionDir().keySet()) {
-                @Nullable LogDirectory first = located.putIfAbsent(partition, directory);
-                if (first != null) {
+                @Nullable LogDirectory first = located.get(partition);
+                if (first == null) {
+                    put(partition, directory);
+                } else {
                     duplicates
                             .computeIfAbsent(partition, _ -> new ArrayList<>(List.of(first)))
                             .add(directory);
@@ -92,7 +95,7 @@ public final class LogDirAssignments {
                     .filter(copy -> copy.id().equals(assignedId))
                     .findFirst()
                     .or(() -> candidates.stream().findFirst())
-                    .ifPresent(copy -> located.put(partition, copy));
+                    .ifPresent(copy -> put(partition, copy));
         });
         duplicates.clear();
     }
@@ -118,7 +121,7 @@ public final class LogDirAssignments {
             } else {
                 known = leastLoaded();
             }
-            located.put(partition, known);
+            put(partition, known);
         }
         return known.isOnline() ? new Location.Online(known) : new Location.Offline(known.id());
     }
@@ -128,9 +131,11 @@ public final class LogDirAssignments {
         preferred.put(partition, directory);
     }
 
-    /** Records that a replica has moved. */
+    /** Records where a replica is. */
     void put(Partition partition, LogDirectory directory) {
+        remove(partition);
         located.put(partition, directory);
+        counts.merge(directory, 1, Integer::sum);
     }
 
     private @Nullable LogDirectory byId(UUID id) {
@@ -149,12 +154,10 @@ public final class LogDirAssignments {
     }
 
     private LogDirectory leastLoaded() {
-        Map<LogDirectory, Integer> count = new HashMap<>();
-        located.values().forEach(directory -> count.merge(directory, 1, Integer::sum));
         LogDirectory best = directories.getFirst();
         for (LogDirectory directory : directories) {
             if (directory.isOnline()
-                    && (!best.isOnline() || count.getOrDefault(directory, 0) < count.getOrDefault(best, 0))) {
+                    && (!best.isOnline() || counts.getOrDefault(directory, 0) < counts.getOrDefault(best, 0))) {
                 best = directory;
             }
         }
@@ -163,10 +166,14 @@ public final class LogDirAssignments {
 
     @Nullable
     LogDirectory remove(Partition partition) {
-        return located.remove(partition);
+        @Nullable LogDirectory directory = located.remove(partition);
+        if (directory != null) {
+            counts.merge(directory, -1, Integer::sum);
+        }
+        return directory;
     }
 
     boolean remove(Partition partition, LogDirectory directory) {
-        return located.remove(partition, directory);
+        return directory.equals(of(partition)) && remove(partition) != null;
     }
 }
