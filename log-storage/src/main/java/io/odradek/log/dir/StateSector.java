@@ -11,7 +11,6 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.zip.CRC32C;
 
 /**
@@ -20,7 +19,6 @@ import java.util.zip.CRC32C;
  */
 public final class StateSector {
     private static final int BYTES = 512;
-    private static final Pattern LINE = Pattern.compile("(?m)^([a-z.]+)=(-?\\d+)$");
 
     private StateSector() {}
 
@@ -39,9 +37,12 @@ public final class StateSector {
         try {
             ByteBuffer bytes = WholeFile.read(disk, path, BYTES).orElse(ByteBuffer.allocate(0));
             Map<String, Long> entries = new LinkedHashMap<>();
-            LINE.matcher(US_ASCII.decode(bytes.duplicate()))
-                    .results()
-                    .forEach(line -> entries.put(line.group(1), Long.parseLong(line.group(2))));
+            for (String line : US_ASCII.decode(bytes.duplicate()).toString().split("\n", -1)) {
+                int equals = line.indexOf('=');
+                if (equals > 0) {
+                    entries.put(line.substring(0, equals), Long.parseLong(line.substring(equals + 1)));
+                }
+            }
             return encode(entries).equals(bytes) ? Optional.of(entries) : Optional.empty();
         } catch (BlockedPathException | NumberFormatException _) {
             return Optional.empty();

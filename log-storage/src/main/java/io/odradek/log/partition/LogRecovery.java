@@ -52,6 +52,8 @@ final class LogRecovery {
     /** The topic id, if the log is being created. */
     private @Nullable UUID newTopicId;
 
+    private @Nullable SegmentChecksums lastChecksums;
+
     private LogRecovery(
             Disk disk, Path directory, LogConfig config, OpenInfo info, @Nullable Journal journal, long nowMs) {
         var own = new LogDisk(disk, directory);
@@ -126,8 +128,7 @@ final class LogRecovery {
             }
             startEmpty();
         } else {
-            epochsVerified =
-                    SegmentChecksums.read(disk, directory, bases.last()).matchesEpochs();
+            epochsVerified = checksums(bases.last()).matchesEpochs();
             if (newTopicId != null && info.expected()) {
                 parts.integrity.corrupt(
                         "partition.metadata is missing, so the records may be those of a deleted topic of that name");
@@ -191,8 +192,19 @@ final class LogRecovery {
         parts.integrity.persistFrom(LogCondition.TORN);
     }
 
+    /** Reads those of the last segment once, because nothing changes them before {@link #sync}. */
+    private SegmentChecksums checksums(long base) throws IOException {
+        if (base != bases.last()) {
+            return SegmentChecksums.read(disk, directory, base);
+        }
+        if (lastChecksums == null || lastChecksums.base() != base) {
+            lastChecksums = SegmentChecksums.read(disk, directory, base);
+        }
+        return lastChecksums;
+    }
+
     private boolean hasValidIndexes(long base) throws IOException {
-        SegmentChecksums checksums = SegmentChecksums.read(disk, directory, base);
+        SegmentChecksums checksums = checksums(base);
         return listing.isIndexed(base) && checksums.matchesLookupIndexes() && checksums.matchesTransactionIndex();
     }
 
@@ -268,7 +280,7 @@ final class LogRecovery {
             active.closeHandles();
             return false;
         }
-        SegmentChecksums.read(disk, directory, active.baseOffset()).verifyFirstBatch(parts.integrity);
+        checksums(active.baseOffset()).verifyFirstBatch(parts.integrity);
         addSealedBelow(active.baseOffset());
         parts.segments.add(active);
         long from = ProducerReplay.restore(parts, end, nowMs);
@@ -314,7 +326,7 @@ final class LogRecovery {
             parts.segments.add(segment);
             scanned.add(segment);
             int from = segment.sizeInBytes();
-            SegmentChecksums.read(disk, directory, segment.baseOffset()).verifyFirstBatch(parts.integrity);
+            checksums(segment.baseOffset()).verifyFirstBatch(parts.integrity);
             int sizeFound = segment.fileSize();
             InvalidBatchReport invalid = scan.run(segment);
             // Replay before judging: a hole that the journal fills does not invalidate the batches after it, and an
@@ -454,7 +466,7 @@ final class LogRecovery {
             // A killed process may have just created this segment. Records in it are durable only with its entry.
             parts.dirty.directories.add(directory);
         }
-        var checksums = SegmentChecksums.read(disk, directory, active.baseOffset());
+        var checksums = checksums(active.baseOffset());
         // A power cut can keep a truncation, and also the checksum of the first batch that it removed.
         boolean staleChecksum = empty && checksums.hasFirstBatch();
         // A checkpoint takes a snapshot at the log end, as from a lost roll, for proof that the indexes are durable.
@@ -500,8 +512,7 @@ final class LogRecovery {
                 file.file().sync();
             }
             if (segment.baseOffset() < parts.segments.active().baseOffset()
-                    || !SegmentChecksums.read(disk, directory, segment.baseOffset())
-                            .isUpToDate()) {
+                    || !checksums(segment.baseOffset()).isUpToDate()) {
                 SegmentChecksums.rewrite(disk, directory, segment.baseOffset());
             }
             return;

@@ -122,6 +122,10 @@ final class SegmentChecksums {
         }
     }
 
+    long base() {
+        return base;
+    }
+
     /** The length of each index that its hash covers. */
     int[] coveredBytes() {
         return new int[] {(int) fields[0], (int) fields[2], (int) fields[4]};
@@ -199,8 +203,11 @@ final class SegmentChecksums {
     }
 
     private long epochsHash() throws IOException {
-        Path epochs = EpochCheckpoint.path(directory);
-        return hash(BASIS, epochs, 0, size(epochs));
+        try (DiskFile file = disk.open(EpochCheckpoint.path(directory), Disk.Mode.READ)) {
+            return hash(BASIS, file, 0, file.size());
+        } catch (NoSuchFileException none) {
+            return BASIS;
+        }
     }
 
     private long size(Path path) throws IOException {
@@ -216,18 +223,22 @@ final class SegmentChecksums {
         if (from >= to) {
             return start;
         }
-        long hash = start;
-        ByteBuffer chunk = ByteBuffer.allocate((int) Math.min(CHUNK_BYTES, to - from));
         try (DiskFile file = disk.open(path, Disk.Mode.READ)) {
-            long at = from;
-            while (at < to && file.read(chunk.clear().limit((int) Math.min(chunk.capacity(), to - at)), at) > 0) {
-                hash = hash(hash, chunk.array(), chunk.position());
-                at += chunk.position();
-            }
-            return hash;
+            return hash(start, file, from, to);
         } catch (NoSuchFileException none) {
             return start;
         }
+    }
+
+    private static long hash(long start, DiskFile file, long from, long to) throws IOException {
+        long hash = start;
+        ByteBuffer chunk = ByteBuffer.allocate((int) Math.min(CHUNK_BYTES, to - from));
+        long at = from;
+        while (at < to && file.read(chunk.clear().limit((int) Math.min(chunk.capacity(), to - at)), at) > 0) {
+            hash = hash(hash, chunk.array(), chunk.position());
+            at += chunk.position();
+        }
+        return hash;
     }
 
     private static long hash(long start, byte[] bytes, int length) {
