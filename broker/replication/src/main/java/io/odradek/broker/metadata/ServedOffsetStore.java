@@ -14,7 +14,8 @@ public interface ServedOffsetStore {
     /**
      * Durably writes the served offset to every online directory.
      *
-     * @param done called on the control event loop with whether all writes succeeded
+     * @param done called on the control event loop with whether all directories have it, except those that
+     *     heartbeats name as offline
      */
     void persist(long metadataOffset, Consumer<Boolean> done);
 

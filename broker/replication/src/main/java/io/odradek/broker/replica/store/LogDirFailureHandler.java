@@ -3,7 +3,9 @@ package io.odradek.broker.replica.store;
 import io.odradek.log.shard.Shard;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
@@ -24,6 +26,7 @@ public final class LogDirFailureHandler {
     private final FailureMarker marker;
     private final Consumer<String> fatal;
     private final List<Consumer<LogDirectory>> listeners = new ArrayList<>();
+    private final Set<LogDirectory> reported = new HashSet<>();
 
     /** Leaves a marker that tells the next start that data in the page cache may not be on the disk. */
     public interface FailureMarker {
@@ -80,7 +83,13 @@ public final class LogDirFailureHandler {
                 directory,
                 cause.getMessage(),
                 cause);
+        reported.add(directory);
         listeners.forEach(listener -> listener.accept(directory));
+    }
+
+    /** Whether heartbeats name it as offline. They never name one whose failure ends the process. */
+    boolean isReported(LogDirectory directory) {
+        return reported.contains(directory);
     }
 
     private static String fatalMessage(LogDirectory directory, IOException cause, boolean othersOnline) {

@@ -31,6 +31,11 @@ public final class LogDirectories {
         return all;
     }
 
+    /** Those that heartbeats do not name as offline. Confined to the control event loop. */
+    List<LogDirectory> notReportedOffline() {
+        return all.stream().filter(directory -> !failures.isReported(directory)).toList();
+    }
+
     @Nullable
     LogDirectory findByPath(Path path) {
         for (LogDirectory directory : all) {

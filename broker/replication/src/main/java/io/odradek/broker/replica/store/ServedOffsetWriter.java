@@ -62,10 +62,10 @@ public final class ServedOffsetWriter implements ServedOffsetStore {
     @Override
     public void persist(long metadataOffset, Consumer<Boolean> done) {
         outdated = false;
-        List<LogDirectory> online =
-                directories.all().stream().filter(LogDirectory::isOnline).toList();
+        // The controller records the offset for each of these.
+        List<LogDirectory> expected = directories.notReportedOffline();
         io.execute(() -> {
-            boolean all = write(online, metadataOffset);
+            boolean all = write(expected, metadataOffset);
             control.execute(() -> {
                 outdated |= !all;
                 done.accept(all);
@@ -73,9 +73,13 @@ public final class ServedOffsetWriter implements ServedOffsetStore {
         });
     }
 
-    private boolean write(List<LogDirectory> online, long metadataOffset) {
+    private boolean write(List<LogDirectory> expected, long metadataOffset) {
         boolean all = true;
-        for (LogDirectory directory : online) {
+        for (LogDirectory directory : expected) {
+            if (!directory.isOnline()) {
+                all = false;
+                continue;
+            }
             try {
                 // Only now: the registration has reported what the previous policy may have lost.
                 directory.markFlushPolicy(durability);
