@@ -48,11 +48,13 @@ public final class TailBufferDisk extends WrappedDisk {
     private final Map<Optional<Path>, Sweeper> sweepers = new HashMap<>();
 
     private static final class Entry {
+        final Sweeper sweeper;
         final TailBuffer buffer;
         String name;
         int files;
 
-        Entry(TailBuffer buffer, String name) {
+        Entry(Sweeper sweeper, TailBuffer buffer, String name) {
+            this.sweeper = sweeper;
             this.buffer = buffer;
             this.name = name;
         }
@@ -87,10 +89,12 @@ public final class TailBufferDisk extends WrappedDisk {
     }
 
     private synchronized Entry acquire(Path path) {
-        Sweeper sweeper = sweepers.computeIfAbsent(
-                Optional.ofNullable(path.getParent()).map(Path::getParent), _ -> new Sweeper());
-        Entry entry =
-                entries.computeIfAbsent(path.toString(), name -> new Entry(new TailBuffer(sweeper, defers), name));
+        Entry entry = entries.computeIfAbsent(path.toString(), name -> {
+            Sweeper sweeper = sweepers.computeIfAbsent(
+                    Optional.ofNullable(path.getParent()).map(Path::getParent), Sweeper::new);
+            sweeper.segments++;
+            return new Entry(sweeper, new TailBuffer(sweeper, defers), name);
+        });
         entry.files++;
         return entry;
     }
@@ -99,6 +103,9 @@ public final class TailBufferDisk extends WrappedDisk {
         if (--entry.files == 0) {
             entries.remove(entry.name, entry);
             entry.buffer.free();
+            if (--entry.sweeper.segments == 0) {
+                sweepers.remove(entry.sweeper.directory);
+            }
         }
     }
 
@@ -149,7 +156,15 @@ public final class TailBufferDisk extends WrappedDisk {
     /** Sweeps the buffers of one log directory, while any has memory. Its monitor is taken last. */
     private final class Sweeper implements TailBuffer.Owner {
         private final Set<TailBuffer> buffers = new LinkedHashSet<>();
+        private final Optional<Path> directory;
         private boolean scheduled;
+
+        /** The open segments; guarded by the disk's monitor. */
+        private int segments;
+
+        Sweeper(Optional<Path> directory) {
+            this.directory = directory;
+        }
 
         @Override
         public boolean charge(int bytes) {
