@@ -33,6 +33,11 @@ public interface DiskFile extends AutoCloseable {
     /** Writes every remaining byte of {@code src}. */
     void write(ByteBuffer src, long position) throws IOException;
 
+    /** Writes bytes that were accepted before a crash, and that a limit on new ones must therefore not refuse. */
+    default void restore(ByteBuffer src, long position) throws IOException {
+        write(src, position);
+    }
+
     /**
      * Writes every remaining byte of every buffer, in order, with as few system calls as it can.
      */

@@ -58,7 +58,7 @@ final class JournalReplay {
                 if (position == end && !continues(segment, bytes)) {
                     return false;
                 }
-                file.write(bytes, position);
+                file.restore(bytes, position);
                 written[0] = true;
                 return true;
             });

@@ -110,6 +110,11 @@ public final class ReservedSpaceDisk extends WrappedDisk {
         }
 
         @Override
+        public void restore(ByteBuffer src, long position) throws IOException {
+            super.write(src, position);
+        }
+
+        @Override
         public void write(ByteBuffer[] sources, long position) throws IOException {
             long bytes = 0;
             for (ByteBuffer source : sources) {

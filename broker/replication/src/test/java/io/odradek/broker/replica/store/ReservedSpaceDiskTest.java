@@ -4,14 +4,24 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.odradek.log.batch.BatchBuilder;
 import io.odradek.log.io.Disk;
 import io.odradek.log.io.DiskFile;
 import io.odradek.log.io.DiskFullException;
 import io.odradek.log.io.SimDisk;
 import io.odradek.log.io.WrappedDisk;
+import io.odradek.log.journal.Journal;
+import io.odradek.log.journal.JournalConfig;
+import io.odradek.log.partition.FlushTask;
+import io.odradek.log.partition.LogConfig;
+import io.odradek.log.partition.OpenInfo;
+import io.odradek.log.partition.PartitionLog;
+import io.odradek.log.tail.TailBufferDisk;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
@@ -80,5 +90,38 @@ final class ReservedSpaceDiskTest {
         small.capacity(TOTAL_BYTES - 60 * KIB);
         assertEquals(89, fill(log, 10));
         log.close();
+    }
+
+    /** Otherwise the log stays offline after a kill, and none of its records can be deleted to free space. */
+    @Test
+    void recordsFromTheJournalAreRestoredIntoTheReserve() throws IOException {
+        small.capacity(Long.MAX_VALUE);
+        Path root = Path.of("/logs");
+        small.createDirectories(root);
+        Disk tails = new TailBufferDisk(small, 1 << 20, true, _ -> {});
+        var journal = new Journal(tails, root);
+        PartitionLog log = PartitionLog.open(tails, PARTITION, LogConfig.DEFAULT, OpenInfo.UNKNOWN, journal, 0);
+        List<Runnable> maintenance = new ArrayList<>();
+        journal.begin(new JournalConfig(64 * KIB, 1), maintenance::add, _ -> {});
+        for (int i = 0; i < 2; i++) {
+            var _ = log.appendAsLeader(
+                    new BatchBuilder().add(0, null, ByteBuffer.allocate(10)).build(), 0, 0);
+            FlushTask flush = log.beginFlush();
+            if (flush.journal() == null) {
+                flush.run();
+            } else {
+                FlushTask.runTogether(journal, List.of(flush));
+            }
+            log.completeFlush(flush);
+            while (!maintenance.isEmpty()) {
+                maintenance.removeFirst().run();
+            }
+        }
+        small.kill();
+        small.capacity(small.usedBytes() + 5 * KIB);
+
+        PartitionLog recovered =
+                PartitionLog.open(disk, PARTITION, LogConfig.DEFAULT, OpenInfo.UNKNOWN, new Journal(small, root), 0);
+        assertEquals(2, recovered.logEndOffset());
     }
 }
