@@ -123,16 +123,17 @@ final class ReassignmentTest {
         assertEquals(ErrorCode.INVALID_REPLICA_ASSIGNMENT, harness.reassign("t"));
     }
 
+    /** Broker 1 may return without its disk. */
     @Test
-    void aCancellationThatRemovesTheLastLeaderPutsTheEligibleReplicasInItsPlace() {
+    void aPartitionWithoutALeaderKeepsAllItsEligibleReplicas() {
         harness.createWith("t", Map.of("min.insync.replicas", "2"), 1, 2);
         harness.reassign("t", 4, 5);
         harness.alterIsr("t", 1, 4);
         harness.die(1);
         harness.die(4);
-        assertEquals(List.of(4), partition().lastKnownElr());
-        assertEquals(ErrorCode.NONE, harness.reassign("t"));
-        assertEquals(List.of(1), partition().lastKnownElr());
+        assertEquals(ErrorCode.INVALID_REPLICA_ASSIGNMENT, harness.reassign("t"));
+        assertEquals(ErrorCode.INVALID_REPLICA_ASSIGNMENT, harness.reassign("t", 1, 6));
+        assertEquals(ErrorCode.NONE, harness.reassign("t", 4, 6));
     }
 
     @Test

@@ -31,8 +31,9 @@ public final class Reassignments {
     }
 
     /**
-     * Rejects the change if none of {@code replicas} is known to have every committed record, unless an unclean
-     * election is both allowed and possible.
+     * Rejects a change that may remove the last replica with every committed record, unless an unclean election is
+     * both allowed and possible. One in-sync replica is enough. Without an ISR all eligible replicas must stay: only the
+     * election shows which of them still has its log.
      */
     public static void checkKeepsCommittedData(
             CommandContext context, String name, PartitionImage current, List<Integer> replicas, boolean uncleanAllowed)
@@ -44,7 +45,9 @@ public final class Reassignments {
                     : current.eligibleLeaderReplicas();
         }
         boolean uncleanPossible = uncleanAllowed && replicas.stream().anyMatch(context::isActive);
-        if (!uncleanPossible && !holders.isEmpty() && Collections.disjoint(holders, replicas)) {
+        boolean keeps =
+                current.isr().isEmpty() ? replicas.containsAll(holders) : !Collections.disjoint(holders, replicas);
+        if (!uncleanPossible && !keeps) {
             throw new ItemRejectedException(
                     ErrorCode.INVALID_REPLICA_ASSIGNMENT,
                     ("%s cannot be reassigned to %s now: only replicas %s have all its records. %sWait until"
