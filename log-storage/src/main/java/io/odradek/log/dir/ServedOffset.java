@@ -1,12 +1,15 @@
 package io.odradek.log.dir;
 
 import io.odradek.log.io.Disk;
+import io.odradek.log.io.DiskFile;
+import io.odradek.log.io.DiskFullException;
 import io.odradek.log.io.WholeFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -46,10 +49,24 @@ public final class ServedOffset {
         }
     }
 
-    /** Durable on return. */
+    /** Durable on return. Works on a full disk, unless the file system is copy-on-write or the files are new. */
     public static void write(Disk disk, Path logDirectory, long offset) throws IOException {
+        // Padded, so that any offset covers the previous one exactly.
+        String line = String.format(Locale.ROOT, "%-19d\n", offset);
         for (String name : List.of(NAME, COPY)) {
-            WholeFile.replace(disk, logDirectory.resolve(name), StandardCharsets.UTF_8.encode(offset + "\n"));
+            Path path = logDirectory.resolve(name);
+            try {
+                WholeFile.replace(disk, path, StandardCharsets.UTF_8.encode(line));
+            } catch (DiskFullException full) {
+                if (!disk.exists(path)) {
+                    throw full;
+                }
+                try (DiskFile file = disk.open(path, Disk.Mode.READ_WRITE)) {
+                    file.write(StandardCharsets.UTF_8.encode(line), 0);
+                    file.sync();
+                }
+                disk.syncDirectory(logDirectory);
+            }
         }
     }
 }

@@ -334,7 +334,10 @@ public final class BrokerSession implements ActiveControllerSearch.SearchListene
             scheduleHeartbeat(0);
             return;
         }
-        boolean eager = stopping || (fenced && view.current().offset() >= unfenceAtOffset);
+        boolean eager = stopping
+                || (fenced
+                        && servedOffsets.coversRegistration()
+                        && view.current().offset() >= unfenceAtOffset);
         scheduleHeartbeat(eager ? EAGER_HEARTBEAT_MS : settings.heartbeatMs());
     }
 

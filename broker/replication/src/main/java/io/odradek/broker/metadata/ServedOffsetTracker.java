@@ -11,14 +11,19 @@ final class ServedOffsetTracker {
     /** How often the served offset is persisted. A disk restored from a copy older than this is detected. */
     private static final long INTERVAL_MS = 30_000;
 
+    private static final long RETRY_MS = 500;
+
     private final Shard shard;
     private final ServedOffsetStore store;
     private final Runnable onWriteDone;
     private long servedOffset;
+    private long brokerEpoch;
+    /** Whether a write is running, or is about to be retried. */
     private boolean persisting;
+
     private long lastWriteNanos;
 
-    /** @param onWriteDone called after each write, whether or not it succeeded */
+    /** @param onWriteDone called after each write that leaves the registration covered */
     ServedOffsetTracker(Shard shard, ServedOffsetStore store, Runnable onWriteDone) {
         this.shard = shard;
         this.store = store;
@@ -30,13 +35,15 @@ final class ServedOffsetTracker {
         return servedOffset;
     }
 
-    boolean isPersisting() {
-        return persisting;
+    /** Until this holds, a copy of a directory from before the registration would pass for the current one. */
+    boolean coversRegistration() {
+        return servedOffset >= brokerEpoch;
     }
 
     /** Persists the broker epoch, which is the metadata offset of the registration, unless that is already covered. */
-    void onRegistered(long brokerEpoch) {
-        if (servedOffset < brokerEpoch) {
+    void onRegistered(long epoch) {
+        brokerEpoch = epoch;
+        if (!coversRegistration()) {
             persist(brokerEpoch);
         }
     }
@@ -55,11 +62,20 @@ final class ServedOffsetTracker {
         persisting = true;
         lastWriteNanos = shard.nanoTime();
         store.persist(metadataOffset, allPersisted -> {
-            persisting = false;
             if (allPersisted) {
                 servedOffset = metadataOffset;
             }
-            onWriteDone.run();
+            if (coversRegistration()) {
+                persisting = false;
+                onWriteDone.run();
+            } else {
+                Shard.Timer _ = shard.schedule(this::retry, TimeUnit.MILLISECONDS.toNanos(RETRY_MS));
+            }
         });
+    }
+
+    private void retry() {
+        persisting = false;
+        persist(brokerEpoch);
     }
 }

@@ -104,7 +104,7 @@ final class SessionRequestFactory {
                 .setHeartbeat(heartbeat
                         .setBrokerEpoch(brokerEpoch)
                         .setMetadataOffset(view.current().offset())
-                        .setWantFence(fenced && servedOffsets.isPersisting())
+                        .setWantFence(fenced && !servedOffsets.coversRegistration())
                         .setServedOffset(servedOffsets.servedOffset())
                         .setWantShutdown(stopping)
                         .setReplicaReports(reports.nextBatch())

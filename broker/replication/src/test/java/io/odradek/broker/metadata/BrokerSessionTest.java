@@ -136,6 +136,22 @@ final class BrokerSessionTest {
         assertEquals(42, stream().last().getHeartbeat().getServedOffset());
     }
 
+    /** Otherwise a copy of the disk from before this start would pass for the current one. */
+    @Test
+    void staysFencedAndRetriesWhileTheServedOffsetCannotBeWritten() {
+        servedOffsets.slow = true;
+        start();
+        registered(42, 10);
+        servedOffsets.done.accept(false);
+        ack(true, false);
+        shard.advanceMs(HEARTBEAT_MS);
+        assertTrue(stream().last().getHeartbeat().getWantFence());
+        assertEquals(List.of(42L, 42L), servedOffsets.offsets);
+        servedOffsets.done.accept(true);
+        ack(true, false);
+        assertFalse(stream().last().getHeartbeat().getWantFence());
+    }
+
     @Test
     void servedOffsetIsPersistedPeriodicallyWhileRecordsAreAppended() {
         start();

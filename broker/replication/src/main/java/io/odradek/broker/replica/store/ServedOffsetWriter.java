@@ -11,6 +11,7 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * Persists each log directory's {@link ServedOffset}, the metadata offset as of which it was last in use, together with
@@ -25,6 +26,7 @@ public final class ServedOffsetWriter implements ServedOffsetStore {
     private final Executor io;
     private final Durability durability;
     private boolean outdated;
+    private boolean failing;
     private final List<String> foundHistories;
     private volatile String history = "";
 
@@ -64,16 +66,18 @@ public final class ServedOffsetWriter implements ServedOffsetStore {
         outdated = false;
         // The controller records the offset for each of these.
         List<LogDirectory> expected = directories.notReportedOffline();
+        Level level = failing ? Level.DEBUG : Level.WARN;
         io.execute(() -> {
-            boolean all = write(expected, metadataOffset);
+            boolean all = write(expected, metadataOffset, level);
             control.execute(() -> {
                 outdated |= !all;
+                failing = !all;
                 done.accept(all);
             });
         });
     }
 
-    private boolean write(List<LogDirectory> expected, long metadataOffset) {
+    private boolean write(List<LogDirectory> expected, long metadataOffset, Level failureLevel) {
         boolean all = true;
         for (LogDirectory directory : expected) {
             if (!directory.isOnline()) {
@@ -89,7 +93,11 @@ public final class ServedOffsetWriter implements ServedOffsetStore {
                 ServedOffset.write(disk, directory.path(), metadataOffset);
             } catch (IOException e) {
                 all = false;
-                LOG.warn("Failed to write .served-offset in {}; retrying: {}", directory, e.getMessage());
+                LOG.atLevel(failureLevel)
+                        .log(
+                                "Failed to write .served-offset in {}; retrying, and a broker that is starting stays fenced meanwhile: {}",
+                                directory,
+                                e.getMessage());
                 directories.check(directory, e);
             }
         }

@@ -42,6 +42,17 @@ final class ServedOffsetWriterTest {
         assertEquals(6, ServedOffset.read(disk, Path.of("/b")));
     }
 
+    @Test
+    void aFullDiskTakesANewOffset() throws IOException {
+        Path path = directory("/a", 1).path();
+        disk.syncDirectory(Path.of("/"));
+        ServedOffset.write(disk, path, 9);
+        disk.capacity(disk.usedBytes());
+        ServedOffset.write(disk, path, 12_345);
+        disk.crash();
+        assertEquals(12_345, ServedOffset.read(disk, path));
+    }
+
     private LogDirectory directory(String path, long id) throws IOException {
         disk.createDirectories(Path.of(path));
         return LogDirectory.scan(disk, Path.of(path), new UUID(1, id));
