@@ -19,6 +19,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** A shortage of space or file descriptors interrupts a change to a log, on a broker that is not restarted. */
 @VirtualTime
@@ -65,6 +67,28 @@ final class InterruptedLogTest {
                 .producer(producer, (short) 0, sequence)
                 .add(script.nowMs(), null, ScriptedPartition.bytes("retried " + sequence))
                 .build();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"EMFILE", "EACCES"})
+    void anAcknowledgedDeletionSurvivesAPowerCutWhicheverWriteHasFailed(Errno errno) {
+        ScriptedPartition events = createOn(4);
+        int refused = 0;
+        for (int n = 0; n < 6; n++) {
+            long start = events.produce(null, "kept");
+            host.brokerDisk().fail(errno, n, Integer.MAX_VALUE);
+            boolean acknowledged = events.deleteRecords(start).errorCode() == 0;
+            host.cutPower();
+            host.brokerDisk().heal();
+            script.start(4);
+            script.cluster.awaitInSync();
+            if (acknowledged) {
+                assertEquals(start, events.localStart(4));
+            } else {
+                refused++;
+            }
+        }
+        assertTrue(refused > 0);
     }
 
     @Test

@@ -41,8 +41,10 @@ public final class RecordDeleter implements IdleReplicaSweeper.Part {
     private final PendingDeleteRecords deletions = new PendingDeleteRecords();
     private final Runnable onProgress;
     private boolean retentionPending;
-    /** The DeleteRecords requests up to this offset are durable here. */
+    /** The local start offset that a deletion has made durable in this role. */
     private long storedStart;
+    /** Counts the roles: between two of them, a truncation may have cancelled a deletion. */
+    private int role;
 
     /** Where a tiered partition's local log is to start in this leader epoch, once that is safe, and why. */
     private long wantedLocalStart;
@@ -89,10 +91,12 @@ public final class RecordDeleter implements IdleReplicaSweeper.Part {
         }
         try {
             @Nullable PartitionTier tier = access.tier();
-            if (tier == null) {
-                advanceLogStart(start, cause);
-            } else {
+            if (tier != null) {
                 keeper(tier).deleteBefore(start, cause);
+            } else if (start > log.logStartOffset()) {
+                advanceLogStart(start, cause);
+            } else if (log.logStartOffset() > storedStart) {
+                deleteBefore(start);
             }
         } catch (LogException e) {
             sink.deleted(index, ErrorCode.KAFKA_STORAGE_ERROR, -1);
@@ -100,13 +104,6 @@ public final class RecordDeleter implements IdleReplicaSweeper.Part {
             return;
         }
         deletions.add(start, index, sink);
-        long reached = Math.max(start, access.logStartOffset());
-        context.disk().afterDeletions(() -> {
-            storedStart = Math.max(storedStart, reached);
-            if (!host.isClosed()) {
-                host.afterStateChange();
-            }
-        });
         host.afterStateChange();
     }
 
@@ -238,7 +235,13 @@ public final class RecordDeleter implements IdleReplicaSweeper.Part {
     /** Returns the number of deleted segments. */
     private int deleteBefore(long start) throws LogException {
         SegmentDeletion deletion = log.advanceLogStart(start, context.wallClockMs());
-        context.disk().delete(host, access, deletion);
+        long reached = log.logStartOffset();
+        int inRole = role;
+        context.disk().delete(host, access, deletion, stored -> {
+            if (inRole == role && !host.isClosed()) {
+                onDeleted(reached, stored);
+            }
+        });
         maintenance.checkpoints().queue(host);
         if (log.needsFlush() && log.recoveryPoint() >= log.logEndOffset()) {
             // No checkpoint will flush this idle log, and until it is flushed it cannot close its files.
@@ -251,6 +254,17 @@ public final class RecordDeleter implements IdleReplicaSweeper.Part {
         return deletion.segmentCount();
     }
 
+    private void onDeleted(long start, boolean stored) {
+        if (stored) {
+            storedStart = Math.max(storedStart, start);
+        } else {
+            deletions.failAll(ErrorCode.KAFKA_STORAGE_ERROR);
+        }
+        if (hasPending()) {
+            host.afterStateChange();
+        }
+    }
+
     /** Whether any DeleteRecords request is waiting for followers. */
     boolean hasPending() {
         return !deletions.isEmpty();
@@ -259,14 +273,17 @@ public final class RecordDeleter implements IdleReplicaSweeper.Part {
     /** Completes the DeleteRecords requests that are durable here, and that every in-sync replica has applied. */
     void completePending() {
         if (!deletions.isEmpty() && replica.isLeader()) {
-            deletions.onLowWatermark(Math.min(storedStart, Math.min(replica.lowWatermark(), access.logStartOffset())));
+            // The start of a tiered partition is in the metadata.
+            long durable = access.tier() == null ? storedStart : access.logStartOffset();
+            deletions.onLowWatermark(Math.min(durable, replica.lowWatermark()));
         }
     }
 
     void onRoleEnded() {
         wantedLocalStart = 0;
         storedStart = 0;
-        deletions.onRoleEnded();
+        role++;
+        deletions.failAll(ErrorCode.NOT_LEADER_OR_FOLLOWER);
     }
 
     /** Whether no deletion is waiting for followers or for the disk. */
@@ -297,9 +314,8 @@ public final class RecordDeleter implements IdleReplicaSweeper.Part {
             waiting.release(lowWatermark, waiter -> waiter.sink.deleted(waiter.index, ErrorCode.NONE, lowWatermark));
         }
 
-        /** Fails all requests, because leadership has ended. */
-        void onRoleEnded() {
-            waiting.releaseAll(waiter -> waiter.sink.deleted(waiter.index, ErrorCode.NOT_LEADER_OR_FOLLOWER, -1));
+        void failAll(ErrorCode error) {
+            waiting.releaseAll(waiter -> waiter.sink.deleted(waiter.index, error, -1));
         }
     }
 }

@@ -190,14 +190,17 @@ public final class ShardIoScheduler {
         Shard.Timer _ = shard.schedule(work, RETRY_NANOS);
     }
 
-    void delete(ManagedReplica replica, PartitionAccess partition, SegmentDeletion deletion) {
+    /** @param onDone told on the event loop whether the log's start is now durable */
+    void delete(ManagedReplica replica, PartitionAccess partition, SegmentDeletion deletion, Consumer<Boolean> onDone) {
         deletions.execute(() -> {
             try {
                 deletion.run();
+                shard.execute(() -> onDone.accept(true));
             } catch (IOException e) {
                 LOG.warn("Failed to delete old segments; they will be deleted when the log is next opened.", e);
                 failed(partition, e);
                 shard.execute(() -> {
+                    onDone.accept(false);
                     if (LogException.isTransient(e) && !replica.isClosed()) {
                         deletion.interrupted(e);
                     }
