@@ -102,24 +102,29 @@ public final class LogSlice implements ReadOutcome, AutoCloseable {
         int start = target.position();
         target.limit(start + sizeInBytes);
         try {
-            while (target.hasRemaining()) {
-                if (file.file().read(target, position + target.position() - start) < 0) {
-                    break;
-                }
-            }
+            fill(target, 0);
         } finally {
             target.limit(limit);
         }
         return target.position() - start;
     }
 
+    /** Reads from byte {@code from} of the slice until {@code target} is full or the file ends. */
+    private void fill(ByteBuffer target, int from) throws IOException {
+        long base = position + from - target.position();
+        while (target.hasRemaining()) {
+            if (file.file().read(target, base + target.position()) < 0) {
+                return;
+            }
+        }
+    }
+
     /** Returns a heap copy of a part of the slice. */
     public ByteBuffer copy(int from, int length) throws IOException {
         ByteBuffer part = ByteBuffer.allocate(length);
-        while (part.hasRemaining()) {
-            if (file.file().read(part, position + from + part.position()) < 0) {
-                throw new IOException("A log truncation shortened the " + this);
-            }
+        fill(part, from);
+        if (part.hasRemaining()) {
+            throw new IOException("A log truncation shortened the " + this);
         }
         return part.flip();
     }
