@@ -36,6 +36,7 @@ import io.odradek.sim.client.TopicAdmin;
 import io.odradek.sim.mixed.MixedWorkload;
 import io.odradek.sim.mixed.client.MixedAdmin;
 import io.odradek.sim.mixed.client.MixedClient;
+import io.odradek.sim.mixed.client.MixedShareConsumer;
 import io.odradek.sim.mixed.model.FeatureCoverage;
 import io.odradek.sim.net.StreamNetwork;
 import io.odradek.sim.node.BugHooks;
@@ -49,6 +50,7 @@ import io.odradek.wire.control.AlterTieringRequest;
 import io.odradek.wire.control.ForwardRequest;
 import io.odradek.wire.control.ForwardResponse;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -322,7 +324,7 @@ public final class Simulation implements SimEnvironment {
                     () -> transactions.describePending().isEmpty());
             await(
                     "every group has one owner per partition, and has consumed and committed every record",
-                    CONVERGE_NANOS + remoteCatchUpNanos(),
+                    CONVERGE_NANOS + remoteCatchUpNanos(ends().values(), GroupMember.FETCH_PAUSE_MS),
                     () -> consumerGroupWorkload.describePending(ends()).isEmpty());
             await(
                     "the share group has finished every record",
@@ -330,7 +332,7 @@ public final class Simulation implements SimEnvironment {
                     () -> shareGroupWorkload.describePending(ends()).isEmpty());
             await(
                     "the readers of the mixed workload are at the end",
-                    CONVERGE_NANOS,
+                    CONVERGE_NANOS + remoteCatchUpNanos(mixed.logEnds(hosts), MixedShareConsumer.MEAN_PAUSE_MS),
                     () -> mixed.describePending(hosts).isEmpty());
             if (tiering != null) {
                 awaitTieringAtRest(tiering);
@@ -503,10 +505,8 @@ public final class Simulation implements SimEnvironment {
     }
 
     /** A fetch returns one remote block, which may hold a single record, and group members pause after each fetch. */
-    private long remoteCatchUpNanos() {
-        return plan.tier().isEnabled()
-                ? nanosForLongest(ends().values().stream().mapToLong(Long::longValue), GroupMember.FETCH_PAUSE_MS)
-                : 0;
+    private long remoteCatchUpNanos(Collection<Long> ends, long pauseMs) {
+        return plan.tier().isEnabled() ? nanosForLongest(ends.stream().mapToLong(Long::longValue), pauseMs) : 0;
     }
 
     /** Partitions are read in parallel, so the one with the most records decides. */

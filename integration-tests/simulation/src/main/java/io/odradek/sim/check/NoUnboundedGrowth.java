@@ -162,7 +162,9 @@ public final class NoUnboundedGrowth implements ClusterChecker {
         // Without an active controller, and before its logs are open, a host counts no partition but has their files.
         lastPartitions = counts.partitions() > 0 ? counts.partitions() : lastPartitions;
         long files = BASE_LIMIT + 6L * counts.segments() + 8L * (lastPartitions + retainedPartitions);
-        requireAtMost(host, "files", counts.files(), files, counts);
+        if (lastPartitions > 0) {
+            requireAtMost(host, "files", counts.files(), files, counts);
+        }
     }
 
     private long bound(String name, ResourceCounts counts) {

@@ -159,6 +159,13 @@ public final class MixedWorkload implements ClusterChecker {
         return String.join("; ", missing);
     }
 
+    /** The log end offset of each replica. */
+    public List<Long> logEnds(List<SimHost> hosts) {
+        List<Long> ends = new ArrayList<>();
+        eachReplica(hosts, (_, replica) -> ends.add(replica.log().logEndOffset()));
+        return ends;
+    }
+
     @Override
     public void poll(List<SimHost> hosts) {
         eachReplica(hosts, (host, replica) -> {

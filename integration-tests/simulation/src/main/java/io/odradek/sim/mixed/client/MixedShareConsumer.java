@@ -12,6 +12,9 @@ import java.util.Optional;
 
 /** A member of the share group, with a {@link ShareFetcher} for each broker. */
 public final class MixedShareConsumer {
+    /** About how long a {@link ShareFetcher} pauses after a response. */
+    public static final long MEAN_PAUSE_MS = 350;
+
     private final MixedClient client;
     private final MixedCheckers checkers;
     private final CoordinatorClient coordinator;
