@@ -4,16 +4,16 @@
 #
 # Connect from the host to localhost:9092, :9094 and :9096, and from other containers to broker-1:19092 and so on.
 #
-# The same cluster with TLS, users and ACLs (docs/security.md):
+# The same cluster with TLS, users and ACLs (docs/operate/security.md):
 #
 #   docker compose --profile secure up secure-1 secure-2 secure-3
 #   docker compose --profile secure exec secure-1 kafka-topics.sh --bootstrap-server secure-1:19092 --command-config /etc/kafka/secrets/client.properties --list
 #
-# The same cluster with tiered storage in an S3 server of its own (docs/tiered-storage.md):
+# The same cluster with tiered storage in an S3 server of its own (docs/operate/tiered-storage.md):
 #
 #   docker compose --profile tiered up tiered-1 tiered-2 tiered-3
 #
-# The same cluster with the schema registry on localhost:8081 and the REST proxy on :8082 (docs/schemas.md, docs/http.md):
+# The same cluster with the schema registry on localhost:8081 and the REST proxy on :8082 (docs/use/schemas.md, docs/use/http.md):
 #
 #   docker compose --profile schemas up schemas-1 schemas-2 schemas-3
 #

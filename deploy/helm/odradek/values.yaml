@@ -1,4 +1,4 @@
-# The manual is docs/kubernetes.md.
+# The manual is docs/operate/kubernetes.md.
 
 # Built from deploy/Dockerfile and pushed to your own registry. Repository and tag are required.
 image:

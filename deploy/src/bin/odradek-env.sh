@@ -1,5 +1,5 @@
 # Sourced by every script here: finds the distribution, a Java 25 and the class path. Starts no process where it can do without one: each
-# takes as long as a tenth of a JVM's start. The scripts must also run with bash 3.2 and BSD tools: see docs/platforms.md.
+# takes as long as a tenth of a JVM's start. The scripts must also run with bash 3.2 and BSD tools: see docs/reference/platforms.md.
 
 ODRADEK_JAVA_MIN=25
 

@@ -1,4 +1,4 @@
-# Rules for Prometheus. Each names the problem and the first step; docs/metrics.md explains the metrics.
+# Rules for Prometheus. Each names the problem and the first step; docs/reference/metrics.md explains the metrics.
 groups:
   - name: odradek
     rules:

@@ -39,7 +39,7 @@ public final class SchemaKeys {
             for (String name : new TreeSet<>(names)) {
                 if (security.matcher(name).matches() && BrokerKeys.find(name) == null) {
                     throw new ConfigException(("%s cannot be enforced: %s has the users, ACLs and keystore of a Kafka"
-                                    + " listener. Remove it, and see Security in docs/schemas.md.")
+                                    + " listener. Remove it, and see Security in docs/use/schemas.md.")
                             .formatted(ConfigText.forDisplay(name), listener.name()));
                 }
             }

@@ -53,9 +53,9 @@ final class ConfigReferenceTest {
     @Test
     void thePageHasEveryKeyAsItIsDeclared() throws IOException {
         // The last section is not generated: ConfigDefinitionsIT checks it against Apache Kafka's jars.
-        String page = Files.readString(ROOT.resolve("docs/configuration.md"));
+        String page = Files.readString(ROOT.resolve("docs/reference/configuration.md"));
         assertOrRewrite(
-                "docs/configuration.md",
+                "docs/reference/configuration.md",
                 ConfigReference.page() + page.substring(page.indexOf("## Differences from Apache Kafka")));
     }
 

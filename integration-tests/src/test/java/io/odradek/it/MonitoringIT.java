@@ -159,10 +159,10 @@ final class MonitoringIT {
         }
     }
 
-    /** Returns the MBean names and attributes from the table in docs/jmx.md that the node does not expose. */
+    /** Returns the MBean names and attributes from the table in docs/reference/jmx.md that the node does not expose. */
     private static List<String> missing(MBeanServerConnection beans) throws Exception {
         List<String> missing = new ArrayList<>();
-        List<String> rows = Files.readAllLines(Path.of("../docs/jmx.md")).stream()
+        List<String> rows = Files.readAllLines(Path.of("../docs/reference/jmx.md")).stream()
                 .filter(line -> line.startsWith("| `kafka.") && !line.contains("only where"))
                 .toList();
         assertTrue(rows.size() > 10, rows::toString);

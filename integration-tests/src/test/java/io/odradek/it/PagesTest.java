@@ -114,7 +114,7 @@ final class PagesTest {
         }
         List<String> missing = new ArrayList<>();
         Map<String, String> pages = new TreeMap<>();
-        for (String page : List.of("docs/architecture.md", "broker/README.md", "CONTRIBUTING.md")) {
+        for (String page : List.of("docs/internals/architecture.md", "broker/README.md", "CONTRIBUTING.md")) {
             pages.put(page, Files.readString(ROOT.resolve(page)));
         }
         for (Path file : files("package-info.java")) {
@@ -166,7 +166,7 @@ final class PagesTest {
 
     @Test
     void everyDocumentedWarningExistsInTheSource() throws IOException {
-        String page = Files.readString(ROOT.resolve("docs/operations.md"));
+        String page = Files.readString(ROOT.resolve("docs/reference/warnings.md"));
         List<String> warnings = page.substring(page.indexOf("## What a warning means"))
                 .lines()
                 .filter(line -> line.startsWith("| `"))

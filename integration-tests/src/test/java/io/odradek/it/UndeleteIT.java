@@ -55,11 +55,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.function.Executable;
 
-/** The drill of docs/undelete.md, with the commands of that page, on three nodes. */
+/** The drill of docs/operate/undelete.md, with the commands of that page, on three nodes. */
 @ExtendWith(LogTails.class)
 @SideBySide
 final class UndeleteIT {
-    private static final Path MANUAL = Path.of("../docs/undelete.md");
+    private static final Path MANUAL = Path.of("../docs/operate/undelete.md");
     private static final String EXAMPLE_ID = "3kCxbVx0RmKq1Zb7c9d2Ew";
     private static final String TOPIC = "orders";
     private static final int PARTITIONS = 3;

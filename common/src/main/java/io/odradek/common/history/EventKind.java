@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * What changed. The codes are stored in the history, and scripts match them, so they never change; docs/logging.md
+ * What changed. The codes are stored in the history, and scripts match them, so they never change; docs/operate/logging.md
  * describes each.
  */
 public enum EventKind {

@@ -8,14 +8,14 @@ public final class BackupAdvice {
 
     /** For a tool that knows of tiered storage, but not of its backups. */
     public static final String POSSIBLE =
-            "The object store may have a backup: before you accept a loss, run kafka-storage.sh restore --list, and see docs/restore.md.";
+            "The object store may have a backup: before you accept a loss, run kafka-storage.sh restore --list, and see docs/operate/restore.md.";
 
     private BackupAdvice() {}
 
     /** @param which follows "a backup" */
     public static String of(String which) {
         return "The cluster has a backup " + which
-                + ", with its tiered topics, group offsets and schemas: before you accept a loss, consider kafka-storage.sh restore (docs/restore.md).";
+                + ", with its tiered topics, group offsets and schemas: before you accept a loss, consider kafka-storage.sh restore (docs/operate/restore.md).";
     }
 
     /** @param timeMs epoch milliseconds */

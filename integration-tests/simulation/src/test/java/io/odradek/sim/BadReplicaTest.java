@@ -34,7 +34,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** One bad replica costs neither data nor availability. Tests each case of docs/guarantees.md. */
+/** One bad replica costs neither data nor availability. Tests each case of docs/reference/guarantees.md. */
 @VirtualTime
 final class BadReplicaTest {
     private static final SimPartition AT = new SimPartition("t", 0);

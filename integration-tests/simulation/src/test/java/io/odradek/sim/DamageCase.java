@@ -207,7 +207,7 @@ record DamageCase(Target target, FileFault harm, ScriptedCluster.Shutdown shutdo
         }
     }
 
-    /** The steps of "A damaged metadata log" in docs/operations.md, if no controller is elected. */
+    /** The steps of "A damaged metadata log" in docs/operate/repair.md, if no controller is elected. */
     private static void giveUpMetadata(ScriptedCluster cluster, List<SimHost> victims) {
         cluster.run(5_000);
         if (cluster.hosts.stream().map(SimHost::controller).noneMatch(it -> it != null && it.active())) {

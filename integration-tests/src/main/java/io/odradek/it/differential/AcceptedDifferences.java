@@ -9,7 +9,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 
 /**
- * The deliberate differences from Apache Kafka's responses. Each rule's name is a row of docs/compatibility.md, which
+ * The deliberate differences from Apache Kafka's responses. Each rule's name is a row of docs/reference/compatibility.md, which
  * gives the reason.
  */
 final class AcceptedDifferences {

@@ -85,9 +85,9 @@ public final class ClientMatrix {
         String table = MatrixReport.table(results);
         System.out.println("\n" + table);
         if (options.writeReadme && complete) {
-            MatrixReport.write(Path.of("docs/clients.md"), table);
+            MatrixReport.write(Path.of("docs/use/clients.md"), table);
         } else if (options.writeReadme) {
-            MatrixReport.log("docs/clients.md was not updated, because this table lacks the clients that could not"
+            MatrixReport.log("docs/use/clients.md was not updated, because this table lacks the clients that could not"
                     + " be installed");
         }
         return results.stream().allMatch(ClientResult::allPassed) && (complete || options.skipMissing);

@@ -57,7 +57,7 @@ final class MatrixOptions {
     @Option(names = "--skip-missing", description = "Do not fail if a client cannot be installed.")
     boolean skipMissing;
 
-    @Option(names = "--write-readme", description = "Write the table into docs/clients.md.")
+    @Option(names = "--write-readme", description = "Write the table into docs/use/clients.md.")
     boolean writeReadme;
 
     void validate() {

@@ -108,7 +108,7 @@ record ArchitectureRules(String root) {
                 .dependOnClassesThat(resideInAPackage(root + "..")
                         .and(DescribedPredicate.not(allowed))
                         .as("reside in modules other than " + ALLOWED_DEPENDENCIES.get(module)))
-                .because("module dependencies are defined in docs/architecture.md");
+                .because("module dependencies are defined in docs/internals/architecture.md");
     }
 
     ArchRule apacheInternalsStayInTheClient() {

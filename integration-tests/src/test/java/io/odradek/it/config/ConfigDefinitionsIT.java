@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Checks that every Apache Kafka configuration key is declared with the same definition, or that
- * {@code docs/configuration.md} explains the difference. Starts no node.
+ * {@code docs/reference/configuration.md} explains the difference. Starts no node.
  */
 @SideBySide
 final class ConfigDefinitionsIT {
@@ -127,7 +127,7 @@ final class ConfigDefinitionsIT {
     }
 
     private static Set<String> documented() throws IOException {
-        String page = Files.readString(Path.of("../docs/configuration.md"));
+        String page = Files.readString(Path.of("../docs/reference/configuration.md"));
         Matcher row = Pattern.compile("(?m)^\\| (.+?) \\| `(.+?)` \\| \\S")
                 .matcher(page.substring(page.indexOf("## Differences from Apache Kafka")));
         Set<String> documented = new TreeSet<>();

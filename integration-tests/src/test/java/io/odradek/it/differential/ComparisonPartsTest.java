@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 final class ComparisonPartsTest {
     @Test
     void everyAcceptedDifferenceIsDocumentedAndEveryDocumentedOneAccepted() throws IOException {
-        Set<String> documented = Files.readAllLines(Path.of("../docs/compatibility.md")).stream()
+        Set<String> documented = Files.readAllLines(Path.of("../docs/reference/compatibility.md")).stream()
                 .takeWhile(line -> !line.equals("## Pipelined requests"))
                 .filter(line -> line.startsWith("| ") && !line.startsWith("| Case"))
                 .map(line -> line.split("\\|")[1].strip())

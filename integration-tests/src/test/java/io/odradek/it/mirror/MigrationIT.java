@@ -26,7 +26,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * Runs the steps of docs/migrate.md, from Apache Kafka and back, while clients are switched in three batches: every
+ * Runs the steps of docs/operate/migrate.md, from Apache Kafka and back, while clients are switched in three batches: every
  * group must consume every acknowledged record once, in order. Runs with {@code -Dmigrate=small}, or {@code full} for
  * three nodes per cluster, 100 topics and 20 groups.
  */

@@ -18,7 +18,7 @@ record ManualExample(String page, String command, String output) {
 
     static List<ManualExample> of(String page) throws IOException {
         List<ManualExample> examples = new ArrayList<>();
-        for (var block : BLOCK.matcher(Files.readString(Path.of("../docs", page)))
+        for (var block : BLOCK.matcher(Files.readString(Path.of("../docs/use", page)))
                 .results()
                 .toList()) {
             for (String example : block.group(1).split("(?m)^\\$ ")) {

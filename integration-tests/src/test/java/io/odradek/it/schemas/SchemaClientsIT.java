@@ -171,7 +171,7 @@ final class SchemaClientsIT {
         };
     }
 
-    /** The limits of the clients themselves, which docs/schemas.md lists. */
+    /** The limits of the clients themselves, which docs/use/schemas.md lists. */
     private static boolean isBeyond(SchemaClient reader, Written record) {
         if (record.topic().equals(WITHOUT_PATHS)) {
             return reader != KAFKAJS;

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * Runs every command in the {@code console} blocks of docs/schemas.md and docs/http.md, in that order and in one shell, against
+ * Runs every command in the {@code console} blocks of docs/use/schemas.md and docs/use/http.md, in that order and in one shell, against
  * a new node, and compares the output with the page's.
  */
 @ExtendWith(LogTails.class)

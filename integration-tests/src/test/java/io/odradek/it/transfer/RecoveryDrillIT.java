@@ -36,7 +36,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Loses controller disks under load, and recovers with the commands of docs/recovery.md. */
+/** Loses controller disks under load, and recovers with the commands of docs/operate/recovery.md. */
 @ExtendWith(LogTails.class)
 @SideBySide
 final class RecoveryDrillIT {

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * Runs the commands of docs/recovery.md, or of another page, in a shell. Each node's directory stands for a machine, and their parent for a
+ * Runs the commands of docs/operate/recovery.md, or of another page, in a shell. Each node's directory stands for a machine, and their parent for a
  * machine that has all nodes.
  */
 final class RecoveryManual {
@@ -25,7 +25,7 @@ final class RecoveryManual {
     }
 
     RecoveryManual(ProcessCluster cluster, String pageName) throws IOException {
-        this.page = Files.readString(Path.of("../docs", pageName));
+        this.page = Files.readString(Path.of("../docs/operate", pageName));
         this.cluster = cluster;
         this.home =
                 Objects.requireNonNull(cluster.nodes().getFirst().config().dir().getParent());

@@ -54,7 +54,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Loses every disk under transactional load, and restores the cluster with the commands of docs/restore.md. */
+/** Loses every disk under transactional load, and restores the cluster with the commands of docs/operate/restore.md. */
 @ExtendWith(LogTails.class)
 @SideBySide
 final class RestoreIT {

@@ -21,7 +21,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 
-/** Runs the steps of docs/import.md through the shipped scripts. */
+/** Runs the steps of docs/operate/import.md through the shipped scripts. */
 final class TransferSteps {
 
     static final Duration TIMEOUT = Duration.ofMinutes(3);

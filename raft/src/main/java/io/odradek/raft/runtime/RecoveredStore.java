@@ -71,7 +71,7 @@ record RecoveredStore(RaftConfig config, RaftStore store, RaftLog log, VoterHist
         LogEnd lost = store.lostLogEnd();
         if (!lost.equals(LogEnd.EMPTY)) {
             LOG.warn(
-                    "Raft node {} copies its log from the leader, and votes only for a log that reaches entry {} of term {}. See 'A damaged metadata log' in docs/operations.md.",
+                    "Raft node {} copies its log from the leader, and votes only for a log that reaches entry {} of term {}. See 'A damaged metadata log' in docs/operate/repair.md.",
                     config.nodeId(),
                     lost.index(),
                     lost.term());

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 final class FirstExampleTest {
     @Test
     void theManualShowsTheExampleWithoutItsImports() throws IOException {
-        String page = Files.readString(Path.of("../../docs/testing.md"));
+        String page = Files.readString(Path.of("../../docs/use/testing.md"));
         String shown = page.split("```java\\R", 2)[1].split("```", 2)[0];
         String source = Files.readString(Path.of("../examples/junit/src/test/java/example/FirstTest.java"));
         assertEquals(source.replaceAll("(?m)^(package|import) .*", "").strip(), shown.strip());

@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Generates {@code docs/metrics.md}. Names, types, labels and descriptions come from a scrape of {@code /metrics};
+ * Generates {@code docs/reference/metrics.md}. Names, types, labels and descriptions come from a scrape of {@code /metrics};
  * units and interpretation come from this class.
  */
 final class MetricsReference {

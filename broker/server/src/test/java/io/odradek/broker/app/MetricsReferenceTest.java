@@ -15,11 +15,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Checks that {@code docs/metrics.md} matches the metrics that a node exports. After a change, regenerate it with
+ * Checks that {@code docs/reference/metrics.md} matches the metrics that a node exports. After a change, regenerate it with
  * {@code ./test broker MetricsReferenceTest -Dreference.write=true}.
  */
 final class MetricsReferenceTest {
-    private static final Path PAGE = Path.of("../../docs/metrics.md");
+    private static final Path PAGE = Path.of("../../docs/reference/metrics.md");
 
     @Test
     void pageListsEveryExportedMetric(@TempDir Path directory) throws Exception {

@@ -112,7 +112,7 @@ final class TieredMetricsTest {
         }
     }
 
-    /** The names in the tiered storage rows of docs/jmx.md for which the scrape's metrics give no MBean. */
+    /** The names in the tiered storage rows of docs/reference/jmx.md for which the scrape's metrics give no MBean. */
     private static Set<String> missingBeans(String scraped) throws Exception {
         MetricSnapshots.Builder metrics = MetricSnapshots.builder();
         Pattern.compile("(?m)^([a-z_]*(?:remote|tiered)[a-z_]*?)(_total)? (\\S+)$")
@@ -137,7 +137,7 @@ final class TieredMetricsTest {
                 });
         MBeanServer beans = MBeanServerFactory.newMBeanServer();
         new KafkaMBeanRegistry(beans).refresh(metrics.build(), 0);
-        List<String> rows = Files.readAllLines(Path.of("../../docs/jmx.md")).stream()
+        List<String> rows = Files.readAllLines(Path.of("../../docs/reference/jmx.md")).stream()
                 .filter(line -> line.contains("only where tiered storage"))
                 .toList();
         assertFalse(rows.isEmpty());

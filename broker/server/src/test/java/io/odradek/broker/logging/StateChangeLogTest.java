@@ -161,7 +161,7 @@ final class StateChangeLogTest {
 
     @Test
     void theManualListsEveryKindCauseAndLogger() throws IOException {
-        String manual = Files.readString(Path.of("../../docs/logging.md"));
+        String manual = Files.readString(Path.of("../../docs/operate/logging.md"));
         Stream<String> loggerNames = Stream.of(EventKind.values())
                 .map(kind -> EventLoggers.nameOf(kind.code()))
                 .map(name -> name.equals(EventLoggers.STATE_CHANGE) ? name : name.substring(name.lastIndexOf('.') + 1));

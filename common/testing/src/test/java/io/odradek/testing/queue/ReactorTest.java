@@ -33,7 +33,7 @@ final class ReactorTest {
     @Test
     void theRootPomAffectsEverythingAndAPageTheTestsOfTheManual() {
         assertEquals(reactor.all(), reactor.affectedBy(List.of(Path.of("pom.xml"))));
-        assertEquals(List.of("integration-tests"), affectedBy("docs/tls.md"));
+        assertEquals(List.of("integration-tests"), affectedBy("docs/operate/tls.md"));
     }
 
     private List<String> affectedBy(String file) {

@@ -18,11 +18,11 @@ public final class MetadataHistory {
 
     /** Recovery instructions for the operator when history ids conflict. */
     public static final String RECOVERY =
-            "To recover, stop all nodes and run kafka-storage.sh recover; see docs/recovery.md.";
+            "To recover, stop all nodes and run kafka-storage.sh recover; see docs/operate/recovery.md.";
 
     /** Instructions for controllers that still have the metadata log from before a recovery. */
     public static final String REPLACED =
-            "Stop the controllers that did not take part in the recovery; see 'A node that returns later' in docs/recovery.md.";
+            "Stop the controllers that did not take part in the recovery; see 'A node that returns later' in docs/operate/recovery.md.";
 
     private static final ConfigResource RESOURCE = new ConfigResource(ConfigResource.Type.BROKER, "metadata-history");
     private static final String KEY = "id";
@@ -64,7 +64,7 @@ public final class MetadataHistory {
     /** Explains why a broker's partitions belong to another history than the controllers', and what to do. */
     public static String explainRejection(String broker, String controllers) {
         return RecoveryGeneration.ofHistory(broker) < RecoveryGeneration.ofHistory(controllers)
-                ? "The quorum was recovered without this broker's directories; see 'A node that returns later' in docs/recovery.md."
+                ? "The quorum was recovered without this broker's directories; see 'A node that returns later' in docs/operate/recovery.md."
                 : explainConflict(broker, controllers);
     }
 

@@ -6,13 +6,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** The configuration keys that docs/security.md lists as unsupported, for which Odradek may refuse to start. */
+/** The configuration keys that docs/operate/security.md lists as unsupported, for which Odradek may refuse to start. */
 record DocumentedUnsupportedKeys(List<String> keys) {
     private static final String HEADING = "## Unsupported settings";
     private static final Pattern KEY = Pattern.compile("`([a-z][a-z.]+)[`=]");
 
     static DocumentedUnsupportedKeys read() throws IOException {
-        return new DocumentedUnsupportedKeys(Files.readAllLines(Path.of("../docs/security.md")).stream()
+        return new DocumentedUnsupportedKeys(Files.readAllLines(Path.of("../docs/operate/security.md")).stream()
                 .dropWhile(line -> !line.equals(HEADING))
                 .skip(1)
                 .takeWhile(line -> !line.startsWith("#"))

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * Odradek starts where Apache Kafka starts, except for the refusals in docs/security.md, and admits the same clients to the same
+ * Odradek starts where Apache Kafka starts, except for the refusals in docs/operate/security.md, and admits the same clients to the same
  * operations. {@code -Dsecurity.examples=REGEX} selects examples and mistakes by name.
  * The nodes' files stay in {@code target/clusters/security}.
  */

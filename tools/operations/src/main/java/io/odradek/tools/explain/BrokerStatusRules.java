@@ -149,7 +149,7 @@ record BrokerStatusRules(ClusterFacts facts, SuggestedCommands commands) {
                                 limit.setting(),
                                 FindingFormat.bytes(limit.usedBytes()),
                                 FindingFormat.bytes(limit.limitBytes())),
-                "The Refused lines in its server.log name the ids. Fix the application that leaks them, or raise that setting or -Xmx; see docs/limits.md.");
+                "The Refused lines in its server.log name the ids. Fix the application that leaks them, or raise that setting or -Xmx; see docs/reference/limits.md.");
     }
 
     /** The default limit depends on the active controller's heap, and is not known here. */
@@ -164,7 +164,7 @@ record BrokerStatusRules(ClusterFacts facts, SuggestedCommands commands) {
                         "limit-reached",
                         "Broker %d has %s, and max.broker.partitions is %d: no new partition can be placed on it."
                                 .formatted(broker.id(), FindingFormat.count(replicas, "replica"), limit),
-                        "Add brokers, or raise that setting; see docs/limits.md."));
+                        "Add brokers, or raise that setting; see docs/reference/limits.md."));
     }
 
     private Optional<Finding> notFsynced() {

@@ -75,7 +75,7 @@ record DataRules(ClusterFacts facts, SuggestedCommands commands) {
                     "corrupt-batch",
                     text + " There is no other replica to repair it from.",
                     disk
-                            + " Stop the broker, and restore that segment from a backup. If there is none, the records of that batch cannot be recovered; see \"Damaged replicas\" in docs/operations.md.");
+                            + " Stop the broker, and restore that segment from a backup. If there is none, the records of that batch cannot be recovered; see \"Damaged replicas\" in docs/operate/repair.md.");
         }
         return Finding.problem(
                 "corrupt-batch",
@@ -145,7 +145,7 @@ record DataRules(ClusterFacts facts, SuggestedCommands commands) {
                 ? Finding.problem(
                         "replica-diverged",
                         text + " The leader has lost acknowledged records, and this replica may hold their only copy.",
-                        "Copy the partition's directory on broker %d before anything else. Then see \"Refusing to truncate\" in docs/operations.md."
+                        "Copy the partition's directory on broker %d before anything else. Then see \"Refusing to truncate\" in docs/reference/warnings.md."
                                 .formatted(first.broker()))
                 : Finding.problem(
                         "replica-damaged",

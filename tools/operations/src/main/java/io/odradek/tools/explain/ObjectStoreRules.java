@@ -178,7 +178,7 @@ record ObjectStoreRules(ClusterFacts facts, SuggestedCommands commands) {
                 describe(same) + " Reads there fail with KAFKA_STORAGE_ERROR; no record is skipped."
                         + blockedGroups(partitions(same)::contains),
                 kind == Kind.GAP
-                        ? "The leader searches the store for these records. See \"Failures\" in docs/tiered-storage.md."
+                        ? "The leader searches the store for these records. See \"Failures\" in docs/operate/tiered-storage.md."
                         : "Put the object back from the bucket's versions or a copy of the bucket, or start a replica that still has the records; reads then resume by themselves. Check that no lifecycle rule or other program changes the bucket. The backups share these objects. As a last resort, the topic config remote.log.accept.loss=true gives up these records and no others.");
     }
 

@@ -36,7 +36,7 @@ record QuorumRules(ClusterFacts facts, SuggestedCommands commands) {
                         + (named.isEmpty() ? "" : " The configuration names these controllers: " + named + "."),
                 "Start the controllers that are down, with their original disks; do not format them. Then:",
                 commands.of("metadata-quorum", "describe --status"),
-                "Only if the disks of a majority are lost or damaged, follow docs/recovery.md. It begins with a dry run on"
+                "Only if the disks of a majority are lost or damaged, follow docs/operate/recovery.md. It begins with a dry run on"
                         + " stopped nodes, which writes nothing: kafka-storage.sh recover --config server.properties --dry-run");
     }
 

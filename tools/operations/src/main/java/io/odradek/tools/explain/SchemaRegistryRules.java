@@ -22,7 +22,7 @@ record SchemaRegistryRules(ClusterFacts facts, SuggestedCommands commands) {
                 "schema-registry-unavailable",
                 "The schema registry on %s serves only the ids that it knows, and validated topics may reject writes: %s"
                         .formatted(FindingFormat.ids("broker", ids), problem),
-                "Fix that cause; see docs/schemas.md. To check the topic:",
+                "Fix that cause; see docs/use/schemas.md. To check the topic:",
                 commands.explain("--topic ?", "_schemas"))));
 
         var loading = twice(one -> !one.loaded() && one.problem().isEmpty());
@@ -69,7 +69,7 @@ record SchemaRegistryRules(ClusterFacts facts, SuggestedCommands commands) {
                                                         id,
                                                         FindingFormat.bytes(one.usedBytes()),
                                                         FindingFormat.bytes(one.limitBytes())),
-                                        "Delete versions permanently, or raise schema.registry.state.max.bytes or -Xmx; see docs/limits.md.")));
+                                        "Delete versions permanently, or raise schema.registry.state.max.bytes or -Xmx; see docs/reference/limits.md.")));
     }
 
     private SortedMap<Integer, SchemaRegistry> now(Predicate<SchemaRegistry> symptom) {

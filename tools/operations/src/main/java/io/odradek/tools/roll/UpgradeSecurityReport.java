@@ -80,7 +80,7 @@ record UpgradeSecurityReport(
             }
             lines.add("  Security settings that a node now ignores with a warning will be enforced, or fail"
                     + " its startup. Those, listener.name.* keys and separate controllers cannot be read"
-                    + " from here: see docs/upgrade.md.");
+                    + " from here: see docs/operate/upgrade.md.");
         }
         List<String> atLevel = items(AT_LEVEL, _ -> legacy);
         if (!atLevel.isEmpty()) {
@@ -90,7 +90,7 @@ record UpgradeSecurityReport(
         }
         if (legacy && !unreadable.isEmpty()) {
             lines.add(
-                    "The settings of nodes %s could not be read, so what an upgrade tightens there is unknown: see docs/upgrade.md."
+                    "The settings of nodes %s could not be read, so what an upgrade tightens there is unknown: see docs/operate/upgrade.md."
                             .formatted(unreadable));
         }
         return lines;

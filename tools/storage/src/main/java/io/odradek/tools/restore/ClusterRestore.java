@@ -231,7 +231,7 @@ public final class ClusterRestore implements AutoCloseable {
                             .filter(part -> part.equals(BackupKey.part(part.directory(), part.id(), id)))
                             .isPresent())) {
                 throw new CommandException(
-                        "Node %d has already run in %s, so it cannot join again. If only its disks are lost, format them: see 'Replace a disk' in docs/operations.md."
+                        "Node %d has already run in %s, so it cannot join again. If only its disks are lost, format them: see 'Replace a disk' in docs/operate/disks.md."
                                 .formatted(id, BackupCatalog.name(cluster.root())));
             }
         }

@@ -4,7 +4,7 @@ import java.util.Locale;
 
 /**
  * Why a state changed. The codes are stored in the metadata log and in the history, and scripts match them, so they
- * never change; docs/logging.md describes each.
+ * never change; docs/operate/logging.md describes each.
  */
 public enum CauseCode {
     /** The batch was written by a release that stored no causes. */

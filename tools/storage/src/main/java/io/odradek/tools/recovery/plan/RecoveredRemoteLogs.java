@@ -114,7 +114,7 @@ final class RecoveredRemoteLogs {
                         .add(("topic %s may have been tiered, but the metadata lacks its remote log: it gets only the"
                                         + " records on the brokers' disks. Older ones stay in the object store, in"
                                         + " */topics/%s/, from where a backup can be restored into a new cluster: see"
-                                        + " docs/tiered-storage.md")
+                                        + " docs/operate/tiered-storage.md")
                                 .formatted(topic.name(), topic.idText()));
             }
         }

@@ -110,7 +110,7 @@ public final class RecoveryPlan {
         if (!missing.isEmpty()) {
             findings.notes()
                     .add(
-                            "the nodes %s take no part; read 'A node that returns later' in docs/recovery.md before you start them"
+                            "the nodes %s take no part; read 'A node that returns later' in docs/operate/recovery.md before you start them"
                                     .formatted(missing));
         }
     }
