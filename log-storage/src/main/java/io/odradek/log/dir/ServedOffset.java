@@ -49,7 +49,7 @@ public final class ServedOffset {
         }
     }
 
-    /** Durable on return. Works on a full disk, unless the file system is copy-on-write or the files are new. */
+    /** Durable on return. Works on a full disk, unless the file system is copy-on-write or both files are new. */
     public static void write(Disk disk, Path logDirectory, long offset) throws IOException {
         // Padded, so that any offset covers the previous one exactly.
         String line = String.format(Locale.ROOT, "%-19d\n", offset);
@@ -58,14 +58,15 @@ public final class ServedOffset {
             try {
                 WholeFile.replace(disk, path, StandardCharsets.UTF_8.encode(line));
             } catch (DiskFullException full) {
-                if (!disk.exists(path)) {
+                if (disk.exists(path)) {
+                    try (DiskFile file = disk.open(path, Disk.Mode.READ_WRITE)) {
+                        file.write(StandardCharsets.UTF_8.encode(line), 0);
+                        file.sync();
+                    }
+                    disk.syncDirectory(logDirectory);
+                } else if (!disk.exists(logDirectory.resolve(name.equals(NAME) ? COPY : NAME))) {
                     throw full;
                 }
-                try (DiskFile file = disk.open(path, Disk.Mode.READ_WRITE)) {
-                    file.write(StandardCharsets.UTF_8.encode(line), 0);
-                    file.sync();
-                }
-                disk.syncDirectory(logDirectory);
             }
         }
     }

@@ -19,6 +19,12 @@ public interface ServedOffsetStore {
      */
     void persist(long metadataOffset, Consumer<Boolean> done);
 
+    /**
+     * Takes offline the directories in which the last {@link #persist} failed for lack of space or of a permission, if
+     * the broker can serve without them.
+     */
+    void dropUnwritableDirectories();
+
     /** The ids of the metadata histories that the directories' partitions belong to. */
     List<String> histories();
 

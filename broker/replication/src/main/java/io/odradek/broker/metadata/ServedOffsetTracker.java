@@ -12,12 +12,15 @@ final class ServedOffsetTracker {
     private static final long INTERVAL_MS = 30_000;
 
     private static final long RETRY_MS = 500;
+    /** How long a directory that cannot be written may keep the broker's other directories out of service. */
+    private static final long PATIENCE_MS = 10_000;
 
     private final Shard shard;
     private final ServedOffsetStore store;
     private final Runnable onWriteDone;
     private long servedOffset;
     private long brokerEpoch;
+    private long registeredNanos;
     /** Whether a write is running, or is about to be retried. */
     private boolean persisting;
 
@@ -43,6 +46,7 @@ final class ServedOffsetTracker {
     /** Persists the broker epoch, which is the metadata offset of the registration, unless that is already covered. */
     void onRegistered(long epoch) {
         brokerEpoch = epoch;
+        registeredNanos = shard.nanoTime();
         if (!coversRegistration()) {
             persist(brokerEpoch);
         }
@@ -69,6 +73,9 @@ final class ServedOffsetTracker {
                 persisting = false;
                 onWriteDone.run();
             } else {
+                if (shard.nanoTime() - registeredNanos >= TimeUnit.MILLISECONDS.toNanos(PATIENCE_MS)) {
+                    store.dropUnwritableDirectories();
+                }
                 Shard.Timer _ = shard.schedule(this::retry, TimeUnit.MILLISECONDS.toNanos(RETRY_MS));
             }
         });

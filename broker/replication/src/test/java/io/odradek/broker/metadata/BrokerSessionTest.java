@@ -72,6 +72,9 @@ final class BrokerSessionTest {
         public void setHistory(String history) {}
 
         @Override
+        public void dropUnwritableDirectories() {}
+
+        @Override
         public boolean hasNewRecords() {
             return outdated;
         }

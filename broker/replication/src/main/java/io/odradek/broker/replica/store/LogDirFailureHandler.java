@@ -67,6 +67,12 @@ public final class LogDirFailureHandler {
         }
     }
 
+    /** Whether the process goes on if these directories fail. */
+    boolean canServeWithout(Set<LogDirectory> lost) {
+        return lost.stream().noneMatch(holdsMetadataLog)
+                && directories.stream().anyMatch(directory -> directory.isOnline() && !lost.contains(directory));
+    }
+
     private void offline(LogDirectory directory, IOException cause) {
         boolean othersOnline = directories.stream().anyMatch(LogDirectory::isOnline);
         if (!othersOnline || holdsMetadataLog.test(directory)) {

@@ -7,6 +7,7 @@ import io.odradek.log.partition.PartitionLog;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -76,6 +77,10 @@ public final class LogDirectories {
     /** If so, a shutdown is not clean. */
     public boolean hasInterruptedLogs() {
         return all.stream().anyMatch(LogDirectory::hasInterruptedLogs);
+    }
+
+    boolean canServeWithout(Set<LogDirectory> lost) {
+        return failures.canServeWithout(lost);
     }
 
     /** Takes the directory offline, regardless of the type of {@code cause}. */

@@ -4,9 +4,13 @@ import io.odradek.broker.metadata.ServedOffsetStore;
 import io.odradek.broker.replica.rules.Durability;
 import io.odradek.log.dir.ServedOffset;
 import io.odradek.log.io.Disk;
+import io.odradek.log.partition.LogException;
+import io.odradek.log.partition.LogException.Category;
 import io.odradek.log.shard.Shard;
 import java.io.IOException;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -26,7 +30,9 @@ public final class ServedOffsetWriter implements ServedOffsetStore {
     private final Executor io;
     private final Durability durability;
     private boolean outdated;
-    private boolean failing;
+    /** The online directories in which the last write failed. */
+    private Map<LogDirectory, IOException> failures = Map.of();
+
     private final List<String> foundHistories;
     private volatile String history = "";
 
@@ -66,24 +72,33 @@ public final class ServedOffsetWriter implements ServedOffsetStore {
         outdated = false;
         // The controller records the offset for each of these.
         List<LogDirectory> expected = directories.notReportedOffline();
-        Level level = failing ? Level.DEBUG : Level.WARN;
+        Level level = failures.isEmpty() ? Level.WARN : Level.DEBUG;
         io.execute(() -> {
-            boolean all = write(expected, metadataOffset, level);
+            List<LogDirectory> online =
+                    expected.stream().filter(LogDirectory::isOnline).toList();
+            Map<LogDirectory, IOException> failed = write(online, metadataOffset, level);
+            boolean all = failed.isEmpty() && online.size() == expected.size();
             control.execute(() -> {
                 outdated |= !all;
-                failing = !all;
+                failures = failed;
                 done.accept(all);
             });
         });
     }
 
-    private boolean write(List<LogDirectory> expected, long metadataOffset, Level failureLevel) {
-        boolean all = true;
-        for (LogDirectory directory : expected) {
-            if (!directory.isOnline()) {
-                all = false;
-                continue;
-            }
+    @Override
+    public void dropUnwritableDirectories() {
+        boolean lasting = failures.values().stream()
+                .map(LogException::categoryOf)
+                .allMatch(category -> category == Category.FULL || category == Category.BLOCKED);
+        if (lasting && directories.canServeWithout(failures.keySet())) {
+            failures.forEach(directories::fail);
+        }
+    }
+
+    private Map<LogDirectory, IOException> write(List<LogDirectory> online, long metadataOffset, Level failureLevel) {
+        Map<LogDirectory, IOException> failed = new LinkedHashMap<>();
+        for (LogDirectory directory : online) {
             try {
                 // Only now: the registration has reported what the previous policy may have lost.
                 directory.markFlushPolicy(durability);
@@ -92,7 +107,7 @@ public final class ServedOffsetWriter implements ServedOffsetStore {
                 }
                 ServedOffset.write(disk, directory.path(), metadataOffset);
             } catch (IOException e) {
-                all = false;
+                failed.put(directory, e);
                 LOG.atLevel(failureLevel)
                         .log(
                                 "Failed to write .served-offset in {}; retrying, and a broker that is starting stays fenced meanwhile: {}",
@@ -101,6 +116,6 @@ public final class ServedOffsetWriter implements ServedOffsetStore {
                 directories.check(directory, e);
             }
         }
-        return all;
+        return failed;
     }
 }

@@ -13,6 +13,8 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class ServedOffsetWriterTest {
     private final ManualShard control = new ManualShard();
@@ -42,11 +44,16 @@ final class ServedOffsetWriterTest {
         assertEquals(6, ServedOffset.read(disk, Path.of("/b")));
     }
 
-    @Test
-    void aFullDiskTakesANewOffset() throws IOException {
+    /** A directory of an earlier release has only the hidden file. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aFullDiskTakesANewOffset(boolean upgraded) throws IOException {
         Path path = directory("/a", 1).path();
         disk.syncDirectory(Path.of("/"));
         ServedOffset.write(disk, path, 9);
+        if (upgraded) {
+            disk.delete(path.resolve(ServedOffset.COPY));
+        }
         disk.capacity(disk.usedBytes());
         ServedOffset.write(disk, path, 12_345);
         disk.crash();
