@@ -9,12 +9,14 @@ import io.odradek.controller.state.context.ApiError;
 import io.odradek.controller.state.replica.AlterPartitions;
 import io.odradek.controller.state.replica.AlterReassignments;
 import io.odradek.controller.state.replica.BrokerHeartbeat;
+import io.odradek.controller.state.replica.BrokerRegistration;
 import io.odradek.controller.state.topic.CreatePartitions;
 import io.odradek.wire.api.ErrorCode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -134,6 +136,32 @@ final class ReassignmentTest {
         assertEquals(ErrorCode.INVALID_REPLICA_ASSIGNMENT, harness.reassign("t"));
         assertEquals(ErrorCode.INVALID_REPLICA_ASSIGNMENT, harness.reassign("t", 1, 6));
         assertEquals(ErrorCode.NONE, harness.reassign("t", 4, 6));
+    }
+
+    /** Without a last known leader, only an operator could elect one after broker 1 has crashed too. */
+    @Test
+    void theEligibleReplicasSucceedALastKnownLeaderThatIsRemoved() {
+        harness.createWith("t", Map.of("min.insync.replicas", "2"), 1, 2);
+        harness.reassign("t", 4, 5);
+        harness.alterIsr("t", 1, 4);
+        harness.die(1);
+        harness.die(4);
+        BrokerRegistration r = harness.registration(4, "", new UUID(4, 4), -1);
+        boolean mayHaveLostData = true;
+        harness.register(new BrokerRegistration(
+                r.clusterId(),
+                4,
+                r.incarnationId(),
+                r.endpoints(),
+                "",
+                r.logDirs(),
+                r.sessionTimeouts(),
+                -1,
+                mayHaveLostData,
+                r.stream()));
+        assertEquals(List.of(4), partition().lastKnownElr());
+        assertEquals(ErrorCode.NONE, harness.reassign("t"));
+        assertEquals(List.of(1), partition().lastKnownElr());
     }
 
     @Test

@@ -74,18 +74,20 @@ final class InterruptedLogTest {
     void anAcknowledgedDeletionSurvivesAPowerCutWhicheverWriteHasFailed(Errno errno) {
         ScriptedPartition events = createOn(4);
         int refused = 0;
-        for (int n = 0; n < 6; n++) {
+        for (int n = 0; n < 12; n++) {
             long start = events.produce(null, "kept");
-            host.brokerDisk().fail(errno, n, Integer.MAX_VALUE);
+            boolean once = n >= 6;
+            host.brokerDisk().fail(errno, n % 6, once ? 1 : Integer.MAX_VALUE);
             boolean acknowledged = events.deleteRecords(start).errorCode() == 0;
+            refused += acknowledged ? 0 : 1;
+            // A retry finds the start already advanced in memory.
+            acknowledged |= once && !acknowledged && events.deleteRecords(start).errorCode() == 0;
             host.cutPower();
             host.brokerDisk().heal();
             script.start(4);
             script.cluster.awaitInSync();
             if (acknowledged) {
                 assertEquals(start, events.localStart(4));
-            } else {
-                refused++;
             }
         }
         assertTrue(refused > 0);

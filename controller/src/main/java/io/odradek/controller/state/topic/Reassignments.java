@@ -51,13 +51,16 @@ public final class Reassignments {
             throw new ItemRejectedException(
                     ErrorCode.INVALID_REPLICA_ASSIGNMENT,
                     ("%s cannot be reassigned to %s now: only replicas %s have all its records. %sWait until"
-                                    + " one of the others is in sync, or allow unclean elections for the topic and accept"
+                                    + " %s, or allow unclean elections for the topic and accept"
                                     + " data loss.")
                             .formatted(
                                     name,
                                     replicas,
                                     holders,
-                                    context.image().tiering().backupAdvice()));
+                                    context.image().tiering().backupAdvice(),
+                                    current.isr().isEmpty()
+                                            ? "the partition has a leader"
+                                            : "one of the others is in sync"));
         }
     }
 }
