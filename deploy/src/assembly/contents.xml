@@ -3,18 +3,12 @@
     <fileSet>
       <directory>${project.basedir}/..</directory>
       <outputDirectory>/</outputDirectory>
-      <!-- The manual, with the pages outside docs that it links to. -->
-      <includes>
-        <include>LICENSE</include>
-        <include>*.md</include>
-        <include>docs/**</include>
-        <include>*/README.md</include>
-        <include>log-storage/s3/README.md</include>
-        <include>schemas/*/*.md</include>
-        <include>http/*/*.md</include>
-        <include>benchmarks/results/*.md</include>
-        <include>integration-tests/*/README.md</include>
-      </includes>
+      <includes><include>LICENSE</include><include>NOTICE</include><include>docs/**</include></includes>
+      <fileMode>0644</fileMode>
+    </fileSet>
+    <fileSet>
+      <directory>src/licenses</directory>
+      <outputDirectory>licenses</outputDirectory>
       <fileMode>0644</fileMode>
     </fileSet>
     <fileSet>
