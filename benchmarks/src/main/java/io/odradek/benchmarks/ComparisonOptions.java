@@ -16,7 +16,7 @@ final class ComparisonOptions {
 
     @Option(
             names = "--quick",
-            description = "Measure only the performance table of the project's README, within 20 minutes. Changes the"
+            description = "Measure only the main table of the manual's benchmark page, within 20 minutes. Changes the"
                     + " defaults to --seconds 3 --warm-up-seconds 120, and one round of recovery.")
     boolean quick;
 

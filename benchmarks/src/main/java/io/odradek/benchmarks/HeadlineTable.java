@@ -7,7 +7,7 @@ import io.odradek.benchmarks.report.Unit;
 import java.util.List;
 import java.util.Locale;
 
-/** Renders the performance table of the project's README: Odradek's default configuration against Apache Kafka. */
+/** Renders the main table of docs/reference/benchmarks.md: Odradek's default configuration against Apache Kafka. */
 record HeadlineTable(Samples samples, ComparisonOptions options) {
     private static final String CPU = "CPU s per million records";
 

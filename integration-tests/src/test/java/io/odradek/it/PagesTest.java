@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,7 +25,7 @@ import org.junit.jupiter.api.Test;
 
 /** Checks that everything the Markdown pages refer to exists: pages, headings, classes, scripts and log warnings. */
 final class PagesTest {
-    private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
+    static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
 
     /** Directories that builds and tests create. */
     private static final Set<String> IGNORED_DIRECTORIES = Set.of("target", ".git", "cluster-data", "node_modules");
@@ -46,6 +47,19 @@ final class PagesTest {
 
     /** Matches the source text of a value that the page elides with an ellipsis. */
     private static final String VALUE = ".{1,60}?";
+
+    /** A page that a message or comment names, perhaps with a quoted heading before it. */
+    private static final Pattern MENTION =
+            Pattern.compile("(?:['\"]([A-Z][\\w ]+)\\\\?['\"] in )?\\b(docs/[\\w/-]+\\.md)");
+
+    private static final Set<String> GENERATED = Set.of("docs/reference/configuration.md", "docs/reference/metrics.md");
+    private static final Pattern WORD = Pattern.compile("\\S*[\\p{L}\\p{N}]\\S*");
+
+    static List<Path> files(String directory, String suffix) throws IOException {
+        return files(suffix).stream()
+                .filter(file -> file.startsWith(ROOT.resolve(directory)))
+                .toList();
+    }
 
     static List<Path> files(String suffix) throws IOException {
         List<Path> found = new ArrayList<>();
@@ -81,9 +95,13 @@ final class PagesTest {
 
     @Test
     void everyLinkLeadsToAPageAndAHeading() throws IOException {
+        assertEquals(List.of(), brokenLinks(files(".md")));
+    }
+
+    static List<String> brokenLinks(List<Path> pages) throws IOException {
         List<String> broken = new ArrayList<>();
         int links = 0;
-        for (Path page : files(".md")) {
+        for (Path page : pages) {
             String text = CODE.matcher(Files.readString(page)).replaceAll("");
             for (MatchResult link : matches(LINK, text)) {
                 if (link.group(1).contains("://")) {
@@ -101,8 +119,52 @@ final class PagesTest {
                 }
             }
         }
-        assertEquals(List.of(), broken);
         assertTrue(links > 50, "links found: " + links);
+        return broken;
+    }
+
+    @Test
+    void everyPageAndHeadingThatAMessageNamesExists() throws IOException {
+        List<String> missing = new ArrayList<>();
+        int mentions = 0;
+        for (Path file : files("")) {
+            if (Files.isRegularFile(file) && Files.size(file) < 500_000) {
+                String text = Files.readString(file, StandardCharsets.ISO_8859_1);
+                text = text.contains("docs/") ? CONCATENATION.matcher(text).replaceAll("") : "";
+                for (MatchResult mention : matches(MENTION, text)) {
+                    mentions++;
+                    Path page = ROOT.resolve(mention.group(2));
+                    if (!Files.exists(page)
+                            || !Files.readString(page).contains(Objects.requireNonNullElse(mention.group(1), ""))) {
+                        missing.add(ROOT.relativize(file) + ": " + mention.group());
+                    }
+                }
+            }
+        }
+        assertEquals(List.of(), missing);
+        assertTrue(mentions > 50, "mentions found: " + mentions);
+    }
+
+    @Test
+    void theIndexListsEveryPage() throws IOException {
+        Path index = ROOT.resolve("docs/README.md");
+        List<Path> unlisted = new ArrayList<>(files("docs", ".md"));
+        unlisted.remove(index);
+        matches(LINK, Files.readString(index)).forEach(link -> unlisted.remove(index.resolveSibling(link.group(1))));
+        assertEquals(List.of(), unlisted);
+    }
+
+    /** Counts all written pages of the repository, without their code blocks. */
+    @Test
+    void theManualStaysShort() throws IOException {
+        int words = 0;
+        for (Path page : files(".md")) {
+            if (!GENERATED.contains(ROOT.relativize(page).toString())) {
+                words += matches(WORD, CODE.matcher(Files.readString(page)).replaceAll(""))
+                        .size();
+            }
+        }
+        assertTrue(words <= 50_000, words + " words; shorten a page before you add one");
     }
 
     @Test

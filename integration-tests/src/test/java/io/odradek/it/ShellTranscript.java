@@ -19,6 +19,7 @@ import java.util.stream.Collectors;
  */
 record ShellTranscript(List<Step> steps) {
     private static final String EXIT_MARKER = "----- ended with ";
+    private static final Pattern CONSOLE_BLOCK = Pattern.compile("(?ms)^```\\w*\n(.*?)^```");
 
     /**
      * @param expectedTail the expected last lines; empty if only the exit status matters
@@ -43,11 +44,20 @@ record ShellTranscript(List<Step> steps) {
     }
 
     /**
+     * @param file a transcript, or a page of the manual with transcripts in all its code blocks
      * @param substitutions replaces the values that differ in this test run, such as ports
      */
     static ShellTranscript read(Path file, UnaryOperator<String> substitutions) throws IOException {
         List<Step> steps = new ArrayList<>();
-        for (String line : substitutions.apply(Files.readString(file)).lines().toList()) {
+        String text = Files.readString(file);
+        if (file.toString().endsWith(".md")) {
+            text = CONSOLE_BLOCK
+                    .matcher(text)
+                    .results()
+                    .map(block -> block.group(1))
+                    .collect(Collectors.joining());
+        }
+        for (String line : substitutions.apply(text).lines().toList()) {
             if (line.startsWith("$ ")) {
                 steps.add(new Step(line.substring(2), new ArrayList<>()));
             } else if (!line.startsWith("#")) {

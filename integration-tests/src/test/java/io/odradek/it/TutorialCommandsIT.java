@@ -29,8 +29,7 @@ import org.testcontainers.utility.DockerImageName;
  */
 @SideBySide
 final class TutorialCommandsIT {
-    private final int port = Ports.free();
-    private final int controllerPort = Ports.free();
+    private final int ports = Ports.freeTen();
 
     @TempDir
     private Path directory;
@@ -41,31 +40,28 @@ final class TutorialCommandsIT {
     void unpack() throws IOException {
         Distribution dist = Distribution.underTest();
         home = directory.resolve("my kafka");
-        for (String part : List.of("bin", "config", "config/kraft")) {
+        for (String part : List.of("bin", "config", "config/kraft", "config/cluster")) {
             Files.createDirectories(home.resolve(part));
-            try (Stream<Path> files = Files.list(dist.home().resolve(part))) {
-                for (Path file : files.filter(Files::isRegularFile).toList()) {
-                    Files.copy(file, home.resolve(part).resolve(file.getFileName()));
+            for (Path file : list(dist.home().resolve(part))) {
+                Path copy = Files.copy(file, home.resolve(part).resolve(file.getFileName()));
+                if (file.toString().endsWith(".properties")) {
+                    Files.writeString(copy, localized(Files.readString(file)));
                 }
             }
         }
         Files.createSymbolicLink(home.resolve("libs"), dist.home().resolve("libs"));
-        for (String config : List.of("config/server.properties", "config/kraft/server.properties")) {
-            Path file = home.resolve(config);
-            Files.writeString(
-                    file,
-                    Files.readString(file)
-                            .replace("9092", Integer.toString(port))
-                            .replace("9093", Integer.toString(controllerPort))
-                            .replaceAll("(?m)^log.dirs=.*", "log.dirs=" + directory.resolve("data")));
-        }
         Path connect = home.resolve("config/connect-standalone.properties");
-        Files.writeString(
-                connect,
-                Files.readString(connect)
-                                .replace("9092", Integer.toString(port))
-                                .replace("/tmp/", directory + "/")
-                        + "listeners=http://127.0.0.1:0\n");
+        Files.writeString(connect, Files.readString(connect) + "listeners=http://127.0.0.1:0\n");
+    }
+
+    private String localized(String text) {
+        return text.replaceAll("\\b909(\\d)\\b", ports + "$1").replace("/tmp/", directory + "/");
+    }
+
+    private static List<Path> list(Path folder) throws IOException {
+        try (Stream<Path> files = Files.list(folder)) {
+            return files.filter(Files::isRegularFile).sorted().toList();
+        }
     }
 
     /** The stop script returns before the node has exited, and the node writes to the directory until then. */
@@ -88,20 +84,17 @@ final class TutorialCommandsIT {
     }
 
     private static List<Path> sessions() throws IOException {
-        try (Stream<Path> files = Files.list(Path.of("as-printed"))) {
-            return files.sorted().toList();
-        }
+        return list(Path.of("as-printed"));
+    }
+
+    private static List<Path> startPages() throws IOException {
+        return list(Path.of("../docs/start"));
     }
 
     @ParameterizedTest
-    @MethodSource("sessions")
+    @MethodSource({"sessions", "startPages"})
     void inAnUnpackedDistribution(Path file) throws IOException {
-        ShellTranscript session = ShellTranscript.read(
-                file,
-                text -> text.replace("localhost:9092", "localhost:" + port)
-                        .replace(
-                                "/tmp/odradek-combined-logs",
-                                directory.resolve("data").toString()));
+        ShellTranscript session = ShellTranscript.read(file, this::localized);
         session.check(shell(session.script()).out());
     }
 
@@ -138,6 +131,6 @@ final class TutorialCommandsIT {
         assertPrints(
                 "group nobody does not exist",
                 "bin/kafka-consumer-groups.sh --bootstrap-server localhost:%d --describe --group nobody"
-                        .formatted(port));
+                        .formatted(ports * 10 + 2));
     }
 }

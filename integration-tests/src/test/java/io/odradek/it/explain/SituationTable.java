@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Renders docs/explain-situations.md: each scenario with its diagnosis and whether that was correct. */
+/** Renders a report of each scenario with its diagnosis and whether that was correct. */
 final class SituationTable {
 
     private SituationTable() {}
@@ -31,7 +31,7 @@ final class SituationTable {
             # Test scenarios for kafka-explain.sh
 
             `integration-tests/explain-situations` generates this page. It creates each scenario on three nodes that run as processes, with Apache Kafka's Java
-            clients, and runs [`kafka-explain.sh`](explain.md) once, with its default timing. Disk faults are injected below the broker's storage code, and
+            clients, and runs `kafka-explain.sh` once, with its default timing. Disk faults are injected below the broker's storage code, and
             backlogs are written with timestamps ten minutes in the past. Rows marked *Control* have no fault; rows marked *Plan* ask about a planned action.
 
             A diagnosis is correct if it has the expected cause, detail, next step and exit status, and no warning, problem or destructive command beyond those expected. The

@@ -270,7 +270,7 @@ class ProtobufPropertyTest {
             }
             return 0;
         }
-        // PROTOBUF.md lists where we are stricter. If a later occurrence hides or completes a faulty one, the merged
+        // The manual lists where we are stricter. If a later occurrence hides or completes a faulty one, the merged
         // message is shorter than the payload.
         assertTrue(
                 parsed == null
