@@ -1,7 +1,8 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <project xmlns="http://maven.apache.org/POM/4.0.0"
          xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
-         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd"
+         child.project.url.inherit.append.path="false">
   <modelVersion>4.0.0</modelVersion>
 
   <groupId>io.odradek</groupId>
@@ -10,6 +11,15 @@
   <packaging>pom</packaging>
   <name>Odradek</name>
   <description>Apache Kafka, reimplemented in Java 25.</description>
+  <!-- deploy/release sets the address. -->
+  <url>${repository.url}</url>
+  <scm child.scm.url.inherit.append.path="false" child.scm.connection.inherit.append.path="false">
+    <url>${repository.url}</url>
+    <connection>scm:git:${repository.url}.git</connection>
+  </scm>
+  <developers>
+    <developer><name>The Odradek authors</name><url>${repository.url}</url></developer>
+  </developers>
   <licenses>
     <license>
       <name>Apache License, Version 2.0</name>
@@ -62,6 +72,9 @@
 
   <properties>
     <java.release>25</java.release>
+    <!-- False in the modules that a release puts into its Maven repository. -->
+    <unpublished>true</unpublished>
+    <maven.deploy.skip>${unpublished}</maven.deploy.skip>
     <!-- The java that build steps run. -->
     <java.executable>${java.home}/bin/java</java.executable>
     <!-- The archive profile turns these on. -->
@@ -224,6 +237,45 @@
         <phase.archive>package</phase.archive>
         <aot.skip>false</aot.skip>
       </properties>
+    </profile>
+    <profile>
+      <!-- deploy/release: what Maven Central requires of the published modules. Their POMs are flattened, and need no parent. -->
+      <id>release</id>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-source-plugin</artifactId>
+            <version>3.4.0</version>
+            <configuration><skipSource>${unpublished}</skipSource></configuration>
+            <executions><execution><goals><goal>jar-no-fork</goal></goals></execution></executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-javadoc-plugin</artifactId>
+            <version>3.12.0</version>
+            <configuration>
+              <skip>${unpublished}</skip>
+              <release>${java.release}</release>
+              <doclint>none</doclint>
+              <!-- Uses the class path: the module path rejects dependencies of type pom. -->
+              <legacyMode>true</legacyMode>
+              <notimestamp>true</notimestamp>
+              <detectOfflineLinks>false</detectOfflineLinks>
+            </configuration>
+            <executions><execution><goals><goal>jar</goal></goals></execution></executions>
+          </plugin>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>flatten-maven-plugin</artifactId>
+            <version>1.8.0</version>
+            <configuration>
+              <flattenMode>ossrh</flattenMode>
+              <skipFlatten>${unpublished}</skipFlatten>
+              <outputDirectory>${project.build.directory}</outputDirectory>
+            </configuration>
+            <executions><execution><phase>package</phase><goals><goal>flatten</goal></goals></execution></executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <profile>
       <!-- deploy/build: compiles no tests. -->

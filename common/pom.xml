@@ -4,6 +4,8 @@
   <parent><groupId>io.odradek</groupId><artifactId>odradek</artifactId><version>0.4.0-SNAPSHOT</version></parent>
   <artifactId>odradek-common</artifactId>
   <name>Odradek :: common</name>
+  <description>The file system, time and configuration types that the libraries of Odradek share.</description>
+  <properties><unpublished>false</unpublished></properties>
   <dependencies>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>io.odradek</groupId><artifactId>odradek-testing</artifactId></dependency>

@@ -4,7 +4,8 @@
   <parent><groupId>io.odradek</groupId><artifactId>odradek</artifactId><version>0.4.0-SNAPSHOT</version></parent>
   <artifactId>odradek-log-storage</artifactId>
   <name>Odradek :: log-storage</name>
-  <properties><forkCount>2</forkCount></properties>
+  <description>Partition logs in Apache Kafka's on-disk format.</description>
+  <properties><unpublished>false</unpublished><forkCount>2</forkCount></properties>
   <dependencies>
     <dependency><groupId>io.odradek</groupId><artifactId>odradek-common</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>

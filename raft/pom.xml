@@ -4,8 +4,9 @@
   <parent><groupId>io.odradek</groupId><artifactId>odradek</artifactId><version>0.4.0-SNAPSHOT</version></parent>
   <artifactId>odradek-raft</artifactId>
   <name>Odradek :: raft</name>
+  <description>Raft consensus, with snapshots and membership changes.</description>
   <!-- Many of these tests wait for real threads and sockets. -->
-  <properties><forkCount>2</forkCount></properties>
+  <properties><unpublished>false</unpublished><forkCount>2</forkCount></properties>
   <dependencies>
     <dependency><groupId>io.odradek</groupId><artifactId>odradek-log-storage</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>

@@ -4,6 +4,8 @@
   <parent><groupId>io.odradek</groupId><artifactId>odradek</artifactId><version>0.4.0-SNAPSHOT</version></parent>
   <artifactId>odradek-wire</artifactId>
   <name>Odradek :: wire</name>
+  <description>The messages of Apache Kafka's protocol, and of Odradek's controllers.</description>
+  <properties><unpublished>false</unpublished></properties>
   <dependencies>
     <dependency><groupId>io.grpc</groupId><artifactId>grpc-protobuf</artifactId></dependency>
     <dependency><groupId>io.grpc</groupId><artifactId>grpc-stub</artifactId></dependency>

@@ -14,6 +14,7 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-21T00:00:00Z</project.build.outputTimestamp>
     <phase.archive>none</phase.archive>
+    <maven.deploy.skip>true</maven.deploy.skip>
   </properties>
   <profiles>
     <!-- See the root pom.xml. -->

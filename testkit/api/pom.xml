@@ -6,6 +6,7 @@
   <name>Odradek :: testkit</name>
   <description>A real Kafka-compatible cluster with faults on demand, for the tests of applications.</description>
   <properties>
+    <unpublished>false</unpublished>
     <java.release>17</java.release>
     <maven.compiler.testRelease>25</maven.compiler.testRelease>
     <spring.version>7.1.0</spring.version>
@@ -56,8 +57,12 @@
                 </resource>
                 <resource>
                   <directory>${project.basedir}/../..</directory>
-                  <includes><include>LICENSE</include></includes>
+                  <includes><include>LICENSE</include><include>NOTICE</include></includes>
                   <targetPath>${project.build.outputDirectory}/META-INF</targetPath>
+                </resource>
+                <resource>
+                  <directory>${project.basedir}/../../deploy/src/licenses</directory>
+                  <targetPath>${project.build.outputDirectory}/META-INF/licenses</targetPath>
                 </resource>
               </resources>
             </configuration>
