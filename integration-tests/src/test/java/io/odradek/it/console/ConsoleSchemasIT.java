@@ -311,6 +311,14 @@ final class ConsoleSchemasIT {
             page.getByText("orders-value, version 1").click();
             assertThat(field(page, "Version")).hasValue("1");
             assertThat(page.locator("main img")).hasCount(0);
+
+            var fields = new MessageFieldSteps(page, cluster, admin);
+            fields.createRecords(registry);
+            assertAll(
+                    fields::keysAreShownWhole,
+                    fields::filterAndChooseColumns,
+                    fields::tailWithTheFilter);
+            screenshots(page, "fields");
         }
     }
 

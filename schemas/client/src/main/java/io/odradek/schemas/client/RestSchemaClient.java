@@ -19,6 +19,7 @@ import io.odradek.schemas.format.framing.Payload;
 import io.odradek.schemas.format.framing.RecordFrame;
 import io.odradek.schemas.format.framing.SchemaId;
 import java.nio.ByteBuffer;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -173,8 +174,9 @@ public final class RestSchemaClient implements SchemaClient {
             Cached cached = cache.get(key, cachedOnly ? null : () -> load(key));
             ParsedSchema parsed = cached.linked.parsed();
             Payload payload = frame.payload(parsed.type());
-            return Optional.of(new DecodedPayload(
-                    parsed.toJson(payload.path(), payload.bytes()), key.id.toString(), cached.schema));
+            var unions = new BitSet();
+            String json = parsed.toJson(payload.path(), payload.bytes(), unions::set);
+            return Optional.of(new DecodedPayload(json, unions, key.id.toString(), cached.schema));
         } catch (InvalidPayloadException e) {
             throw new SchemaClientException(Kind.INVALID, e.error().message()).within("schema " + key.id);
         } catch (SchemaClientException e) {

@@ -3,6 +3,7 @@ package io.odradek.schemas.format;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntConsumer;
 
 /**
  * A schema with its references resolved. Immutable and thread-safe.
@@ -72,6 +73,11 @@ public interface ParsedSchema {
 
     /** Decodes a payload to one line of JSON, as Confluent's REST proxy and console consumer print it. */
     String toJson(MessagePath path, ByteBuffer payload) throws InvalidPayloadException;
+
+    /** The same, and passes the position of each object that only wraps the value of an Avro union to {@code unions}. */
+    default String toJson(MessagePath path, ByteBuffer payload, IntConsumer unions) throws InvalidPayloadException {
+        return toJson(path, payload);
+    }
 
     /** Encodes a JSON value, in the form that {@link #toJson} prints, to a payload that {@link #validate} accepts. */
     byte[] fromJson(MessagePath path, String json) throws InvalidPayloadException;

@@ -10,6 +10,7 @@ import io.odradek.common.schemas.client.SchemaLink;
 import io.odradek.common.schemas.client.SchemaSource;
 import io.odradek.common.schemas.client.SchemaVersion;
 import java.nio.ByteBuffer;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -33,7 +34,7 @@ final class FakeSchemaClient implements SchemaClient {
         if (!parts[0].matches("\\d+")) {
             throw new SchemaClientException(SchemaClientException.Kind.valueOf(parts[0]), "failed");
         }
-        return Optional.of(new DecodedPayload(parts[1], parts[0], schema("")));
+        return Optional.of(new DecodedPayload(parts[1], new BitSet(), parts[0], schema("")));
     }
 
     @Override

@@ -11,6 +11,7 @@ import java.nio.ByteBuffer;
 import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,12 +19,18 @@ import org.jspecify.annotations.Nullable;
  *
  * @param detailed whether to include headers, and more bytes than a list row shows
  * @param nowMs decides whether a record with a {@code delivery.time} header is due
+ * @param cells returns those of the columns that the user chose
  */
-record ExcerptFactory(RecordDecoder decoder, boolean detailed, long nowMs) {
+record ExcerptFactory(
+        RecordDecoder decoder, boolean detailed, long nowMs, Function<LogRecord, List<@Nullable String>> cells) {
     static final int MAX_HEADERS = 64;
     static final int LISTED_BYTES = 512;
     static final int DETAIL_BYTES = 256 << 10;
     private static final int HEADER_BYTES = 1024;
+
+    ExcerptFactory(RecordDecoder decoder, boolean detailed, long nowMs) {
+        this(decoder, detailed, nowMs, _ -> List.of());
+    }
 
     RecordExcerpt of(int partition, RecordBatchView batch, LogRecord record, TransactionOutcome transaction) {
         int max = detailed ? DETAIL_BYTES : LISTED_BYTES;
@@ -31,6 +38,7 @@ record ExcerptFactory(RecordDecoder decoder, boolean detailed, long nowMs) {
         var content = new Shown(
                 part(record.key(), decoder.key(record), max),
                 part(record.value(), decoder.value(record), max),
+                cells.apply(record),
                 transaction == TransactionOutcome.NONE
                         ? null
                         : transaction.name().toLowerCase(Locale.ROOT),

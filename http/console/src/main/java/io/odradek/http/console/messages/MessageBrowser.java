@@ -104,6 +104,7 @@ public final class MessageBrowser {
     }
 
     private static Object page(ConsoleTopicClient log, RequestParams params, RecordDecoder decoder) {
+        var fields = new RecordFields(params, decoder);
         From from = params.has("from") ? params.choice("from", From.class) : From.NEWEST;
         List<SearchRange> requested =
                 params.has("spans") ? SearchRange.parse(params.text("spans")) : firstSpans(log, params, from);
@@ -132,8 +133,8 @@ public final class MessageBrowser {
         long startNanos = System.nanoTime();
         var reader = new SearchRangeReader(
                 log,
-                RecordSearchFilter.of(params, decoder),
-                new ExcerptFactory(decoder, false, System.currentTimeMillis()),
+                RecordSearchFilter.of(params, decoder).and(fields::matches),
+                new ExcerptFactory(decoder, false, System.currentTimeMillis(), fields::cells),
                 () -> System.nanoTime() - startNanos > TIME_BUDGET_NANOS);
         var result = RecordSearch.run(reader, spans, from == From.NEWEST);
         // A live tail resumes at the records that are not due yet.
@@ -141,6 +142,8 @@ public final class MessageBrowser {
         var page = object(
                 "rows",
                 result.found().stream().map(RecordExcerpt::json).toList(),
+                "columns",
+                fields.titles(),
                 "rest",
                 SearchRange.write(result.remaining()),
                 "tail",
@@ -154,6 +157,7 @@ public final class MessageBrowser {
         if (decoder.schemas() != null) {
             decoder.schemas().registryFailure().ifPresent(reason -> page.put("undecoded", reason));
         }
+        fields.problem().ifPresent(reason -> page.put("withoutFields", reason));
         return page;
     }
 

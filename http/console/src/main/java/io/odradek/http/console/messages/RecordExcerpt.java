@@ -17,11 +17,15 @@ import org.jspecify.annotations.Nullable;
 record RecordExcerpt(int partition, long offset, long lastOffset, long timestamp, Content content) {
     sealed interface Content {}
 
-    /** @param transaction null outside a transaction */
+    /**
+     * @param cells those of the columns that the user chose
+     * @param transaction null outside a transaction
+     */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     record Shown(
             @JsonInclude @Nullable Part key,
             @JsonInclude @Nullable Part value,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) List<@Nullable String> cells,
             @Nullable String transaction,
             @Nullable Long dueAt,
             @JsonUnwrapped @Nullable Detail detail)

@@ -115,6 +115,7 @@ final class SchemaDecoder {
                         payload.id(),
                         schema.source().type(),
                         schema.version() > 0 ? schema.subject() : "",
-                        schema.version()));
+                        schema.version()),
+                payload.unions());
     }
 }

@@ -27,13 +27,22 @@ function withheldNote({ delayMs, firstDueAt, lastDueAt }) {
   return html`${badge('primary', `Not due until ${first}`)}${last && last !== first && `The last is due at ${last}. `}Until then, delivery.delay.ms hides their content from every client.`;
 }
 
+/** Why a search may have missed records; one of its steps is enough to report it. */
+const warnings = (found, page) => ({ undecoded: page.undecoded ?? found.undecoded, withoutFields: found.withoutFields ?? page.withoutFields });
+
 const isWithheld = (row) => 'delayMs' in row;
 
-const columnsOf = (at, open) => [
+/** Wraps a long text, where a plain cell would wrap any text to make room for the value. */
+const wrapped = (content) => html`<div class="wrapped">${content}</div>`;
+
+const columnsOf = (at, chosen, open) => [
   { title: 'Offset', look: 'figure', cell: (row) => (isWithheld(row) ? offsets(row) : html`<button class="plain link" onClick=${() => open(row)}>${offsets(row)}</button>`) },
   { title: 'Partition', look: 'figure', cell: (row) => row.partition },
   { title: 'Local time', look: 'text-nowrap soft', cell: (row) => time(row.timestamp ?? -1) },
-  { title: 'Key', look: `code clipped key ${at.topic.startsWith('__') ? 'long' : ''}`, cell: (row) => 'key' in row && glimpse(row.key, at.keyAs) },
+  { title: 'Key', look: 'code whole key', cell: (row) => 'key' in row && wrapped(glimpse(row.key, at.keyAs)) },
+  // These columns can push the value out of view, so the first repeats its marks.
+  ...chosen.map((title, i) => ({ title, look: 'code chosen',
+    cell: (row) => wrapped(html`${i === 0 && marks(row)}${row.cells?.[i] ?? html`<span class="soft">–</span>`}`) })),
   { title: 'Value', look: 'code clipped value', cell: (row) => ('value' in row ? html`${marks(row)}${glimpse(row.value, at.valueAs)}`
     : html`<div class="prose">${isWithheld(row) ? withheldNote(row) : html`${marks(row)}${row.unread}`}</div>`) },
   { title: 'Size', look: 'figure wide soft', cell: (row) => bytes(row.value?.size) },
@@ -46,7 +55,7 @@ async function search(query, spans, show) {
     const rows = [...found.rows, ...page.rows];
     const unreachable = [...found.unreachable, ...page.unreachable];
     const withheld = joined([...found.withheld, ...page.withheld]);
-    found = { rows, unreachable, withheld, undecoded: page.undecoded ?? found.undecoded, scanned: found.scanned + page.scanned, rest: page.rest, busy: page.rest !== '' && rows.length < PAGE };
+    found = { rows, unreachable, withheld, columns: page.columns, ...warnings(found, page), scanned: found.scanned + page.scanned, rest: page.rest, busy: page.rest !== '' && rows.length < PAGE };
   } while (show(found) && found.busy);
 }
 
@@ -56,7 +65,7 @@ async function tail(query, _, show) {
     try {
       const page = await post('messages', { ...query, from: 'newest', spans: found.tail });
       const skipped = found.skipped || Boolean(found.tail && page.rest);
-      found = { ...page, rows: [...page.rows, ...found.rows].slice(0, TAIL_ROWS), scanned: found.scanned + page.scanned, skipped, undecoded: page.undecoded ?? found.undecoded, rest: '', error: null };
+      found = { ...page, rows: [...page.rows, ...found.rows].slice(0, TAIL_ROWS), scanned: found.scanned + page.scanned, skipped, ...warnings(found, page), rest: '', error: null };
       show(found);
     } catch (error) {
       if (error.status < 429) throw error;
@@ -82,6 +91,9 @@ function Query({ at, submit }) {
       <${Field} label="Header value" name="headerValue" type="search" placeholder="Text in its value" initial=${at.headerValue} />
       ${Object.entries(FORMAT_FIELDS).map(([name, label]) => html`
         <${Field} half label=${label} name=${name} options=${FORMATS} initial=${at[name]} onChange=${(event) => event.target.form.requestSubmit()} />`)}
+      <div class="break" />
+      <${Field} label="Filter" name="filter" type="search" placeholder=${'total > 100 and to.city = "Brno"'} initial=${at.filter} />
+      <${Field} label="Columns" name="columns" type="search" placeholder="total, to.city, key.id" initial=${at.columns} />
     <//>`;
 }
 
@@ -112,6 +124,7 @@ export function Messages({ at }) {
     <${Problem} error=${found.error} />
     ${found.unreachable?.length > 0 && html`<div class="alert alert-warning">Not searched, because no leader responds: partition ${found.unreachable.join(', ')}. See Explain.</div>`}
     ${found.undecoded && (at.key || at.contains) && html`<div class="alert alert-warning">Some records were searched as bytes, because they could not be decoded: ${found.undecoded}.</div>`}
+    ${found.withoutFields && html`<div class="alert alert-warning">The fields of some records could not be read: ${found.withoutFields}.</div>`}
     <section class="card" aria-busy=${busy}>
       <div class="bar">
         <${Switch} label="Live tail" on=${live} set=${(on) => setWish({ pages: [], live: on, stopped: !on })} />
@@ -124,7 +137,7 @@ export function Messages({ at }) {
           <button class="btn quiet" disabled=${busy || !found.rest} onClick=${() => setWish({ pages: [...pages, found.rest] })}>Next</button>
         </div>
       </div>
-      <${Table} stacked columns=${columnsOf(at, open)} rows=${newestFirst ? [...withheld, ...rows] : [...rows, ...withheld]}
+      <${Table} stacked columns=${columnsOf(at, found.columns ?? [], open)} rows=${newestFirst ? [...withheld, ...rows] : [...rows, ...withheld]}
         id=${(row) => `${row.partition}:${row.offset}:${isWithheld(row)}`}
         empty=${live ? 'Waiting for messages…' : busy ? 'Searching…' : stopped || found.error || found.unreachable?.length ? 'The search was not finished.' : 'No message was found.'} />
     </section>

@@ -14,6 +14,7 @@ import io.odradek.schemas.format.SchemaType;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntConsumer;
 import org.apache.avro.Schema;
 import org.apache.avro.io.BinaryData;
 
@@ -88,10 +89,15 @@ final class AvroSchema implements ParsedSchema {
 
     @Override
     public String toJson(MessagePath path, ByteBuffer payload) throws InvalidPayloadException {
+        return toJson(path, payload, _ -> {});
+    }
+
+    @Override
+    public String toJson(MessagePath path, ByteBuffer payload, IntConsumer unions) throws InvalidPayloadException {
         try {
             ByteBuffer encoded = encoded(payload);
             PayloadValidator.validate(schema.root(), encoded, limits);
-            return BinaryToJson.convert(schema.root(), encoded, limits);
+            return BinaryToJson.convert(schema.root(), encoded, limits, unions);
         } catch (FieldException e) {
             throw new InvalidPayloadException(e.toError());
         }

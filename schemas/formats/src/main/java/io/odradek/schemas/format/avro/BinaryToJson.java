@@ -7,6 +7,7 @@ import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import io.odradek.schemas.format.FieldException;
 import io.odradek.schemas.format.SchemaLimits;
 import java.nio.ByteBuffer;
+import java.util.function.IntConsumer;
 import org.apache.avro.Schema;
 
 /**
@@ -17,15 +18,18 @@ import org.apache.avro.Schema;
 final class BinaryToJson {
     private final BinaryInput in;
     private final int charsMax;
+    private final IntConsumer unions;
     private final StringBuilder out = new StringBuilder();
 
-    private BinaryToJson(ByteBuffer payload, int charsMax) {
+    private BinaryToJson(ByteBuffer payload, int charsMax, IntConsumer unions) {
         this.in = new BinaryInput(payload);
         this.charsMax = charsMax;
+        this.unions = unions;
     }
 
-    static String convert(Schema type, ByteBuffer payload, SchemaLimits limits) throws FieldException {
-        BinaryToJson converter = new BinaryToJson(payload, limits.jsonCharsMax());
+    static String convert(Schema type, ByteBuffer payload, SchemaLimits limits, IntConsumer unions)
+            throws FieldException {
+        BinaryToJson converter = new BinaryToJson(payload, limits.jsonCharsMax(), unions);
         converter.value(type);
         return converter.out.toString();
     }
@@ -92,6 +96,7 @@ final class BinaryToJson {
         if (type.getType() == Schema.Type.NULL) {
             value(type);
         } else {
+            unions.accept(out.length());
             out.append('{');
             member(type.getFullName(), type);
             out.append('}');
