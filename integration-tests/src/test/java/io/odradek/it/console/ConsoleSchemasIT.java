@@ -252,7 +252,14 @@ final class ConsoleSchemasIT {
                 () -> assertEquals(List.of("orders-key", "orders-value"), ann.column("subject", "GET schemas")),
                 () -> assertEquals(403, ann.status("GET subject", "subject", "items")),
                 () -> assertEquals(403, ann.status("GET subject/version", "subject", "items", "version", 1)),
+                () -> assertEquals(200, submit(ann, "POST subject/check", "orders-key")),
+                () -> assertEquals(403, submit(ann, "POST subject/check", "items")),
+                () -> assertEquals(403, submit(ann, "POST subject/register", "orders-key")),
                 () -> assertEquals(401, new ConsoleHttpClient(cluster.url()).status("GET schemas")));
+    }
+
+    private static int submit(ConsoleHttpClient client, String request, String subject) throws Exception {
+        return client.status(request, "subject", subject, "type", "AVRO", "schema", "\"bytes\"");
     }
 
     @Test
@@ -312,9 +319,13 @@ final class ConsoleSchemasIT {
             assertThat(field(page, "Version")).hasValue("1");
             assertThat(page.locator("main img")).hasCount(0);
 
+            var schemas = new SchemaRegistrationSteps(page, cluster, registry);
             var fields = new MessageFieldSteps(page, cluster, admin);
             fields.createRecords(registry);
             assertAll(
+                    schemas::theRegistrysTopicIsInternal,
+                    schemas::registerASubject,
+                    schemas::checkAndRegisterAVersion,
                     fields::keysAreShownWhole,
                     fields::filterAndChooseColumns,
                     fields::tailWithTheFilter);

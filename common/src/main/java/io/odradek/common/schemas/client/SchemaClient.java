@@ -40,6 +40,9 @@ public interface SchemaClient extends AutoCloseable {
     /** Registers a schema unless the subject has it, and returns the stored one. */
     SchemaVersion register(String subject, SchemaSource schema, boolean normalize);
 
+    /** Why the subject's compatibility level would refuse a schema; empty if it would not. Registers nothing. */
+    List<String> incompatibilities(String subject, SchemaSource schema);
+
     /** Finds a schema among the subject's versions. */
     SchemaVersion lookUp(String subject, SchemaSource schema, boolean normalize);
 

@@ -16,6 +16,7 @@ import io.odradek.http.console.pages.PartitionActionPages;
 import io.odradek.http.console.pages.QuotaPages;
 import io.odradek.http.console.pages.ReassignmentPages;
 import io.odradek.http.console.pages.ReassignmentPlanPages;
+import io.odradek.http.console.pages.SchemaActionPages;
 import io.odradek.http.console.pages.SchemaPages;
 import io.odradek.http.console.pages.TopicConsumersPage;
 import io.odradek.http.console.pages.TopicPages;
@@ -85,6 +86,9 @@ final class ConsoleRoutes {
             routes.put("GET /api/schemas", schemas::list);
             routes.put("GET /api/subject", schemas::subject);
             routes.put("GET /api/subject/version", schemas::version);
+            var actions = new SchemaActionPages(registry);
+            routes.put("POST /api/subject/check", actions::check);
+            routes.put("POST /api/subject/register", actions::register);
         }
         return routes;
     }

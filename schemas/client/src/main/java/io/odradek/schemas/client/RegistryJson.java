@@ -91,6 +91,19 @@ final class RegistryJson {
         return new SchemaLink(json.path("name").asText(""), text(json.path("subject")), number(json.path("version")));
     }
 
+    /** Older registries ignore {@code verbose}, and send no messages. */
+    static List<String> incompatibilities(JsonNode json) {
+        if (!json.path("is_compatible").isBoolean()) {
+            throw unexpected("is_compatible");
+        }
+        if (json.path("is_compatible").booleanValue()) {
+            return List.of();
+        }
+        return json.path("messages").isEmpty()
+                ? List.of("The registry gives no reason.")
+                : list(json.path("messages"), RegistryJson::text);
+    }
+
     static String request(SchemaSource schema) {
         ObjectNode json = MAPPER.createObjectNode().put("schema", schema.text()).put("schemaType", schema.type());
         ArrayNode references = json.putArray("references");

@@ -142,6 +142,12 @@ public final class RestSchemaClient implements SchemaClient {
     }
 
     @Override
+    public List<String> incompatibilities(String subject, SchemaSource schema) {
+        return RegistryJson.incompatibilities(
+                post("/compatibility" + path(subject) + "/versions?verbose=true", schema));
+    }
+
+    @Override
     public SchemaVersion lookUp(String subject, SchemaSource schema, boolean normalize) {
         return RegistryJson.version(post(path(subject) + "?normalize=" + normalize, schema), subject, -1);
     }

@@ -77,6 +77,16 @@ final class RestSchemaClientTest {
     }
 
     @Test
+    void aRefusalWithoutMessagesIsNotTakenForCompatibility() {
+        String target = "/compatibility/subjects/s/versions?verbose=true";
+        var source = new SchemaSource("AVRO", ORDER, List.of());
+        registry.on(target, 200, "{\"is_compatible\":false}");
+        assertEquals(List.of("The registry gives no reason."), client.incompatibilities("s", source));
+        registry.on(target, 200, "{}");
+        assertFails(Kind.UNAVAILABLE, "is_compatible", () -> client.incompatibilities("s", source));
+    }
+
+    @Test
     void eachFormatIsFramedAsConfluentsSerializersDo() {
         record Case(String type, String text, String recordName, String json, String path, String payload) {}
         String proto = "syntax = \"proto3\"; message A {} message B { int32 id = 1; }";

@@ -104,6 +104,11 @@ final class FakeSchemaClient implements SchemaClient {
     }
 
     @Override
+    public List<String> incompatibilities(String subject, SchemaSource schema) {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
     public String mode(String subject) {
         throw new UnsupportedOperationException();
     }

@@ -59,6 +59,16 @@ public final class RegistryConnector {
                 urls.urls(), authorization(client, urls), urls.usesTls() ? tls(client) : null, LIMITS);
     }
 
+    /** Refuses a change that the registry would not see as the signed-in user's: it would bypass ACLs and the audit log. */
+    public void requireOwnIdentity() {
+        if (!forwards && signsIn.getAsBoolean()) {
+            throw new HttpError(
+                    403,
+                    "The console does not call this schema registry as the signed-in user, so it cannot change it: use"
+                            + " the registry's API or, if it is this cluster's, set console." + FORWARD + "=true.");
+        }
+    }
+
     /** The operator's credentials never replace those of a signed-in user, whose ACLs they would bypass. */
     private @Nullable String authorization(Map<String, String> client, RegistryUrls urls) {
         if (urls.userInfo() != null) {

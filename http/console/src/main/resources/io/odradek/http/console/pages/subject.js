@@ -1,6 +1,7 @@
 import { amend, html, useApi } from '../core.js';
 import { count } from '../parts/format.js';
-import { Field } from '../parts/forms.js';
+import { Field, Opens } from '../parts/forms.js';
+import { SchemaForm } from '../parts/schema-form.js';
 import { SchemaText } from '../parts/schema-text.js';
 import { typeName, versionLink } from '../parts/schemas.js';
 import { Head, Loaded, Problem, Tiles, Waiting, badge } from '../parts/widgets.js';
@@ -32,6 +33,9 @@ function Version({ subject, version, compare }) {
     ${compare ? html`<${Changes} key=${compare} subject=${subject} compare=${compare} schema=${data} />` : html`<${SchemaText} schema=${data} />`}`;
 }
 
+const NewVersion = ({ subject, version, close }) => html`
+  <${Loaded} from=${useApi('subject/version', { subject, version }, 0)}>${(base) => html`<${SchemaForm} subject=${subject} base=${base} close=${close} />`}<//>`;
+
 function Versions({ at: { subject, version: chosen, compare }, data: { versions, compatibility, mode } }) {
   const live = versions.filter((each) => !each.deleted);
   const version = chosen ?? String((live.at(-1) ?? versions.at(-1))?.version);
@@ -44,6 +48,9 @@ function Versions({ at: { subject, version: chosen, compare }, data: { versions,
         <${Field} label="Version" options=${options} value=${version} onChange=${(event) => amend({ version: event.target.value })} />
         <${Field} label="Changes since" options=${{ ...options, '': 'None' }} value=${compare ?? ''} onChange=${(event) => amend({ compare: event.target.value })} />
         <button class="btn quiet" disabled=${!previous} onClick=${() => amend({ version, compare: previous })}>Compare with previous</button>
+        <${Opens} large label="New version" title="New version of ${subject}" look="btn btn-primary ms-auto">${(close) => html`
+          <${NewVersion} subject=${subject} version=${version} close=${close} />`}
+        <//>
       </div>
       <${Version} key=${version} subject=${subject} version=${version} compare=${compare} />
     </section>`;

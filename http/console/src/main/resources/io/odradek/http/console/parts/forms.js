@@ -71,12 +71,12 @@ export function Dialog({ title, close, large, children }) {
 }
 
 /** A button that opens a dialog. Its child is called with the function that closes it. */
-export function Opens({ label, title = label, look = 'btn btn-primary', children }) {
+export function Opens({ label, title = label, look = 'btn btn-primary', large, children }) {
   const [open, setOpen] = useState(false);
   const close = () => setOpen(false);
   return html`
     <button class=${look} onClick=${() => setOpen(true)}>${label}</button>
-    ${open && html`<${Dialog} title=${title} close=${close}>${children(close)}<//>`}`;
+    ${open && html`<${Dialog} title=${title} close=${close} large=${large}>${children(close)}<//>`}`;
 }
 
 /** The column that removes a row, after a question. */

@@ -56,6 +56,8 @@ function jsonLines(text) {
 const plainLines = (text) => text.trimEnd().split(/\r\n?|\n/);
 const textLines = ({ type, text }) => (type === 'PROTOBUF' ? plainLines(text) : jsonLines(text));
 
+export const editableText = (schema) => textLines(schema).join('\n');
+
 /** Versions can differ in nothing but their references, metadata or rules. */
 const linesOf = (schema) => [
   textLines(schema),

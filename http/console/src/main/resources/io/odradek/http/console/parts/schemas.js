@@ -4,7 +4,7 @@ import { count } from './format.js';
 import { Switch } from './forms.js';
 import { List, Loaded, badge } from './widgets.js';
 
-const TYPES = new Map([['AVRO', 'Avro'], ['PROTOBUF', 'Protobuf'], ['JSON', 'JSON Schema']]);
+export const TYPES = new Map([['AVRO', 'Avro'], ['PROTOBUF', 'Protobuf'], ['JSON', 'JSON Schema']]);
 const REFRESH_MS = 30_000;
 
 export const typeName = (type) => TYPES.get(type) ?? type;

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.common.schemas.client.SchemaClientException;
+import io.odradek.http.server.HttpError;
 import io.odradek.tools.cli.CommandException;
 import java.util.Base64;
 import java.util.HashMap;
@@ -55,6 +56,15 @@ final class RegistryConnectorTest {
     void withoutSignInTheConsolesOwnIdentityIsUsed() {
         assertEquals("ann:a", sent(REMOTE, RegistryConnector.OWN, false, Map.of()));
         assertEquals("service:s", sent(REMOTE, RegistryConnector.OWN, false, SERVICE));
+    }
+
+    @Test
+    void aSignedInUserCannotChangeSchemasUnderTheOperatorsIdentity() {
+        var shared = new RegistryConnector(Map.of(), () -> true);
+        assertEquals(
+                403, assertThrows(HttpError.class, shared::requireOwnIdentity).status());
+        new RegistryConnector(Map.of(RegistryConnector.FORWARD, "true"), () -> true).requireOwnIdentity();
+        new RegistryConnector(Map.of(), () -> false).requireOwnIdentity();
     }
 
     @Test

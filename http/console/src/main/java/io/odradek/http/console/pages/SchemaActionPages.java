@@ -1,0 +1,70 @@
+package io.odradek.http.console.pages;
+
+import static io.odradek.tools.cli.Json.object;
+
+import io.odradek.common.schemas.client.SchemaClientException;
+import io.odradek.common.schemas.client.SchemaLink;
+import io.odradek.common.schemas.client.SchemaSource;
+import io.odradek.common.schemas.client.SchemaVersion;
+import io.odradek.http.console.client.RegistryConnector;
+import io.odradek.http.console.client.UserContext;
+import io.odradek.http.console.http.ConsoleErrors;
+import io.odradek.http.console.http.RequestParams;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** The console's handlers that check and register a schema. The registry authorizes and audits them. Thread-safe. */
+public record SchemaActionPages(RegistryConnector registry) {
+    private static final int REASONS_MAX = 50;
+    private static final Pattern TARGET = Pattern.compile("(.+):\\s*+(\\d{1,9})");
+
+    private enum Format {
+        AVRO,
+        PROTOBUF,
+        JSON
+    }
+
+    /** Changes nothing. The schema is compatible if there is no reason. */
+    public Object check(UserContext context, RequestParams params) {
+        try {
+            List<String> reasons = context.schemas(registry).incompatibilities(params.name("subject"), source(params));
+            return object("reasons", reasons.stream().limit(REASONS_MAX).toList());
+        } catch (SchemaClientException e) {
+            throw registry.error(e);
+        }
+    }
+
+    /** The version is null if the registry does not report it. */
+    public Object register(UserContext context, RequestParams params) {
+        registry.requireOwnIdentity();
+        try {
+            SchemaVersion stored = context.schemas(registry).register(params.name("subject"), source(params), false);
+            return object("id", stored.id(), "version", stored.version() > 0 ? stored.version() : null);
+        } catch (SchemaClientException e) {
+            throw registry.error(e);
+        }
+    }
+
+    private static SchemaSource source(RequestParams params) {
+        if (!params.has("schema")) {
+            throw ConsoleErrors.invalid("'schema' is required: enter the schema's text.");
+        }
+        return new SchemaSource(
+                params.choice("type", Format.class).name(),
+                params.text("schema"),
+                params.pairs("references").stream()
+                        .map(SchemaActionPages::reference)
+                        .toList());
+    }
+
+    private static SchemaLink reference(Map.Entry<String, String> line) {
+        Matcher target = TARGET.matcher(line.getValue());
+        if (!target.matches()) {
+            throw ConsoleErrors.invalid("The reference '%.40s' has no version number: write name=subject:version."
+                    .formatted(line.getKey()));
+        }
+        return new SchemaLink(line.getKey(), target.group(1).strip(), Integer.parseInt(target.group(2)));
+    }
+}
