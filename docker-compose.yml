@@ -3,11 +3,14 @@
 #   docker compose up
 #
 # Connect from the host to localhost:9092, :9094 and :9096, and from other containers to broker-1:19092 and so on.
+# The web console is at http://localhost:8080, for this host only; ODRADEK_CONSOLE_PORT selects another port.
 #
 # The same cluster with TLS, users and ACLs (docs/operate/security.md):
 #
 #   docker compose --profile secure up secure-1 secure-2 secure-3
 #   docker compose --profile secure exec secure-1 kafka-topics.sh --bootstrap-server secure-1:19092 --command-config /etc/kafka/secrets/client.properties --list
+#
+# Its console is at https://localhost:8080, with a certificate of the example's own CA. That client.properties has admin's password.
 #
 # The same cluster with tiered storage in an S3 server of its own (docs/operate/tiered-storage.md):
 #
@@ -60,6 +63,12 @@ x-environment: &environment
   KAFKA_MIN_INSYNC_REPLICAS: "2"
   KAFKA_METRICS_LISTENER: 127.0.0.1:9404
 
+# Docker forwards a published port to the container's own address, so the console cannot bind to loopback there. It has no sign-in:
+# keep 127.0.0.1 in its "ports" entries.
+x-console: &console
+  KAFKA_CONSOLE_LISTENER: 0.0.0.0:8080
+  KAFKA_CONSOLE_ALLOW_UNAUTHENTICATED: "true"
+
 x-secure-node: &secure-node
   <<: *odradek
   image: odradek:secure
@@ -108,10 +117,10 @@ services:
     <<: *odradek
     build: *build
     hostname: broker-1
-    ports: ["9092:9092"]
+    ports: ["9092:9092", "127.0.0.1:${ODRADEK_CONSOLE_PORT:-8080}:8080"]
     volumes: ["broker-1:/var/lib/kafka/data"]
     environment:
-      <<: *environment
+      <<: [*environment, *console]
       KAFKA_NODE_ID: "1"
       KAFKA_ADVERTISED_LISTENERS: EXTERNAL://localhost:9092,INTERNAL://broker-1:19092
   broker-2:
@@ -150,10 +159,11 @@ services:
   secure-1:
     <<: *secure-node
     hostname: secure-1
-    ports: ["9092:9092"]
+    ports: ["9092:9092", "127.0.0.1:${ODRADEK_CONSOLE_PORT:-8080}:8080"]
     volumes: ["secure-1:/var/lib/kafka/data", "secure-keys:/etc/kafka/secrets:ro"]
     environment:
       <<: *secure-environment
+      KAFKA_CONSOLE_LISTENER: https://0.0.0.0:8080
       KAFKA_NODE_ID: "1"
       KAFKA_ADVERTISED_LISTENERS: EXTERNAL://localhost:9092,SASL_SSL://secure-1:19092
   secure-2:
@@ -192,10 +202,10 @@ services:
     <<: *tiered-node
     build: *build
     hostname: tiered-1
-    ports: ["9092:9092"]
+    ports: ["9092:9092", "127.0.0.1:${ODRADEK_CONSOLE_PORT:-8080}:8080"]
     volumes: ["tiered-1:/var/lib/kafka/data"]
     environment:
-      <<: *tiered-environment
+      <<: [*tiered-environment, *console]
       KAFKA_NODE_ID: "1"
       KAFKA_ADVERTISED_LISTENERS: EXTERNAL://localhost:9092,INTERNAL://tiered-1:19092
   tiered-2:
@@ -221,10 +231,10 @@ services:
     <<: *schemas-node
     build: *build
     hostname: schemas-1
-    ports: ["9092:9092", "8081:8081", "8082:8082"]
+    ports: ["9092:9092", "8081:8081", "8082:8082", "127.0.0.1:${ODRADEK_CONSOLE_PORT:-8080}:8080"]
     volumes: ["schemas-1:/var/lib/kafka/data"]
     environment:
-      <<: *schemas-environment
+      <<: [*schemas-environment, *console]
       KAFKA_NODE_ID: "1"
       KAFKA_ADVERTISED_LISTENERS: EXTERNAL://localhost:9092,INTERNAL://schemas-1:19092
   schemas-2:

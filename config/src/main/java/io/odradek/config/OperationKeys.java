@@ -27,6 +27,14 @@ public final class OperationKeys {
             "Odradek's own: a client properties file, as for --command-config, that overrides the"
                     + " settings with which the console connects to the cluster.");
 
+    public static final ConfigKey<Boolean> CONSOLE_ALLOW_UNAUTHENTICATED = ofBoolean(
+                    "console.allow.unauthenticated",
+                    false,
+                    "Odradek's own: whether a console that connects to a PLAINTEXT listener, and so has no sign-in, may"
+                            + " be bound beyond loopback. Meant for a container whose port is published on the host's"
+                            + " loopback address.")
+            .with(ConfigKey.Trait.ODRADEK_ONLY);
+
     public static final ConfigKey<Boolean> BALANCE = ofBoolean(
             "balance.continuous",
             false,
@@ -63,7 +71,7 @@ public final class OperationKeys {
             ofInt("telemetry.max.bytes", 1 << 20, 1, "The maximum size of a client's metrics push (KIP-714).");
 
     static final List<ConfigKey<?>> ALL = Stream.<List<? extends ConfigKey<?>>>of(
-                    List.of(CONSOLE_LISTENER, CONSOLE_CLIENT),
+                    List.of(CONSOLE_LISTENER, CONSOLE_CLIENT, CONSOLE_ALLOW_UNAUTHENTICATED),
                     ConsoleOidcKeys.ALL,
                     ConsoleRegistryKeys.ALL,
                     List.of(

@@ -1,6 +1,8 @@
 package io.odradek.it;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.common.objectstore.ObjectStoreConfig;
@@ -9,8 +11,11 @@ import io.odradek.common.objectstore.StoreSetting;
 import io.odradek.config.SchemaKeys;
 import io.odradek.it.cluster.Await;
 import io.odradek.it.cluster.Command;
+import io.odradek.it.cluster.Ports;
 import io.odradek.testing.Prerequisite;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -29,6 +34,7 @@ final class ComposeIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
     private final String project = "odradek-compose-" + ProcessHandle.current().pid();
+    private final int consolePort = Ports.free();
 
     @TempDir
     private Path directory;
@@ -59,6 +65,13 @@ final class ComposeIT {
                     "t",
                     "--replication-factor",
                     "3");
+
+            assertEquals(
+                    "127.0.0.1:" + consolePort,
+                    compose("port", "broker-1", "8080").strip());
+            String cluster = console("localhost");
+            assertTrue(cluster.contains(" 200 ") && cluster.contains("broker-3"), cluster);
+            assertTrue(console("rebound.test").contains("DNS rebinding"));
 
             compose("kill", "broker-2", "broker-3");
             awaitHealth("broker-1", "unhealthy");
@@ -118,6 +131,31 @@ final class ComposeIT {
         assertTrue(file.contains("\"8081:8081\", \"8082:8082\""));
     }
 
+    @Test
+    void everyProfilePublishesItsConsoleOnLoopbackAndTheSecureOneRequiresSignIn() throws IOException {
+        String file = Files.readString(ROOT.resolve("docker-compose.yml"));
+        for (String service : List.of("broker-1", "secure-1", "tiered-1", "schemas-1")) {
+            String block = file.split("(?m)^  " + service + ":\n", -1)[1].split("(?m)^  \\S", -1)[0];
+            assertTrue(block.contains("\"127.0.0.1:${ODRADEK_CONSOLE_PORT:-8080}:8080\""), block);
+            if (service.equals("secure-1")) {
+                assertTrue(block.contains("KAFKA_CONSOLE_LISTENER: https://"), block);
+                assertFalse(block.contains("*console") || block.contains("UNAUTHENTICATED"), block);
+            } else {
+                assertTrue(block.contains("*console"), block);
+            }
+        }
+    }
+
+    /** Uses a socket, because the JDK's HTTP client cannot set {@code Host}. */
+    private String console(String host) throws IOException {
+        try (var socket = new Socket(InetAddress.ofLiteral("127.0.0.1"), consolePort)) {
+            socket.setSoTimeout((int) TIMEOUT.toMillis());
+            String request = "GET /api/cluster HTTP/1.0\r\nHost: " + host + "\r\nX-Odradek-Console: 1\r\n\r\n";
+            socket.getOutputStream().write(request.getBytes(UTF_8));
+            return new String(socket.getInputStream().readAllBytes(), UTF_8);
+        }
+    }
+
     private void awaitHealth(String service, String status) {
         String id = compose("ps", "-q", service).strip();
         var inspect = Command.of("docker", "inspect", "--format", "{{.State.Health.Status}}", id);
@@ -137,6 +175,8 @@ final class ComposeIT {
                 .environment(Map.of(
                         "ODRADEK_TARGET",
                         "prebuilt",
+                        "ODRADEK_CONSOLE_PORT",
+                        String.valueOf(consolePort),
                         "RUNTIME_IMAGE",
                         System.getenv().getOrDefault("ODRADEK_BASE_IMAGE", "")))
                 .within(Duration.ofMinutes(5))

@@ -76,19 +76,28 @@ final class WebConsoleServer implements AutoCloseable {
             HostPort configured = address.hostPort();
             // Resolved once, so that the address that is checked is the one that is bound.
             InetAddress host = InetAddress.getByName(configured.host().isEmpty() ? "0.0.0.0" : configured.host());
+            boolean allowsOpen = config.get(OperationKeys.CONSOLE_ALLOW_UNAUTHENTICATED);
+            boolean signsIn = true;
             Supplier<Optional<InternalClientConfig>> clientSource;
             if (broker == null) {
                 clientSource = new ControllerConsoleClientSource(config, Objects.requireNonNull(controller));
             } else {
                 InternalClientConfig client = broker.internalClient(OperationKeys.CONSOLE_CLIENT, true);
-                requireAuthenticationOrLoopback(host, client);
+                requireAuthenticationOrLoopback(host, client, allowsOpen);
+                signsIn = client.requiresSignIn();
                 clientSource = () -> Optional.of(client);
             }
             List<KeyStoreReloader<?>> keys = address.https()
                     ? List.of(HttpsContext.load(new TlsConfigurer(config, plan).console(), disk))
                     : List.of();
             HttpsContext tls = address.https() ? new HttpsContext(keys.getFirst(), null) : null;
-            if (tls == null && !host.isLoopbackAddress() && oidc.isEmpty()) {
+            if (!host.isLoopbackAddress() && allowsOpen && (broker == null || !signsIn)) {
+                LOG.warn(
+                        "The web console at {} needs no sign-in on a PLAINTEXT cluster, because"
+                                + " console.allow.unauthenticated=true. Publish its port only on a loopback address.",
+                        configured);
+            }
+            if (tls == null && !host.isLoopbackAddress() && oidc.isEmpty() && signsIn) {
                 LOG.warn(
                         "The web console receives passwords unencrypted. Set console.listener=https://{},"
                                 + " unless a proxy in front of it terminates TLS.",
@@ -101,7 +110,7 @@ final class WebConsoleServer implements AutoCloseable {
             options.put("node.id", String.valueOf(plan.nodeId()));
             ConsoleHost.Cluster cluster = () -> {
                 registry.updateCertificate(options);
-                return listener(clientSource.get(), host, !oidc.isEmpty());
+                return listener(clientSource.get(), host, !oidc.isEmpty(), allowsOpen);
             };
             LoginThrottle throttle = broker == null ? new LoginThrottle(System::nanoTime) : broker.loginThrottle();
             LongSupplier clockMs = () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
@@ -137,12 +146,13 @@ final class WebConsoleServer implements AutoCloseable {
     }
 
     /** Checked for every request: brokers may restart with different listeners while a controller keeps running. */
-    static ConsoleHost.Listener listener(Optional<InternalClientConfig> known, InetAddress host, boolean usesOidc)
+    static ConsoleHost.Listener listener(
+            Optional<InternalClientConfig> known, InetAddress host, boolean usesOidc, boolean allowsOpen)
             throws IOException {
         InternalClientConfig client = known.orElseThrow(
                 () -> new IOException(
                         "no broker is registered with this controller yet. Start a broker and a majority of the controllers, then reload."));
-        requireAuthenticationOrLoopback(host, client);
+        requireAuthenticationOrLoopback(host, client, allowsOpen);
         if (usesOidc) {
             try {
                 ConsoleOidcConfigurer.requireTokenListener(client);
@@ -153,13 +163,17 @@ final class WebConsoleServer implements AutoCloseable {
         return new ConsoleHost.Listener(client.settings(), client.requiresSignIn() ? client.mechanisms() : List.of());
     }
 
-    private static void requireAuthenticationOrLoopback(InetAddress host, InternalClientConfig client)
-            throws IOException {
-        if (!host.isLoopbackAddress() && !client.requiresSignIn()) {
-            throw new IOException("it would be open to unauthenticated users. Use a loopback address, or require"
-                    + " sign-in: provide a SCRAM or PLAIN listener, or an OAUTHBEARER listener with"
-                    + " console.oidc.issuer.url, and omit sasl.jaas.config from"
-                    + " console.client.config.");
+    /** {@code allowsOpen} covers only PLAINTEXT, so that it never lends the console's password or certificate to others. */
+    private static void requireAuthenticationOrLoopback(
+            InetAddress host, InternalClientConfig client, boolean allowsOpen) throws IOException {
+        boolean open =
+                allowsOpen && "PLAINTEXT".equalsIgnoreCase(client.settings().get("security.protocol"));
+        if (!host.isLoopbackAddress() && !client.requiresSignIn() && !open) {
+            throw new IOException(
+                    "it would be open to unauthenticated users. Use a loopback address, or require"
+                            + " sign-in: provide a SCRAM or PLAIN listener, or an OAUTHBEARER listener with"
+                            + " console.oidc.issuer.url, and omit sasl.jaas.config from"
+                            + " console.client.config. For a PLAINTEXT cluster in containers, see console.allow.unauthenticated.");
         }
     }
 

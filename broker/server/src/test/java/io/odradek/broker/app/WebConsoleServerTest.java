@@ -18,7 +18,23 @@ final class WebConsoleServerTest {
         return WebConsoleServer.listener(
                 Optional.of(new InternalClientConfig(Map.of(), List.of(mechanisms))),
                 InetAddress.ofLiteral(host),
+                false,
                 false);
+    }
+
+    private static ConsoleHost.Listener wildcard(String protocol, boolean allowsOpen, String... mechanisms)
+            throws IOException {
+        var client = new InternalClientConfig(Map.of("security.protocol", protocol), List.of(mechanisms));
+        return WebConsoleServer.listener(Optional.of(client), InetAddress.ofLiteral("0.0.0.0"), false, allowsOpen);
+    }
+
+    @Test
+    void onlyAPlaintextConsoleCanBeAllowedBeyondLoopbackWithoutSignIn() throws IOException {
+        assertEquals(List.of(), wildcard("PLAINTEXT", true).signIn());
+        assertEquals(List.of("PLAIN"), wildcard("SASL_SSL", true, "PLAIN").signIn());
+        assertThrows(IOException.class, () -> wildcard("PLAINTEXT", false));
+        assertThrows(IOException.class, () -> wildcard("SSL", true));
+        assertThrows(IOException.class, () -> wildcard("SASL_SSL", true));
     }
 
     @Test

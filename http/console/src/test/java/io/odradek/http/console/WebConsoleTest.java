@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.odradek.common.http.ConsoleHost;
 import io.odradek.common.http.LoginThrottle;
 import io.odradek.common.version.BuildInfo;
+import io.odradek.http.console.client.RegistryConnector;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -25,15 +26,16 @@ final class WebConsoleTest {
     private static final String CONSOLE_HEADER = "X-Odradek-Console: 1";
     private static final String HOST = "Host: localhost:8080";
 
-    private final ServerSocketChannel port =
-            ServerSocketChannel.open().bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+    /** The wildcard address, as in a container: the guards must not depend on a loopback address. */
+    private final ServerSocketChannel port = ServerSocketChannel.open().bind(new InetSocketAddress(0));
+
     private volatile ConsoleHost.@Nullable Listener listener = listener("a:1");
     private final WebConsole console = new WebConsole(
             new ConsoleHost(
                     port,
                     null,
                     new LoginThrottle(() -> 0),
-                    Map.of(),
+                    Map.of(RegistryConnector.URL, "http://registry.test"),
                     () -> Optional.ofNullable(listener).orElseThrow(() -> new IOException("no broker"))),
             () -> 0);
 
@@ -60,7 +62,8 @@ final class WebConsoleTest {
 
     private String response(String request, String... headers) throws IOException {
         try (var socket = new Socket()) {
-            socket.connect(port.getLocalAddress());
+            socket.connect(new InetSocketAddress(
+                    InetAddress.getLoopbackAddress(), port.socket().getLocalPort()));
             socket.setSoTimeout(20_000);
             socket.getOutputStream()
                     .write((request + " HTTP/1.1\r\nConnection: close\r\n" + String.join("\r\n", headers) + "\r\n\r\n")
@@ -107,6 +110,7 @@ final class WebConsoleTest {
     @Test
     void crossSiteRequestsAreRejected() throws IOException {
         assertEquals(403, status("POST /api/topics", HOST));
+        assertEquals(403, status("POST /api/subject/register", HOST));
         assertEquals(403, status("POST /%61pi/topics", HOST));
         assertEquals(403, status("OPTIONS /api/topics", HOST, "Origin: https://other.test"));
         assertEquals(403, status("POST /api/topics", HOST, CONSOLE_HEADER, "Sec-Fetch-Site: same-site"));

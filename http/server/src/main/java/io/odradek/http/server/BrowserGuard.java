@@ -30,15 +30,22 @@ final class BrowserGuard {
                 config.trustedOrigins().stream().map(BrowserGuard::origin).collect(Collectors.toUnmodifiableSet());
     }
 
+    /** For an API without authentication, which other hosts may call by any name unless it is bound to loopback. */
+    void requireFixedHostOnLoopback(HttpFields headers) {
+        if (loopback) {
+            requireFixedHost(headers);
+        }
+    }
+
     /** For a server without authentication. An attacker's name that resolves to loopback still appears in {@code Host}. */
     void requireFixedHost(HttpFields headers) {
         String host = headers.get("Host");
-        if (loopback && host != null) {
+        if (host != null) {
             String name = hostName(host);
             if (!hostNames.contains(name) && !FIXED_HOST.matcher(name).matches()) {
                 throw new HttpError(
                         403,
-                        "Host " + HttpError.quote(host) + " is refused, to prevent DNS rebinding: a loopback server"
+                        "Host " + HttpError.quote(host) + " is refused, to prevent DNS rebinding: a server"
                                 + " without authentication must be called as localhost or by its IP address"
                                 + (hostNames.isEmpty()
                                         ? "."

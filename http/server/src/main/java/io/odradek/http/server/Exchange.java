@@ -119,7 +119,7 @@ public final class Exchange {
         return form;
     }
 
-    /** Prevents DNS rebinding, for a page that needs no sign-in. */
+    /** Prevents DNS rebinding, for a page that needs no sign-in, on any address: a container's port may be published on loopback. */
     public void requireFixedHost() {
         server.browserGuard().requireFixedHost(request.getHeaders());
     }
