@@ -8,6 +8,18 @@
     <!-- Compile-time annotations, and an empty jar. -->
     <unused.libraries>jsr305,listenablefuture,j2objc-annotations,animal-sniffer-annotations,error_prone_annotations,annotations</unused.libraries>
   </properties>
+  <profiles>
+    <!-- See the root pom.xml. -->
+    <profile><id>quick</id></profile>
+    <profile>
+      <!-- Off in a quick build, which makes no test jars: copy-dependencies would try to resolve this one. -->
+      <id>with-tests</id>
+      <activation><activeByDefault>true</activeByDefault></activation>
+      <dependencies>
+        <dependency><groupId>io.odradek</groupId><artifactId>odradek-wire</artifactId><type>test-jar</type><scope>test</scope></dependency>
+      </dependencies>
+    </profile>
+  </profiles>
   <dependencies>
     <dependency>
       <groupId>io.odradek</groupId><artifactId>odradek-broker</artifactId>
@@ -23,7 +35,6 @@
       </exclusions>
     </dependency>
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>io.odradek</groupId><artifactId>odradek-wire</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>io.odradek</groupId><artifactId>odradek-testing</artifactId></dependency>
   </dependencies>
   <build>
