@@ -257,9 +257,15 @@ run_tool() {
   # Without a port of the command's own, KAFKA_JMX_OPTS may name the node's.
   local jmx=
   if [[ ${JMX_PORT:-} =~ ^[0-9]+$ ]]; then jmx="$(jmx_options "$java") ${KAFKA_JMX_OPTS:-}"; fi
+  # The client library's threads log an OutOfMemoryError and die, and the command would wait for them. A user's own class runs unchanged.
+  local on_oom=()
+  case " $*" in *' io.odradek.tools.'*)
+    on_oom=(-XX:+ExitOnOutOfMemoryError -XX:+DisplayVMOutputToStderr
+      "-XX:OnOutOfMemoryError=echo 'This command is exiting because its heap is exhausted: raise -Xmx in KAFKA_HEAP_OPTS, or set security.protocol if the port uses TLS.' >&2") ;;
+  esac
   # Options are lists of words.
   # shellcheck disable=SC2046,SC2086
-  exec "$java" ${KAFKA_HEAP_OPTS:--Xmx256m} ${KAFKA_JVM_PERFORMANCE_OPTS:-$collector -XX:+UseCompactObjectHeaders -XX:-UsePerfData} \
+  exec "$java" ${on_oom[@]+"${on_oom[@]}"} ${KAFKA_HEAP_OPTS:--Xmx256m} ${KAFKA_JVM_PERFORMANCE_OPTS:-$collector -XX:+UseCompactObjectHeaders -XX:-UsePerfData} \
     -XX:+IgnoreUnrecognizedVMOptions --enable-native-access=ALL-UNNAMED ${aot_options[@]+"${aot_options[@]}"} $jmx \
     -Dodradek.home="$ODRADEK_HOME" -Dkafka.logs.dir="${LOG_DIR:-$ODRADEK_HOME/logs}" ${log_options[@]+"${log_options[@]}"} ${KAFKA_OPTS:-} -cp "$(tools_class_path)$log_jars" "$@"
 }

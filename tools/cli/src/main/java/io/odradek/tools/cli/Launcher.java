@@ -46,7 +46,14 @@ public final class Launcher {
     public static void runAndExit(Callable<Integer> command, String... args) {
         DeduplicatingLogProvider.install();
         chooseCodecDirectory();
-        int status = run(command, writer(System.out), writer(System.err), args);
+        int status = FAILED;
+        try {
+            status = run(command, writer(System.out), writer(System.err), args);
+        } catch (Error e) {
+            // If it ended only this thread, the command's other threads would keep the JVM running.
+            System.err.print("This command is exiting because of a fatal error: ");
+            e.printStackTrace(System.err);
+        }
         System.out.flush();
         System.exit(status);
     }

@@ -1,6 +1,7 @@
 package io.odradek.tools.console;
 
 import io.odradek.common.schemas.client.SchemaClient;
+import io.odradek.tools.cli.BoundedProducer;
 import io.odradek.tools.cli.CommandException;
 import io.odradek.tools.cli.Launcher;
 import io.odradek.tools.cli.PropertyArguments;
@@ -21,12 +22,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicLong;
-import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -155,19 +153,18 @@ public class ConsoleProducerCommand extends Tool {
         LineParser parser = new LineParser(to, reader);
         Properties settings = producerSettings(requireOption("bootstrap-server", bootstrapServer));
         SchemaLineEncoder encoder = schemaEncoder(to, reader);
-        try (KafkaProducer<byte[], byte[]> producer =
-                new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer())) {
+        BoundedProducer producer = BoundedProducer.open(settings);
+        try (producer) {
             // Ctrl-C must not lose what was typed before it.
-            Thread flush = Thread.ofPlatform().unstarted(() -> producer.close(CLOSE_TIMEOUT));
+            Thread flush = Thread.ofPlatform().unstarted(() -> producer.client().close(CLOSE_TIMEOUT));
             Runtime.getRuntime().addShutdownHook(flush);
             pump(parser, encoder, producer);
-            producer.flush();
         }
         if (failed.get() > 0) {
             err().printf("%d records were not written.%n", failed.get());
-            return 1;
         }
-        return 0;
+        producer.requireNoFatalError();
+        return failed.get() > 0 ? 1 : 0;
     }
 
     private String requireOption(String name, @Nullable String value) {
@@ -247,11 +244,11 @@ public class ConsoleProducerCommand extends Tool {
         }
     }
 
-    private void pump(LineParser parser, @Nullable SchemaLineEncoder encoder, KafkaProducer<byte[], byte[]> producer)
-            throws IOException {
+    private void pump(LineParser parser, @Nullable SchemaLineEncoder encoder, BoundedProducer producer)
+            throws IOException, InterruptedException {
         boolean prompt = isInteractive();
         BufferedReader lines = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
-        for (long number = 1; ; number++) {
+        for (long number = 1; !producer.hasFailed(); number++) {
             if (prompt) {
                 out().print('>');
                 out().flush();
@@ -276,24 +273,22 @@ public class ConsoleProducerCommand extends Tool {
         return console != null && console.isTerminal();
     }
 
-    private void send(KafkaProducer<byte[], byte[]> producer, ProducerRecord<byte[], byte[]> record) {
-        var sent = producer.send(record, (metadata, e) -> report(record, e));
-        if (sync) {
-            try {
-                sent.get();
-            } catch (ExecutionException e) {
-                // Reported by the callback.
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
+    private void send(BoundedProducer producer, ProducerRecord<byte[], byte[]> record) throws InterruptedException {
+        producer.send(record, (_, e) -> {
+            if (e != null) {
+                failed.incrementAndGet();
+                // A fatal error fails every record in flight, and is reported once.
+                if (!producer.hasFailed()) {
+                    report(record, e);
+                }
             }
+        });
+        if (sync) {
+            producer.flush();
         }
     }
 
-    private void report(ProducerRecord<byte[], byte[]> record, @Nullable Exception e) {
-        if (e == null) {
-            return;
-        }
-        failed.incrementAndGet();
+    private void report(ProducerRecord<byte[], byte[]> record, Exception e) {
         err().printf(
                         "Error when sending message to topic %s with key: %s, value: %s: %s%n",
                         record.topic(), bytes(record.key()), bytes(record.value()), Launcher.errorMessage(e));

@@ -1,6 +1,7 @@
 package io.odradek.tools.demo;
 
 import io.odradek.tools.cli.AdminConnection;
+import io.odradek.tools.cli.BoundedProducer;
 import io.odradek.tools.cli.CommandException;
 import io.odradek.tools.cli.Launcher;
 import io.odradek.tools.cli.Tool;
@@ -23,11 +24,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
-import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -115,7 +114,7 @@ final class DemoRunCommand extends Tool {
         long sentBytes = 0;
         long records = 0;
         @Nullable Future<Integer> kill = null;
-        try (KafkaProducer<byte[], byte[]> producer = producer();
+        try (BoundedProducer producer = producer();
                 InputStream in = Files.newInputStream(file)) {
             LineSource lines = new LineSource(in);
             // The file may grow while it is read; only its initial length is sent.
@@ -132,7 +131,7 @@ final class DemoRunCommand extends Tool {
                 throttle(sentBytes, bytes, elapsed);
                 digest.update(record);
                 ackGaps.onSend(System.nanoTime());
-                var _ = producer.send(new ProducerRecord<>(partition.topic(), 0, null, record), (metadata, e) -> {
+                producer.send(new ProducerRecord<>(partition.topic(), 0, null, record), (metadata, e) -> {
                     if (e != null) {
                         sendFailure.compareAndSet(null, e);
                     }
@@ -143,18 +142,19 @@ final class DemoRunCommand extends Tool {
                 requireNoFailure();
             }
             producer.flush();
+            producer.requireNoFatalError();
             requireNoFailure();
         }
         progress(sentBytes, bytes, consumerTask);
         return new Sent(records, HexFormat.of().formatHex(digest.digest()), kill == null ? killStart.start() : kill);
     }
 
-    private KafkaProducer<byte[], byte[]> producer() {
+    private BoundedProducer producer() {
         Properties properties = connection.properties();
         properties.put(ProducerConfig.ACKS_CONFIG, "all");
         properties.put(ProducerConfig.ENABLE_IDEMPOTENCE_CONFIG, "true");
         properties.put(ProducerConfig.LINGER_MS_CONFIG, "5");
-        return new KafkaProducer<>(properties, new ByteArraySerializer(), new ByteArraySerializer());
+        return BoundedProducer.open(properties);
     }
 
     /** Sleeps if the producer is ahead of schedule, so that the stream lasts the requested time. */

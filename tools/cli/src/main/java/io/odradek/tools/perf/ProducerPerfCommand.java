@@ -1,5 +1,6 @@
 package io.odradek.tools.perf;
 
+import io.odradek.tools.cli.BoundedProducer;
 import io.odradek.tools.cli.CommandException;
 import io.odradek.tools.cli.Launcher;
 import io.odradek.tools.cli.TextArgument;
@@ -13,10 +14,8 @@ import java.util.Properties;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.common.Uuid;
-import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -136,19 +135,19 @@ public final class ProducerPerfCommand extends Tool {
                             "Warmup first %d records. Steady state results will print after the complete test summary.%n",
                             warmup);
         }
-        try (KafkaProducer<byte[], byte[]> producer =
-                new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer())) {
+        try (BoundedProducer producer = BoundedProducer.open(settings)) {
             ProducerPerfStats report = new ProducerPerfStats(
                     out(), err(), intervalMs, warmup, () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
             loop.run(producer, report);
             if (report.hasOnlyFailures()) {
                 // The buffered records would fail too, so do not wait for them.
-                producer.close(Duration.ZERO);
+                producer.client().close(Duration.ZERO);
             }
             boolean allWritten = report.end();
             if (printMetrics) {
-                MetricsText.lines(producer.metrics().values()).forEach(out()::println);
+                MetricsText.lines(producer.client().metrics().values()).forEach(out()::println);
             }
+            producer.requireNoFatalError();
             return allWritten ? 0 : 1;
         }
     }

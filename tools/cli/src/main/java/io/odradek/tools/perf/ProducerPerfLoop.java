@@ -1,8 +1,7 @@
 package io.odradek.tools.perf;
 
-import java.util.concurrent.Semaphore;
+import io.odradek.tools.cli.BoundedProducer;
 import java.util.concurrent.TimeUnit;
-import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.jspecify.annotations.Nullable;
 
@@ -20,47 +19,41 @@ record ProducerPerfLoop(
         Payloads values,
         long transactionMs) {
 
-    /** The producer bounds only the buffered bytes; for tiny records the per-record objects take more memory. */
-    private static final int IN_FLIGHT_MAX = 1_000_000;
-
-    /** Returns when every record has completed, or when the first failed before any succeeded. */
-    void run(Producer<byte[], byte[]> producer, ProducerPerfStats report) throws InterruptedException {
+    /** Returns when every record has completed, after a fatal error, or when the first failed before any succeeded. */
+    void run(BoundedProducer producer, ProducerPerfStats report) throws InterruptedException {
         if (transactionMs > 0) {
-            producer.initTransactions();
+            producer.client().initTransactions();
         }
-        Semaphore permits = new Semaphore(IN_FLIGHT_MAX);
         long startNanos = System.nanoTime();
         long transactionStartMs = 0;
         boolean open = false;
-        for (long number = 0; number < records && !report.hasOnlyFailures(); number++) {
+        for (long number = 0; number < records && !producer.hasFailed() && !report.hasOnlyFailures(); number++) {
             TimeUnit.NANOSECONDS.sleep(throttler.waitNanos(number, System.nanoTime() - startNanos));
             if (transactionMs > 0 && !open) {
-                producer.beginTransaction();
+                producer.client().beginTransaction();
                 transactionStartMs = report.nowMs();
                 open = true;
             }
-            permits.acquire();
-            send(producer, report, number, permits);
-            if (open && report.nowMs() - transactionStartMs >= transactionMs) {
-                producer.commitTransaction();
+            send(producer, report, number);
+            if (open && !producer.hasFailed() && report.nowMs() - transactionStartMs >= transactionMs) {
+                producer.client().commitTransaction();
                 open = false;
             }
         }
         if (!report.hasOnlyFailures()) {
-            if (open) {
-                producer.commitTransaction();
+            if (open && !producer.hasFailed()) {
+                producer.client().commitTransaction();
             }
             producer.flush();
         }
     }
 
-    private void send(Producer<byte[], byte[]> producer, ProducerPerfStats report, long number, Semaphore permits) {
+    private void send(BoundedProducer producer, ProducerPerfStats report, long number) throws InterruptedException {
         byte[] key = keys == null ? null : keys.of(number);
         byte[] value = values.of(number);
         int size = value.length;
         long sentMs = report.nowMs();
-        var _ = producer.send(new ProducerRecord<>(topic, key, value), (_, e) -> {
-            permits.release();
+        producer.send(new ProducerRecord<>(topic, key, value), (_, e) -> {
             if (e == null) {
                 report.written(size, sentMs);
             } else {

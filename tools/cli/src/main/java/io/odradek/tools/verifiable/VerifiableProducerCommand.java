@@ -1,21 +1,20 @@
 package io.odradek.tools.verifiable;
 
+import io.odradek.tools.cli.BoundedProducer;
 import io.odradek.tools.cli.Launcher;
 import io.odradek.tools.cli.PropertyArguments;
 import io.odradek.tools.cli.ShutdownHooks;
 import io.odradek.tools.cli.Tool;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Properties;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
-import org.apache.kafka.common.KafkaException;
-import org.apache.kafka.common.serialization.StringSerializer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -101,8 +100,8 @@ public final class VerifiableProducerCommand extends Tool {
         long sent;
         log.event("startup_complete");
         try {
-            try (KafkaProducer<String, String> producer =
-                    new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
+            BoundedProducer producer = BoundedProducer.open(settings);
+            try (producer) {
                 ShutdownHooks.stopGracefully(stop::countDown, finished, SHUTDOWN_TIMEOUT_SECONDS);
                 sent = produce(producer, log, startNanos);
             }
@@ -118,6 +117,7 @@ public final class VerifiableProducerCommand extends Tool {
                     throughput,
                     "avg_throughput",
                     1000.0 * acked.get() / elapsedMs);
+            producer.requireNoFatalError();
         } finally {
             finished.countDown();
         }
@@ -142,11 +142,10 @@ public final class VerifiableProducerCommand extends Tool {
     }
 
     /** Returns how many records were handed to the producer. */
-    private long produce(KafkaProducer<String, String> producer, EventLog log, long startNanos)
-            throws InterruptedException {
+    private long produce(BoundedProducer producer, EventLog log, long startNanos) throws InterruptedException {
         SendSchedule schedule = new SendSchedule(throughput, startNanos);
         long sent = 0;
-        while (maxMessages < 0 || sent < maxMessages) {
+        while (!producer.hasFailed() && (maxMessages < 0 || sent < maxMessages)) {
             long waitNanos = schedule.waitNanos(sent, System.nanoTime());
             if (stop.await(waitNanos, TimeUnit.NANOSECONDS)) {
                 break;
@@ -165,12 +164,15 @@ public final class VerifiableProducerCommand extends Tool {
         return new ProducerRecord<>(topic, null, time, key, value);
     }
 
-    private void send(KafkaProducer<String, String> producer, EventLog log, ProducerRecord<String, String> record) {
-        try {
-            var _ = producer.send(record, (metadata, e) -> report(log, record, metadata, e));
-        } catch (KafkaException e) {
-            report(log, record, null, e);
-        }
+    private void send(BoundedProducer producer, EventLog log, ProducerRecord<String, String> record)
+            throws InterruptedException {
+        producer.send(
+                new ProducerRecord<>(topic, null, record.timestamp(), bytes(record.key()), bytes(record.value())),
+                (metadata, e) -> report(log, record, metadata, e));
+    }
+
+    private static byte @Nullable [] bytes(@Nullable String text) {
+        return text == null ? null : text.getBytes(StandardCharsets.UTF_8);
     }
 
     private void report(

@@ -4,10 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.odradek.tools.cli.BoundedProducer;
 import io.odradek.tools.perf.ProducerPerfLoop.ThroughputThrottler;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +37,10 @@ final class LoopsTest {
         return new MockProducer<>(autoComplete, null, new ByteArraySerializer(), new ByteArraySerializer());
     }
 
+    private static BoundedProducer bounded(MockProducer<byte[], byte[]> producer) {
+        return new BoundedProducer(producer, 1 << 20, Duration.ofMinutes(1), Duration.ofMinutes(1));
+    }
+
     private static String text(byte[] bytes) {
         return new String(bytes, StandardCharsets.UTF_8);
     }
@@ -47,7 +53,7 @@ final class LoopsTest {
     @Test
     void recordsAreSentInOrder() throws InterruptedException {
         try (MockProducer<byte[], byte[]> producer = producer(true)) {
-            loop(3, 0).run(producer, report);
+            loop(3, 0).run(bounded(producer), report);
             assertTrue(report.end());
             assertEquals(
                     List.of("0=0", "1=1", "0=2"),
@@ -61,7 +67,7 @@ final class LoopsTest {
     @Test
     void everyRecordIsInATransactionThatIsCommitted() throws InterruptedException {
         try (MockProducer<byte[], byte[]> producer = producer(true)) {
-            loop(100, 20).run(producer, report);
+            loop(100, 20).run(bounded(producer), report);
             assertEquals(100, producer.history().size());
             assertTrue(producer.commitCount() > 1);
             assertFalse(producer.transactionInFlight());
@@ -72,7 +78,7 @@ final class LoopsTest {
     void theFirstFailureEndsARunInWhichNothingWasWritten() throws InterruptedException {
         try (MockProducer<byte[], byte[]> producer = producer(true)) {
             report.failed(new RecordTooLargeException("too large"));
-            loop(100, 0).run(producer, report);
+            loop(100, 0).run(bounded(producer), report);
             assertEquals(0, producer.history().size());
         }
     }
