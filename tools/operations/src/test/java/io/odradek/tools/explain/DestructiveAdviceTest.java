@@ -115,9 +115,10 @@ final class DestructiveAdviceTest {
                 Map.of(),
                 List.of(
                         new TransactionFacts(id, 1, 10, "slow", 600_000, 900_000),
-                        new TransactionFacts(id, 2, 10, null, 0, 0, false)));
+                        new TransactionFacts(id, 2, 10, null, 0, 0, false, Set.of())));
         assertEquals(List.of(), advice());
-        fixture.logs = new LogFacts(Map.of(), Map.of(), List.of(new TransactionFacts(id, 2, 10, null, 0, 0, true)));
+        fixture.logs =
+                new LogFacts(Map.of(), Map.of(), List.of(new TransactionFacts(id, 2, 10, null, 0, 0, true, Set.of())));
         assertEquals(List.of("kafka-transactions.sh abort --topic t --partition 0 --start-offset 10"), advice());
         String json = Explanation.of("?", fixture.rules().cluster()).json();
         assertTrue(

@@ -78,7 +78,7 @@ record TransactionFactSource(Admin admin, HedgedAdminCalls calls) {
                 calls.recordMissing(WHAT, new AuthorizationException("its transactional id is hidden"));
             } else {
                 transactions.add(new TransactionFacts(
-                        partition, producer, start, null, 0, 0, visible || everyProducer.isPresent()));
+                        partition, producer, start, null, 0, 0, visible || everyProducer.isPresent(), Set.of()));
             }
         });
         transactions.sort(Comparator.comparing(open -> open.partition().toString()));
@@ -118,6 +118,8 @@ record TransactionFactSource(Admin admin, HedgedAdminCalls calls) {
                 start,
                 named.getKey(),
                 now - transaction.transactionStartTimeMs().orElse(now),
-                transaction.transactionTimeoutMs());
+                transaction.transactionTimeoutMs(),
+                false,
+                transaction.topicPartitions());
     }
 }
