@@ -13,8 +13,13 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.TopicExistsException;
 import org.jspecify.annotations.Nullable;
 
@@ -33,11 +38,22 @@ final class DeletedTopicActions {
         this.err = err;
     }
 
-    /** Selects deleted topics by exact name, by id, or by both. */
+    /**
+     * Selects deleted topics by name or {@link TopicPattern}, by id, or by both. A legal name is not a pattern, so that
+     * purging {@code a.b} spares {@code a-b}.
+     */
     record Selection(@Nullable String name, @Nullable String id) {
-        boolean matches(DeletedTopicSummary topic) {
-            return (name == null || name.strip().equals(topic.name()))
-                    && (id == null || id.strip().equals(KafkaUuid.print(topic.id())));
+        private static final Pattern LEGAL_NAME = Pattern.compile("[a-zA-Z0-9._-]+");
+
+        List<DeletedTopicSummary> filter(List<DeletedTopicSummary> topics) {
+            Predicate<String> names =
+                    name != null && LEGAL_NAME.matcher(name.strip()).matches()
+                            ? name.strip()::equals
+                            : new TopicPattern(name, false)::matches;
+            return topics.stream()
+                    .filter(topic -> names.test(topic.name())
+                            && (id == null || id.strip().equals(KafkaUuid.print(topic.id()))))
+                    .toList();
         }
 
         @Override
@@ -82,10 +98,44 @@ final class DeletedTopicActions {
                 + (listing.warning().isEmpty() ? "Set deleted.topic.retention.ms to change that." : listing.warning()));
     }
 
-    /** @param newName null for the name that it had */
+    /**
+     * Restores each selected topic, even if others fail.
+     *
+     * @param newName null for the name that it had
+     */
     void restore(Selection selection, @Nullable String newName, Map<String, String> configs, boolean acceptDataLoss)
             throws Exception {
-        List<DeletedTopicSummary> found = find(selection, false);
+        Map<String, List<DeletedTopicSummary>> byName = find(selection, false).stream()
+                .collect(Collectors.groupingBy(DeletedTopicSummary::name, TreeMap::new, Collectors.toList()));
+        if (newName != null && byName.size() > 1) {
+            throw new CommandException(
+                    "--restore-as needs a single topic, but --topic matches %d.".formatted(byName.size()));
+        }
+        int failed = 0;
+        for (var topic : byName.entrySet()) {
+            try {
+                restoreOne(topic.getValue(), newName, configs, acceptDataLoss);
+            } catch (CommandException | ExecutionException e) {
+                // After a timeout, each further topic would wait as long.
+                if (byName.size() == 1 || Launcher.cause(e) instanceof TimeoutException) {
+                    throw e;
+                }
+                err.printf("Failed to restore topic %s: %s%n", topic.getKey(), Launcher.errorMessage(e));
+                failed++;
+            }
+        }
+        if (failed > 0) {
+            throw new CommandException("Failed to restore %d of %d topics.".formatted(failed, byName.size()));
+        }
+    }
+
+    /** @param found the selected topics of one name */
+    private void restoreOne(
+            List<DeletedTopicSummary> found,
+            @Nullable String newName,
+            Map<String, String> configs,
+            boolean acceptDataLoss)
+            throws ExecutionException, InterruptedException {
         if (found.size() > 1) {
             print(found);
             throw new CommandException(
@@ -122,8 +172,7 @@ final class DeletedTopicActions {
 
     private List<DeletedTopicSummary> find(Selection selection, boolean mayBeEmpty) throws Exception {
         DeletedTopicsClient.Listing listing = client.list().get();
-        List<DeletedTopicSummary> found =
-                listing.topics().stream().filter(selection::matches).toList();
+        List<DeletedTopicSummary> found = selection.filter(listing.topics());
         if (found.isEmpty() && !mayBeEmpty) {
             throw new CommandException("There is no deleted topic%s; see --list-deleted.%s"
                     .formatted(

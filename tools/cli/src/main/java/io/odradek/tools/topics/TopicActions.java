@@ -14,6 +14,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.DeleteTopicsResult;
 import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.NewTopic;
@@ -23,7 +24,7 @@ import org.apache.kafka.common.errors.TopicExistsException;
 import org.jspecify.annotations.Nullable;
 
 /** Creates, lists, alters and deletes topics through the admin client. */
-record TopicActions(Admin admin, PrintWriter out) {
+record TopicActions(Admin admin, PrintWriter out, PrintWriter err) {
 
     private static final int REPLICATION_FACTOR_MAX = Short.MAX_VALUE;
 
@@ -103,11 +104,24 @@ record TopicActions(Admin admin, PrintWriter out) {
         return NewPartitions.increaseTo(partitions, added);
     }
 
+    /** Names the topics that a pattern deleted, on standard error because Apache Kafka's command prints nothing. */
     void delete(String expression, boolean ifExists) throws Exception {
         List<String> topics = existing(expression, ifExists);
-        if (!topics.isEmpty()) {
-            admin.deleteTopics(topics).all().get();
+        if (topics.isEmpty()) {
+            return;
         }
+        DeleteTopicsResult result = admin.deleteTopics(topics);
+        if (!topics.equals(List.of(expression))) {
+            for (var topic : new TreeMap<>(result.topicNameValues()).entrySet()) {
+                try {
+                    topic.getValue().get();
+                    err.printf("Deleted topic %s.%n", topic.getKey());
+                } catch (ExecutionException e) {
+                    err.printf("Failed to delete topic %s: %s%n", topic.getKey(), Launcher.errorMessage(e));
+                }
+            }
+        }
+        result.all().get();
     }
 
     private List<String> existing(String expression, boolean ifExists) throws Exception {

@@ -48,10 +48,10 @@ public final class TopicsCommand extends Tool {
     @Option(names = "--list-deleted", description = "List the deleted topics that can be restored.")
     private boolean listDeleted;
 
-    @Option(names = "--restore", description = "Restore a deleted topic with its records, configs and group offsets.")
+    @Option(names = "--restore", description = "Restore deleted topics with their records, configs and group offsets.")
     private boolean restore;
 
-    @Option(names = "--purge", description = "Remove the deleted topics with this name or id for good.")
+    @Option(names = "--purge", description = "Remove the deleted topics with this name, pattern or id for good.")
     private boolean purge;
 
     @Option(names = "--restore-as", paramLabel = "<topic>", description = "Restore the topic under this name.")
@@ -65,7 +65,8 @@ public final class TopicsCommand extends Tool {
     @Option(
             names = "--topic",
             paramLabel = "<topic>",
-            description = "The topic; except for --create, --restore and --purge, a regular expression for topics.")
+            description = "The topic; except for --create, a regular expression for topics. For --restore and --purge,"
+                    + " a legal topic name matches only itself.")
     private @Nullable String topic;
 
     @Option(
@@ -157,7 +158,7 @@ public final class TopicsCommand extends Tool {
     }
 
     private int run(Admin admin) {
-        TopicActions actions = new TopicActions(admin, out());
+        TopicActions actions = new TopicActions(admin, out(), err());
         DeletedTopicActions deleted = new DeletedTopicActions(admin, out(), err());
         var selection = new DeletedTopicActions.Selection(topic, topicId);
         try {
