@@ -3,6 +3,7 @@ package io.odradek.broker.api;
 import io.odradek.broker.api.ControllerForwarder.Outcome;
 import io.odradek.broker.net.RateLimitedLogger;
 import io.odradek.broker.net.handler.RequestContext;
+import io.odradek.wire.api.ApiKey;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.codec.Response;
 import io.odradek.wire.message.CreateTopicsRequest;
@@ -112,7 +113,7 @@ public final class AutoTopicCreator {
                         .toList())
                 .timeoutMs((int) TIMEOUT_MS)
                 .build();
-        forwarder.forward(context, request, VERSION, TIMEOUT_MS, outcome -> {
+        forwarder.autoCreate(context, ApiKey.METADATA, request, VERSION, TIMEOUT_MS, outcome -> {
             Map<String, ErrorCode> failures = failures(outcome);
             for (String name : toCreate) {
                 Objects.requireNonNull(inFlight.remove(name)).complete(failures.getOrDefault(name, NOT_VISIBLE_YET));

@@ -15,6 +15,7 @@ import io.odradek.wire.codec.WireWriter;
 import io.odradek.wire.control.ForwardRequest;
 import io.odradek.wire.control.ForwardResponse;
 import io.odradek.wire.frame.Frames;
+import io.odradek.wire.message.CreateTopicsRequest;
 import io.odradek.wire.plugin.PluginPrincipal;
 import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
@@ -67,8 +68,28 @@ public final class ControllerForwarder {
      * @param callback called on the control event loop
      */
     void forward(RequestContext context, Request request, short version, long timeoutMs, Consumer<Outcome> callback) {
-        ForwardRequest forward = envelope(request, version)
-                .setPrincipal(context.principal())
+        send(context, request.apiKey(), envelope(request, version), timeoutMs, callback);
+    }
+
+    /** Like {@link #forward}, for topics that the client did not request, but needs for a request of {@code trigger}. */
+    void autoCreate(
+            RequestContext context,
+            ApiKey trigger,
+            CreateTopicsRequest request,
+            short version,
+            long timeoutMs,
+            Consumer<Outcome> callback) {
+        var envelope = envelope(request, version).setAutoCreatedBy(trigger.apiName());
+        send(context, request.apiKey(), envelope, timeoutMs, callback);
+    }
+
+    private void send(
+            RequestContext context,
+            ApiKey key,
+            ForwardRequest.Builder envelope,
+            long timeoutMs,
+            Consumer<Outcome> callback) {
+        ForwardRequest forward = envelope.setPrincipal(context.principal())
                 .setSerializedPrincipal(
                         ByteString.copyFrom(PluginPrincipal.of(context.principal(), context.pluginPrincipal())
                                 .serialized()))
@@ -82,7 +103,7 @@ public final class ControllerForwarder {
                 callback.accept(new Outcome.Failed(
                         ErrorCode.REQUEST_TIMED_OUT, "The active controller did not respond: " + failure.getMessage()));
             } else {
-                whenVisible(response, decode(request.apiKey(), version, response), callback);
+                whenVisible(response, decode(key, (short) forward.getApiVersion(), response), callback);
             }
         });
     }

@@ -2,6 +2,7 @@ package io.odradek.broker.api;
 
 import io.odradek.broker.api.ControllerForwarder.Outcome;
 import io.odradek.broker.net.handler.RequestContext;
+import io.odradek.wire.api.ApiKey;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.message.CreateTopicsRequest;
 import io.odradek.wire.message.CreateTopicsRequest.CreatableTopic;
@@ -54,7 +55,7 @@ public final class StreamsTopicCreator {
                 .topics(toCreate)
                 .timeoutMs(TIMEOUT_MS)
                 .build();
-        forwarder.forward(context, request, VERSION, TIMEOUT_MS, outcome -> {
+        forwarder.autoCreate(context, ApiKey.STREAMS_GROUP_HEARTBEAT, request, VERSION, TIMEOUT_MS, outcome -> {
             if (failures.size() >= MAX_TRACKED_TOPICS) {
                 failures.clear();
             }

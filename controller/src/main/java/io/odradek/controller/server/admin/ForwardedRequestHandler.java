@@ -130,6 +130,11 @@ public final class ForwardedRequestHandler {
             String api = key == null ? "request" : key.apiName() + " request";
             String host = request.getClientHost().isEmpty() ? "" : " from " + request.getClientHost();
             String client = request.getClientId().isEmpty() ? "" : ", client id " + request.getClientId();
+            if (!request.getAutoCreatedBy().isEmpty()) {
+                return CauseCode.AUTO_CREATION
+                        .because(request.getAutoCreatedBy() + " request" + host + client)
+                        .by(request.getPrincipal());
+            }
             return (request.getInternal() ? CauseCode.BROKER_REQUEST : CauseCode.ADMIN_REQUEST)
                     .because(api + host + client)
                     .by(request.getPrincipal());

@@ -190,7 +190,7 @@ public final class GroupCoordinator implements CoordinatorStateMachine, GroupReq
     @Override
     public void onMetadata(ClusterImage image, ImageDelta delta, StepTime now, CoordinatorEffects out) {
         consumer.onMetadata(image, delta);
-        share.onMetadata(image);
+        share.onMetadata(image, delta, out);
         streams.onMetadata(image);
         deletedTopics.onMetadata(delta, now, replaying(out));
         retainedOffsets.onMetadata(delta, now, replaying(out));

@@ -13,6 +13,8 @@ public enum CauseCode {
     ADMIN_REQUEST,
     /** A broker's request on its own behalf, such as the creation of an internal topic. */
     BROKER_REQUEST,
+    /** A client used a topic that did not exist. */
+    AUTO_CREATION,
     EXPIRED,
     DISK_PRESSURE,
     QUORUM_RECOVERY,

@@ -45,6 +45,12 @@ public final class OffsetEvents {
             }
             out.append(tombstone);
         }
+        reportDeleted(groupId, deleted, cause, out);
+    }
+
+    /** @param deleted the offsets by topic and partition */
+    static void reportDeleted(
+            String groupId, SortedMap<String, SortedMap<Integer, Long>> deleted, Cause cause, CoordinatorEffects out) {
         deleted.forEach((topic, offsets) -> new GroupEvents(groupId, out)
                 .report(EventKind.OFFSETS_DELETED, describe(topic, offsets), "", cause, List.of(topic)));
     }

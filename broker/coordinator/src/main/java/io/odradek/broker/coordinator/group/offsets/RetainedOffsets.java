@@ -6,6 +6,8 @@ import io.odradek.broker.coordinator.runtime.CoordinatorTimers;
 import io.odradek.broker.coordinator.runtime.StepTime;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.ImageDelta;
+import io.odradek.controller.image.event.Cause;
+import io.odradek.controller.image.event.CauseCode;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.codec.Limits;
 import io.odradek.wire.coordinator.CoordinatorRecord;
@@ -17,6 +19,8 @@ import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.SequencedSet;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +34,7 @@ public final class RetainedOffsets {
     private static final int GROUPS_PER_SLICE = 10_000;
     private static final int MOVES_PER_SLICE = 500;
     private static final long RETRY_MS = 100;
+    private static final Cause HIDDEN = CauseCode.TOPIC_DELETED.because("they return if the topic is restored");
 
     private enum Key {
         SLICE
@@ -95,9 +100,22 @@ public final class RetainedOffsets {
                     }
                 }));
         int moves = 0;
+        SortedMap<String, SortedMap<Integer, Long>> hidden = new TreeMap<>();
         for (Map.Entry<OffsetCommitKey, CommittedOffset> entry : misplaced.entrySet()) {
-            moves += move(entry.getKey(), entry.getValue(), now, out) ? 1 : 0;
+            OffsetCommitKey key = entry.getKey();
+            CommittedOffset offset = entry.getValue();
+            if (move(key, offset, now, out)) {
+                moves++;
+                if (placement
+                        .image()
+                        .deletedTopics()
+                        .retained(placement.topicOf(key.topic(), offset))
+                        .isPresent()) {
+                    hidden.computeIfAbsent(key.topic(), _ -> new TreeMap<>()).put(key.partition(), offset.offset());
+                }
+            }
         }
+        OffsetEvents.reportDeleted(groupId, hidden, HIDDEN, out);
         if (moves < misplaced.size()
                 || table.pendingKeys(groupId).stream()
                         .anyMatch(key ->

@@ -1,6 +1,7 @@
 package io.odradek.broker.coordinator.group.share;
 
 import io.odradek.broker.coordinator.group.common.Group;
+import io.odradek.broker.coordinator.group.common.GroupEvents;
 import io.odradek.broker.coordinator.group.common.GroupException;
 import io.odradek.broker.coordinator.group.common.GroupTable;
 import io.odradek.broker.coordinator.group.common.RequestOrigin;
@@ -9,8 +10,12 @@ import io.odradek.broker.coordinator.runtime.CoordinatorEffects;
 import io.odradek.broker.coordinator.runtime.CoordinatorTimers;
 import io.odradek.broker.coordinator.runtime.StepTime;
 import io.odradek.broker.coordinator.share.SharePartitionKey;
+import io.odradek.common.history.EventKind;
 import io.odradek.controller.image.ClusterImage;
+import io.odradek.controller.image.ImageDelta;
 import io.odradek.controller.image.TopicImage;
+import io.odradek.controller.image.event.Cause;
+import io.odradek.controller.image.event.CauseCode;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.coordinator.CoordinatorRecord;
 import io.odradek.wire.coordinator.CoordinatorValue;
@@ -111,8 +116,24 @@ public final class ShareProtocol {
         return records;
     }
 
-    public void onMetadata(ClusterImage newer) {
+    /** Reports the start offsets that share groups lose with a deleted topic. */
+    public void onMetadata(ClusterImage newer, ImageDelta delta, CoordinatorEffects out) {
         image = newer;
+        if (delta.topics().values().stream().noneMatch(topic -> topic.kind() == ImageDelta.Kind.REMOVED)) {
+            return;
+        }
+        for (Group group : groups.all()) {
+            if (group instanceof ShareGroup share) {
+                for (UUID id : share.topics().keySet()) {
+                    ImageDelta.@Nullable TopicDelta topic = delta.topics().get(id);
+                    if (topic != null && topic.kind() == ImageDelta.Kind.REMOVED) {
+                        Cause cause = CauseCode.TOPIC_DELETED.because("");
+                        new GroupEvents(share.groupId(), out)
+                                .report(EventKind.OFFSETS_DELETED, topic.name(), "", cause, List.of(topic.name()));
+                    }
+                }
+            }
+        }
     }
 
     public ShareGroupHeartbeatResponse heartbeat(
