@@ -1,5 +1,8 @@
 package io.odradek.tools.explain;
 
+import io.odradek.tools.explain.facts.ClusterFacts;
+import io.odradek.tools.explain.facts.DeletedTopicFacts;
+import io.odradek.tools.explain.facts.GroupFacts;
 import io.odradek.tools.explain.facts.NodeAddress;
 import io.odradek.tools.explain.facts.ProposedConfigChange;
 import io.odradek.tools.explain.gather.DiagnosisTiming;
@@ -13,6 +16,7 @@ import java.util.TreeSet;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.config.ConfigResource;
@@ -66,7 +70,11 @@ public final class Explainer {
     public Explanation cluster() {
         return explain("Is anything wrong with the cluster?", (survey, next) -> {
             boolean securityLegacy = survey.isSecurityLegacy();
-            return new DiagnosisRules(survey.cluster(), next).cluster(securityLegacy);
+            ClusterFacts facts = survey.cluster();
+            Set<String> topics =
+                    facts.partitions().stream().map(PartitionView::topic).collect(Collectors.toSet());
+            return rules(survey.deletedTopics(topics, null), next)
+                    .addToCluster(new DiagnosisRules(facts, next).cluster(securityLegacy));
         });
     }
 
@@ -87,10 +95,12 @@ public final class Explainer {
     }
 
     public Explanation group(String group) {
-        return explain(
-                "Is group " + group + " making progress?",
-                (survey, next) -> deletedTopics(survey, next)
-                        .addTo(new DiagnosisRules(survey.group(group), next).group(group), null));
+        return explain("Is group " + group + " making progress?", (survey, next) -> {
+            ClusterFacts facts = survey.group(group);
+            GroupFacts found = facts.after().groups().get(group);
+            return rules(survey.deletedTopics(found == null ? Set.of() : found.topics(), group), next)
+                    .addToGroup(new DiagnosisRules(facts, next).group(group));
+        });
     }
 
     public Explanation addresses() {
@@ -115,14 +125,14 @@ public final class Explainer {
     }
 
     private Explanation partitions(String subject, String topic, Predicate<PartitionView> filter) {
-        return explain(
-                "Is anything wrong with " + subject + "?",
-                (survey, next) -> deletedTopics(survey, next)
-                        .addTo(new DiagnosisRules(survey.topic(topic, filter), next).topic(subject), topic));
+        return explain("Is anything wrong with " + subject + "?", (survey, next) -> {
+            List<Finding> findings = new DiagnosisRules(survey.topic(topic, filter), next).topic(subject);
+            return rules(survey.deletedTopics(Set.of(topic), null), next).addToTopic(findings);
+        });
     }
 
-    private static DeletedTopicRules deletedTopics(FactCollector collector, SuggestedCommands next) {
-        return new DeletedTopicRules(collector::deletedTopics, System.currentTimeMillis(), next);
+    private static DeletedTopicRules rules(DeletedTopicFacts facts, SuggestedCommands next) {
+        return new DeletedTopicRules(facts, System.currentTimeMillis(), next);
     }
 
     private Explanation explain(String question, BiFunction<FactCollector, SuggestedCommands, List<Finding>> findings) {

@@ -3,6 +3,7 @@ package io.odradek.tools.history;
 import io.odradek.client.Call;
 import io.odradek.client.ClientLibrary;
 import io.odradek.client.KafkaConnections;
+import io.odradek.common.history.HistoryEvent;
 import io.odradek.common.history.HistoryProtocol;
 import io.odradek.common.history.HistoryQuery;
 import io.odradek.common.history.HistorySubject;
@@ -26,6 +27,7 @@ import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.errors.ApiException;
+import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
 import org.jspecify.annotations.Nullable;
@@ -52,7 +54,7 @@ public final class HistoryClient {
      *
      * @param configs an admin client's configs; ACLs apply to its principal
      * @throws IOException if no node's history can be read
-     * @throws org.apache.kafka.common.errors.AuthorizationException if the client may not describe the query's subject
+     * @throws AuthorizationException if the client may not describe the query's subject
      * @throws org.apache.kafka.common.errors.AuthenticationException if the brokers reject its credentials
      */
     public static HistoryResult query(Map<?, ?> configs, HistoryQuery query, Duration timeout) throws IOException {
@@ -61,19 +63,36 @@ public final class HistoryClient {
         }
     }
 
+    /** The events of those of {@code brokers} that return their history within {@code timeout}, oldest first. */
+    public static List<HistoryEvent> availableEvents(
+            Map<?, ?> configs, List<Node> brokers, HistoryQuery query, Duration timeout) {
+        try (var connections = new KafkaConnections(configs, "kafka-history")) {
+            var client = new HistoryClient(connections, timeout, query);
+            client.readBrokers(brokers);
+            return client.merger.result().events();
+        } catch (AuthorizationException _) {
+            return List.of();
+        }
+    }
+
     private HistoryResult read() throws IOException {
-        List<Node> brokers = brokers();
+        List<Node> responsive = readBrokers(brokers());
+        if (responsive.isEmpty()) {
+            throw new IOException("No broker returned a history. " + merger.describeMissingNodes());
+        }
+        readControllers(responsive.getFirst());
+        return merger.result();
+    }
+
+    /** Returns those that returned their history. */
+    private List<Node> readBrokers(List<Node> brokers) {
         List<Node> responsive = new ArrayList<>();
         for (Call call : connections.callAll(brokers, request(false, List.of()), 0, timeout, brokers.size())) {
             if (add(call)) {
                 responsive.add(call.node());
             }
         }
-        if (responsive.isEmpty()) {
-            throw new IOException("No broker returned a history. " + merger.describeMissingNodes());
-        }
-        readControllers(responsive.getFirst());
-        return merger.result();
+        return responsive;
     }
 
     private List<Node> brokers() throws IOException {

@@ -79,4 +79,11 @@ public record GroupFacts(
         members.forEach(member -> all.addAll(member.assigned));
         return all;
     }
+
+    /** The topics that the group is known to use or to need. */
+    public Set<String> topics() {
+        Set<String> all = new HashSet<>(missingTopics);
+        partitions().forEach(partition -> all.add(partition.topic()));
+        return all;
+    }
 }

@@ -1,7 +1,6 @@
 package io.odradek.tools.explain.gather;
 
 import io.odradek.client.ClientLibrary;
-import io.odradek.common.undelete.DeletedTopicSummary;
 import io.odradek.tools.cluster.NodeSecurity;
 import io.odradek.tools.explain.facts.BrokerFacts;
 import io.odradek.tools.explain.facts.BrokerReports;
@@ -9,6 +8,7 @@ import io.odradek.tools.explain.facts.BrokerStatus;
 import io.odradek.tools.explain.facts.ClusterFacts;
 import io.odradek.tools.explain.facts.ClusterSample;
 import io.odradek.tools.explain.facts.ConsumerActivity;
+import io.odradek.tools.explain.facts.DeletedTopicFacts;
 import io.odradek.tools.explain.facts.FutureTimestamp;
 import io.odradek.tools.explain.facts.GroupFacts;
 import io.odradek.tools.explain.facts.LogFacts;
@@ -21,7 +21,6 @@ import io.odradek.tools.explain.facts.TieringFacts;
 import io.odradek.tools.explain.facts.TransactionFacts;
 import io.odradek.tools.partitions.StopSafety;
 import io.odradek.tools.state.ConfigView;
-import io.odradek.tools.state.DeletedTopicsClient;
 import io.odradek.tools.state.PartitionView;
 import java.util.Collection;
 import java.util.Collections;
@@ -31,7 +30,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Future;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -41,6 +39,7 @@ import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Collects the facts that one diagnosis needs, starting with the brokers. A broker that fails to respond once is not
@@ -79,16 +78,15 @@ public final class FactCollector {
         this.logs = new LogFactSource(topics);
         this.brokers = nodes.brokers(knownBrokers);
         this.reports = new ReportSource(
-                settings,
-                brokers.stream()
-                        .map(one -> new Node(
-                                one.id(), one.address().host(), one.address().port()))
-                        .toList(),
-                calls);
+                settings, brokers.stream().map(FactCollector::node).toList(), calls);
         this.responsive = brokers.stream()
                 .filter(BrokerFacts::responds)
                 .map(BrokerFacts::id)
                 .toList();
+    }
+
+    private static Node node(BrokerFacts broker) {
+        return new Node(broker.id(), broker.address().host(), broker.address().port());
     }
 
     /** The address of a responsive broker. If there is none, only {@link #nodes} may be called. */
@@ -165,15 +163,13 @@ public final class FactCollector {
                 true);
     }
 
-    /** The deleted topics that can be restored, the latest of each name first; none if they cannot be listed. */
-    public List<DeletedTopicSummary> deletedTopics() {
-        var listing = new DeletedTopicsClient(admin).list();
-        DeadlineWaits.until(listing, System.nanoTime() + timing.timeout().toNanos());
-        return listing.state() == Future.State.SUCCESS
-                ? listing.resultNow().topics().stream()
-                        .filter(DeletedTopicSummary::hasData)
-                        .toList()
-                : List.of();
+    /** @param group if not null, the topics whose deletion took offsets from this group are covered too */
+    public DeletedTopicFacts deletedTopics(Set<String> names, @Nullable String group) {
+        List<Node> sources = brokers.stream()
+                .filter(BrokerFacts::responds)
+                .map(FactCollector::node)
+                .toList();
+        return new DeletedTopicSource(admin, clientSettings, sources, timing.timeout()).collect(names, group);
     }
 
     public ClusterFacts stop(Set<Integer> stopping) {
