@@ -42,7 +42,7 @@ run_training() {
   # Bash runs this trap only after the training has exited, and the training first waits for its nodes.
   trap exit TERM
   "$1/bin/odradek-train-aot.sh" > "$2" 2>&1 && return
-  printf '\nAOT training failed, so nodes and commands start slower. The end of %s:\n%s\n' "$2" "$(tail -n 5 "$2")" | tee "$3" > "$4"
+  printf '\nAOT training failed, so nodes and commands start more slowly. The end of %s:\n%s\n' "$2" "$(tail -n 5 "$2")" | tee "$3" > "$4"
 }
 
 stop_training() {

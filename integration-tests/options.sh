@@ -11,7 +11,7 @@ need_built() {
     local made
     for made in "${@:2}"; do
         [ -e "$made" ] && continue
-        echo "Nothing is built yet that could run ($made is missing): leave out --no-build, or build it by \`mvn -DskipTests $1 package\`." >&2
+        echo "Nothing is built yet ($made is missing): omit --no-build, or run \`mvn -DskipTests $1 package\`." >&2
         exit 1
     done
 }

@@ -63,7 +63,7 @@ apply_stores() {
   find_bitnami_file "certs/kafka.keystore.${type,,}"; keystore=$REPLY
   find_bitnami_file "certs/kafka.truststore.${type,,}"; truststore=${KAFKA_TLS_TRUSTSTORE_FILE:-$REPLY}
   if [ -n "$keystore" ]; then
-    [ -n "$truststore" ] || refuse "There is $keystore, but no truststore. Mount kafka.truststore.${type,,} beside it, or set KAFKA_TLS_TRUSTSTORE_FILE."
+    [ -n "$truststore" ] || refuse "Found $keystore, but no truststore. Mount kafka.truststore.${type,,} beside it, or set KAFKA_TLS_TRUSTSTORE_FILE."
     set_default ssl.client.auth required
     apply_keystore "$type" "$keystore"
   elif [ -n "${KAFKA_TLS_TYPE:-}${KAFKA_CERTIFICATE_PASSWORD:-}" ] && [[ "${!given[*]} ${!mounted[*]}" != *ssl.keystore.@(location|key)* ]]; then

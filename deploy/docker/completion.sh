@@ -168,8 +168,8 @@ say_what_replaced_zookeeper() {
     if [[ $key == zookeeper.* ]]; then unset "given[$key]"; fi
   done
   if [ $lone = yes ]; then
-    remark 'ZooKeeper is not needed any more, and its settings have no effect: this node is a cluster of its own. To make one of several, set KAFKA_CONTROLLER_QUORUM_VOTERS=1@HOST1:9093,2@HOST2:9093,3@HOST3:9093 for each of them.'
+    remark 'ZooKeeper is not needed, and its settings are ignored: this node runs as a single-node cluster. For a multi-node cluster, set KAFKA_CONTROLLER_QUORUM_VOTERS=1@HOST1:9093,2@HOST2:9093,3@HOST3:9093 on every node.'
   else
-    remark 'ZooKeeper is not needed any more, and its settings have no effect: the controllers keep what it kept.'
+    remark 'ZooKeeper is not needed, and its settings are ignored: the controllers store the cluster metadata.'
   fi
 }

@@ -35,7 +35,7 @@ umask 077 # There may be passwords in it.
 alone=''
 if [[ $mounted == */bitnami/* || $mounted == "${KAFKA_MOUNTED_CONF_DIR:-/bitnami}"/* ]]; then
   alone=alone
-  echo "The settings are those of $mounted, not of the environment." >&2
+  echo "Using the settings in $mounted instead of the environment variables." >&2
 fi
 added=$(ODRADEK_USERS_FILE=$config.users "$here/settings.sh" "$config" $alone)
 echo "$added" >> "$config"

@@ -28,4 +28,4 @@ for pause in 1 2 4 8 15 30 30 30 30 0; do
   if create_missing; then exit; fi
   sleep $pause
 done
-echo "Not all topics of KAFKA_CREATE_TOPICS could be created; the reasons are above." >&2
+echo "Failed to create some topics of KAFKA_CREATE_TOPICS; see the errors above." >&2

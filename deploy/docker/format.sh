@@ -31,7 +31,7 @@ restore=''
 if [[ -z $cluster || -n $interrupted ]]; then restore=${ODRADEK_RESTORE:-}; fi
 if [[ -n $cluster && -z $restore ]]; then
   if [ -n "$asked" ] && [ "$asked" != "$cluster" ]; then
-    echo "The data is of cluster $cluster, not of $asked: the node stays in its cluster." >&2
+    echo "Ignoring the cluster id $asked: the existing data belongs to cluster $cluster." >&2
   fi
   # A restart need not wait for the command.
   if [ $formatted = yes ]; then exit; fi
@@ -57,7 +57,7 @@ fi
 while read -r directory; do
   while [ -n "$directory" ] && ! [ -e "$directory" ]; do directory=${directory%/*}; done
   if ! [ -w "${directory:-/}" ]; then
-    echo "${directory:-/} belongs to user $(stat -c %u "${directory:-/}"), and this is user $(id -u): run the container as the former (user:, --user, runAsUser)." >&2
+    echo "${directory:-/} belongs to user $(stat -c %u "${directory:-/}"), but the container runs as user $(id -u): run it as the directory's owner (user:, --user, runAsUser)." >&2
   fi
 done <<< "$directories"
 exit 1

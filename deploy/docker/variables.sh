@@ -62,7 +62,7 @@ run_commands() {
     if [ -z "${!name:-}" ]; then continue; fi
     if ! output=$(timeout 10 bash -c "${!name}"); then
       output=''
-      remark "$name failed, and has no effect."
+      remark "$name failed, and is ignored."
     fi
     case $name in
       HOSTNAME_COMMAND|PORT_COMMAND)

@@ -77,7 +77,7 @@ explain() {
     fi
   done
   if [ -n "$advice" ]; then die "There is no class $1; use $advice"; fi
-  die "There is no class $1 on the class path; the commands are $ODRADEK_HOME/bin/kafka-*.sh, and CLASSPATH takes jars and folders with classes of your own."
+  die "There is no class $1 on the class path; the commands are $ODRADEK_HOME/bin/kafka-*.sh, and you can add your own jars and class directories to CLASSPATH."
 }
 
 # Whether the class path has class $1. What else may be wrong with it Java says itself.
@@ -103,7 +103,7 @@ class=$1; shift
 
 logs=${LOG_DIR:-$ODRADEK_HOME/logs}
 if [ $daemon$gc_log != nono ]; then
-  mkdir -p "$logs" 2> /dev/null || die "The directory $logs for the output cannot be made; set LOG_DIR to one that can."
+  mkdir -p "$logs" 2> /dev/null || die "Cannot create the log directory $logs; set LOG_DIR to a writable directory."
 fi
 name=${name:-${class##*.}}
 if [ $gc_log = yes ]; then options+=("-Xlog:gc*:file=\"$logs/$name-gc.log\":time,tags:filecount=10,filesize=100M"); fi
@@ -122,7 +122,7 @@ esac
 if [ -n "$script" ]; then
   # The scripts take options as a list of words.
   for option in ${options[@]+"${options[@]}"}; do
-    if [[ $option = *[[:space:]]* ]]; then echo "Left out, for it has a blank: $option" >&2; else declare -x "$variable=${!variable:-} $option"; fi
+    if [[ $option = *[[:space:]]* ]]; then echo "Ignoring a JVM option that contains whitespace: $option" >&2; else declare -x "$variable=${!variable:-} $option"; fi
   done
   if [ $daemon = yes ]; then set -- -daemon "$@"; fi
   exec "$ODRADEK_HOME/bin/$script" "$@"

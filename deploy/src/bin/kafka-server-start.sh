@@ -12,9 +12,9 @@ case ${1:-} in
   -h|--help) usage; exit 0 ;;
   --version) run_tool io.odradek.tools.storage.StorageCommand --version ;;
   '') usage >&2; exit 1 ;;
-  -*) echo "The configuration file comes first, but '$1' does." >&2; usage >&2; exit 1 ;;
+  -*) echo "The first argument must be the configuration file, not '$1'." >&2; usage >&2; exit 1 ;;
 esac
-[ -r "$1" ] || die "The configuration file $1 does not exist or may not be read."
+[ -r "$1" ] || die "The configuration file $1 does not exist or is not readable."
 # Absolute, so that kafka-server-stop.sh can look into it.
 case $1 in /*) config=$1 ;; *) config=$PWD/$1 ;; esac; shift
 
@@ -100,7 +100,7 @@ patience=300
 while [ $patience -gt 0 ] && ! grep -q 'Kafka Server started' "$out"; do
   if ! kill -0 $node 2> /dev/null; then
     tail -n 20 "$out" >&2
-    die "The node has ended; all it said is in $out."
+    die "The node exited during startup; see $out for its full output."
   fi
   if [ $patience -gt 20 ] && grep -q 'runs and joins its cluster' "$out"; then patience=20; fi
   patience=$((patience - 1))

@@ -14,13 +14,13 @@ while [ $# -gt 0 ]; do
       if [ "$1" = --node-id ]; then node_id=$2; else role=$2; fi
       shift ;;
     -h|--help) echo "USAGE: $0 [server.properties] [--node-id=<id>] [--process-role=<broker|controller>]"; exit 0 ;;
-    -*) die "'$1' is not an option of kafka-server-stop.sh; there are --node-id and --process-role." ;;
+    -*) die "'$1' is not an option of kafka-server-stop.sh; the options are --node-id and --process-role." ;;
     *) file=$(readlink -f -- "$1") || file=''
-       [ -r "$file" ] || die "The configuration file $1 does not exist or may not be read." ;;
+       [ -r "$file" ] || die "The configuration file $1 does not exist or is not readable." ;;
   esac
   shift
 done
-case $role in ''|broker|controller) ;; *) die "--process-role is broker or controller, not '$role'." ;; esac
+case $role in ''|broker|controller) ;; *) die "--process-role must be broker or controller, not '$role'." ;; esac
 
 main=io.odradek.broker.app.Main
 
@@ -91,7 +91,7 @@ for pid in $pids; do
   if kill -s TERM "$pid" 2> /dev/null; then
     stopped=$((stopped + 1))
   elif owner=$(process_owner "$pid"); then # Else it has just ended by itself.
-    echo "The node with process id $pid may not be stopped by user $(id -un): ask user $owner, or use sudo." >&2
+    echo "User $(id -un) is not permitted to stop the node with process id $pid: run this as user $owner, or use sudo." >&2
     refused=yes
   fi
 done

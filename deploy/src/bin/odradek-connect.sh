@@ -12,7 +12,7 @@ check_plugin_path() {
     case $place in
       ''|*'${'*) ;;
       connect-file-*.jar|*/connect-file-*.jar) ;; # They are always found.
-      *) [ -e "$place" ] || echo "plugin.path in $1 names $place, which does not exist: no connectors come from there." >&2 ;;
+      *) [ -e "$place" ] || echo "plugin.path in $1 contains $place, which does not exist; no connectors are loaded from it." >&2 ;;
     esac
   done
 }
@@ -27,7 +27,7 @@ run_worker() {
     '') echo "$usage" >&2; exit 1 ;;
   esac
   for file in "$@"; do
-    [ -r "$file" ] || die "The configuration file $file does not exist or may not be read."
+    [ -r "$file" ] || die "The configuration file $file does not exist or is not readable."
   done
   check_plugin_path "$1"
   for jar in "$ODRADEK_HOME"/libs/connect-file-*.jar; do own=$own:$jar; done

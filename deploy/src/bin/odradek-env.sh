@@ -64,7 +64,7 @@ find_java() {
       {/opt/homebrew,/usr/local}/opt/openjdk*/libexec/openjdk.jdk/Contents/Home; do
     if [ -d "$candidate" ] && new_enough "$candidate"; then echo "$candidate/bin/java"; return; fi
   done
-  die "Odradek needs Java $ODRADEK_JAVA_MIN or newer and found none (looked at JAVA_HOME, the PATH, /usr/lib/jvm, /opt, ~/.sdkman, ~/.jdks, /Library/Java and Homebrew). Install one, or set JAVA_HOME to it."
+  die "Odradek needs Java $ODRADEK_JAVA_MIN or newer and found none (searched JAVA_HOME, the PATH, /usr/lib/jvm, /opt, ~/.sdkman, ~/.jdks, /Library/Java and Homebrew). Install one, or set JAVA_HOME to it."
 }
 
 # Whether the jar $1 came with the distribution, and was not added to libs. The caller has a local variable shipped.
@@ -209,9 +209,9 @@ find_logs() {
   # The distribution may be somebody else's.
   local own=${XDG_STATE_HOME:-${HOME:-/nonexistent}/.local/state}/odradek
   if [ -n "${LOG_DIR:-}" ] || ! usable_folder "$own"; then
-    die "The directory $logs for the $1's own log cannot be made or written; set LOG_DIR to one that can."
+    die "Cannot create or write the $1's log directory $logs; set LOG_DIR to a writable directory."
   fi
-  echo "The $1's own log is in $own, for $logs cannot be written; LOG_DIR names another place." >&2
+  echo "Writing the $1's log to $own because $logs is not writable; set LOG_DIR to choose another directory." >&2
   logs=$own
 }
 
@@ -298,7 +298,7 @@ restore_times() {
   fi
   while read -r name _ time; do
     if ! set_file_time "$time" "$ODRADEK_HOME/libs/$name" 2> /dev/null; then
-      [ "$3" != server ] || echo "This node starts slower than it could: the jars lost their times in a copy. Run $ODRADEK_HOME/bin/kafka-storage.sh random-uuid once as $(file_status %U %Su "$ODRADEK_HOME/libs/$name"), who owns them." >&2
+      [ "$3" != server ] || echo "Starting without the AOT cache, which is slower: copying changed the jars' modification times. Run $ODRADEK_HOME/bin/kafka-storage.sh random-uuid once as $(file_status %U %Su "$ODRADEK_HOME/libs/$name"), the owner of the jars." >&2
       return 1
     fi
   done <<< "$1"

@@ -1,13 +1,13 @@
 #!/usr/bin/env bash
-# Makes what a cluster needs to be secure, for trying it out:
+# Generates the certificates and credentials for a secure test cluster:
 #
-#   odradek-keys.sh DIR HOSTS...      one argument for each node: the names and addresses it is reached at, as in broker-1,localhost,127.0.0.1
+#   odradek-keys.sh DIR HOSTS...      one argument for each node: its host names and IP addresses, as in broker-1,localhost,127.0.0.1
 #
-# Afterwards DIR has
+# It writes these files to DIR:
 #   node-N.properties   lines for node N's server.properties, whose listeners are SASL_SSL and CONTROLLER
-#   users               one --add-scram for kafka-storage.sh format in each line: the nodes and admin, who may do everything
-#   client.properties   for clients, who connect as admin
-#   signer.pem          whom nodes and clients trust; what signed is thrown away
+#   users               one --add-scram value for kafka-storage.sh format per line: the nodes and admin, all super users
+#   client.properties   client configuration for the user admin
+#   signer.pem          the CA certificate that nodes and clients trust; its private key is discarded
 set -euo pipefail
 bin=${BASH_SOURCE[0]%/*}; [ -r "$bin/odradek-env.sh" ] || bin=$(dirname "$(readlink -f "${BASH_SOURCE[0]}")"); . "$bin/odradek-env.sh"
 
@@ -15,9 +15,9 @@ usage() { sed -n '2,/^set /s/^# \{0,1\}//p' "$bin/odradek-keys.sh"; }
 case ${1:-} in -h|--help) usage; exit 0 ;; esac
 [ $# -ge 2 ] || { usage >&2; exit 1; }
 umask 077
-mkdir -p "$1" && [ -w "$1" ] || die "The directory $1 cannot be made or written."
+mkdir -p "$1" && [ -w "$1" ] || die "Cannot create or write the directory $1."
 dir=$(cd "$1" && pwd -P); shift
-[ ! -e "$dir/client.properties" ] || die "$dir has keys already; delete it to make others."
+[ ! -e "$dir/client.properties" ] || die "$dir already contains keys; delete it to generate new ones."
 keytool=$(find_java); keytool=${keytool%/java}/keytool
 speak_english
 

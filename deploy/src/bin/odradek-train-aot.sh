@@ -7,7 +7,7 @@ set -euo pipefail
 bin=${BASH_SOURCE[0]%/*}; [ -r "$bin/odradek-env.sh" ] || bin=$(dirname "$(readlink -f "${BASH_SOURCE[0]}")"); . "$bin/odradek-env.sh"
 
 if [ "${1:-}" = --if-possible ]; then
-  give_up() { echo "No ahead-of-time caches could be made, and nodes and commands will start slower. The reason: $1" >&2; exit 0; }
+  give_up() { echo "Failed to create the AOT caches, so nodes and commands will start more slowly: $1" >&2; exit 0; }
   errors=$(mktemp 2>&1) || give_up "$errors"
   # Job control gives the training a process group, so that one signal reaches its nodes and clients.
   set -m; "$0" < /dev/null 2> "$errors" & set +m
@@ -15,15 +15,15 @@ if [ "${1:-}" = --if-possible ]; then
   trap '{ kill -s TERM -- "-$training" && wait $training; } 2> /dev/null || true; rm -f "$errors"' EXIT
   deadline=$((SECONDS + 600)) status=0
   while kill -0 $training 2> /dev/null; do
-    [ $SECONDS -lt $deadline ] || give_up 'it took more than ten minutes'
+    [ $SECONDS -lt $deadline ] || give_up 'the training timed out after 10 minutes'
     sleep 0.2
   done
   wait $training || status=$?
   why=$(< "$errors")
-  [ $status = 0 ] || give_up "${why:-the training ended with status $status}"
+  [ $status = 0 ] || give_up "${why:-the training exited with status $status}"
   exit 0
 fi
-[ -w "$ODRADEK_HOME/libs" ] || die "$ODRADEK_HOME/libs cannot be written."
+[ -w "$ODRADEK_HOME/libs" ] || die "$ODRADEK_HOME/libs is not writable."
 # The training creates 4,500 replicas and throws them away: in memory where there is space, so that a slow disk does not matter.
 memory_mb=$(df -Pk /dev/shm 2> /dev/null | awk 'END { print int($4 / 1024) }') || memory_mb=0
 if [ -z "${TMPDIR:-}" ] && [ -w /dev/shm ] && [ "$memory_mb" -gt 2000 ]; then work=$(mktemp -d /dev/shm/tmp.XXXXXXXXXX); else work=$(mktemp -d); fi
@@ -71,9 +71,9 @@ EOF
   LOG_DIR=$work/logs-$1 KAFKA_OPTS="$3 ${KAFKA_OPTS:-}" "$bin/kafka-server-start.sh" "$work/$1.properties" > "$work/node-$1.log" 2>&1 &
   nodes[$1]=$!
 }
-said() { die "The node in training $1; what it said: $(tail -n 5 "$work/node-1.log")"; }
+said() { die "The training node $1; the end of its log: $(tail -n 5 "$work/node-1.log")"; }
 # Whatever else fails may have said why where nobody looks.
-trap 'die "This failed: $BASH_COMMAND; what the nodes and it said: $(tail -q -n 5 "$work"/*.log 2> /dev/null)"' ERR
+trap 'die "Command failed: $BASH_COMMAND; the end of the logs: $(tail -q -n 5 "$work"/*.log 2> /dev/null)"' ERR
 
 # Among three it leads and it follows: a node by itself would not know half of its work. The first controller is node 3, the least patient;
 # when that one dies, node 1 takes over from it.
@@ -86,7 +86,7 @@ server=127.0.0.1:${ports[0]}
 timeout_ms=300000
 printf '%s\n' request.timeout.ms=$timeout_ms default.api.timeout.ms=$timeout_ms > "$work/admin.properties"
 admin=(--bootstrap-server "$server" --command-config "$work/admin.properties")
-"$bin/odradek-demo.sh" await --bootstrap-server "$server" --brokers 3 --timeout-seconds $((timeout_ms / 1000)) || said 'did not find the others'
+"$bin/odradek-demo.sh" await --bootstrap-server "$server" --brokers 3 --timeout-seconds $((timeout_ms / 1000)) || said 'did not form a cluster'
 "$bin/kafka-topics.sh" "${admin[@]}" --create --topic train --partitions 6 --replication-factor 3 > /dev/null
 produce() {
   "$bin/kafka-console-producer.sh" --bootstrap-server "$server" --topic train --request-required-acks all --request-timeout-ms 60000 \
@@ -95,11 +95,11 @@ produce() {
 # Many batches, not many records: 16 of these lines fill one.
 awk 'BEGIN { line = sprintf("%0999d", 0); for (i = 0; i < 40000; i++) print line }' | produce
 "$bin/kafka-console-consumer.sh" --bootstrap-server "$server" --topic train --from-beginning --max-messages 40000 --timeout-ms $timeout_ms > /dev/null 2>&1 \
-  || said 'served no consumer'
+  || said 'failed to serve a consumer'
 "$bin/kafka-configs.sh" "${admin[@]}" --alter --group queue --add-config share.auto.offset.reset=earliest > /dev/null
 share() {
   "$bin/kafka-console-share-consumer.sh" --bootstrap-server "$server" --topic train --group queue --max-messages "$1" --timeout-ms $timeout_ms > /dev/null 2>&1 \
-    || said 'served no share group'
+    || said 'failed to serve a share group'
 }
 # Every other one of these is never due. So the group's state is in many pieces, which are loaded again after the failover.
 awk 'BEGIN { for (i = 0; i < 20000; i++) printf "delivery.time:%s%06d\tlater\n", i % 2 ? "9000000" : "1000000", i }' | produce --reader-property parse.headers=true
@@ -118,7 +118,7 @@ KAFKA_OPTS="-XX:AOTCacheOutput=$output/tools.aot ${KAFKA_OPTS:-}" \
 kill -s TERM "${nodes[1]}"
 wait "${nodes[1]}" || true
 for cache in server tools; do
-  [ -r "$ODRADEK_HOME/libs/$cache.aot" ] || die "The JVM made no $cache.aot; what it said: $(tail -n 5 "$work/node-1.log" "$work/tools.log")"
+  [ -r "$ODRADEK_HOME/libs/$cache.aot" ] || die "The JVM did not create $cache.aot; the end of the logs: $(tail -n 5 "$work/node-1.log" "$work/tools.log")"
 done
 (jar_sums) > "$ODRADEK_HOME/libs/aot.sums"
 (jar_marks) > "$ODRADEK_HOME/libs/aot.jars"

@@ -1,3 +1,3 @@
 #!/usr/bin/env bash
 # For tutorials of Kafka's ZooKeeper days: there is nothing to stop.
-echo "No ZooKeeper runs here: none is needed. To stop the nodes: bin/kafka-server-stop.sh"
+echo "ZooKeeper is not needed, so there is nothing to stop. To stop the nodes: bin/kafka-server-stop.sh"

@@ -15,5 +15,5 @@ while :; do
   sleep $((1 + RANDOM % 3)).$((RANDOM % 10))
 done
 reasons=${answer#*$'\r\n\r\n'}
-echo "After $1 s: ${reasons:-the node does not answer.}" >&2
+echo "Still not safe to stop after $1 s: ${reasons:-the node does not respond.}" >&2
 exit 1

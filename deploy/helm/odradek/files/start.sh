@@ -31,7 +31,7 @@ fi
 if [ -n "${ZONE:-}" ]; then
   export KAFKA_BROKER_RACK=$ZONE
 elif [ -v ZONE ]; then
-  echo "This broker has no rack, as it found no label topology.kubernetes.io/zone: label the Kubernetes node, or change the chart's rack.from." >&2
+  echo "This broker has no rack, because the label topology.kubernetes.io/zone was not found: label the Kubernetes node, or change the chart's rack.from." >&2
 fi
 
 exec /opt/odradek/docker/entrypoint.sh

@@ -5,20 +5,20 @@
   {{- fail (printf "Services cannot be named after '%s': choose a release name of at most 48 letters, digits and dashes that begins with a letter." $name) }}
 {{- end }}
 {{- if not (and .Values.image.repository .Values.image.tag) }}
-  {{- fail "No image is named: build deploy/Dockerfile, push it, and set image.repository and image.tag." }}
+  {{- fail "No image is set: build deploy/Dockerfile, push it, and set image.repository and image.tag." }}
 {{- end }}
 {{- if gt (int .Values.controllers) (int .Values.brokers) }}
   {{- fail (printf "%v controllers need as many pods, but brokers is %v: raise brokers, or lower controllers in a new cluster." .Values.controllers .Values.brokers) }}
 {{- end }}
 {{- with .Values.listeners.external.host }}
   {{- if not (contains "{id}" .) }}
-    {{- fail "Each broker needs a name of its own: put {id} into listeners.external.host, as in kafka-{id}.example.com." }}
+    {{- fail "Each broker needs a unique host name: put {id} into listeners.external.host, as in kafka-{id}.example.com." }}
   {{- end }}
 {{- end }}
 
 {{- with .Values.tieredStorage }}
   {{- if and (or .url .region .endpoint (.credentials).secretName) (not (regexMatch "^\\s*(?i:s3)://[^/@]+(/|\\s*$)" (.url | default ""))) }}
-    {{- fail "The bucket is not named: set tieredStorage.url to s3://BUCKET or s3://BUCKET/PREFIX." }}
+    {{- fail "No bucket is set: set tieredStorage.url to s3://BUCKET or s3://BUCKET/PREFIX." }}
   {{- end }}
 {{- end }}
 

@@ -21,13 +21,13 @@ _ports = set()
 def need(*programs):
     missing = [str(program) for program in programs if not shutil.which(program)]
     if missing:
-        sys.exit(f"Not found: {', '.join(missing)}. deploy/README.md tells how to build and install what this needs.")
+        sys.exit(f"Not found: {', '.join(missing)}. See deploy/README.md for the prerequisites.")
 
 
 def isolate():
     """Runs this script anew with mounts of its own, and a network that has nothing but loopback."""
     if os.geteuid() != 0:
-        sys.exit("This makes network and mount namespaces: run it as root.")
+        sys.exit("This script creates network and mount namespaces: run it as root.")
     need("unshare", "ip")
     if os.environ.get("ODRADEK_ISOLATED") != str(os.getpid()):
         os.environ["ODRADEK_ISOLATED"] = str(os.getpid())
@@ -84,7 +84,7 @@ def until(what, condition, seconds=300):
         except OSError:
             pass
         time.sleep(0.5)
-    sys.exit(f"Waited {seconds} s in vain for {what}: see the logs.")
+    sys.exit(f"Timed out after {seconds} s waiting for {what}: see the logs.")
 
 
 def say(text):

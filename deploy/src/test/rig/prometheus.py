@@ -21,7 +21,7 @@ class Prometheus:
         self.url = f"http://{address}"
         self.process = start(folder / "log", "prometheus", f"--config.file={folder}/prometheus.yml", f"--storage.tsdb.path={folder}/data",
                              f"--web.listen-address={address}")
-        until("Prometheus to read every node", lambda: len(self.query("max_over_time(up[5m]) == 1")) == len(addresses))
+        until("Prometheus to scrape every node", lambda: len(self.query("max_over_time(up[5m]) == 1")) == len(addresses))
 
     def query(self, query):
         return json.loads(fetch(f"{self.url}/api/v1/query?{urlencode({'query': query})}"))["data"]["result"]

@@ -73,7 +73,7 @@ final class ConnectIT {
             awaitEqual(source, sink, worker);
             assertEquals(
                     List.of(
-                            "plugin.path in config/connect-standalone.properties names /no/such/folder, which does not exist: no connectors come from there."),
+                            "plugin.path in config/connect-standalone.properties contains /no/such/folder, which does not exist; no connectors are loaded from it."),
                     worker.output()
                             .lines()
                             .filter(line -> line.contains("/no/such"))

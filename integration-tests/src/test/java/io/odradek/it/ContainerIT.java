@@ -133,7 +133,7 @@ final class ContainerIT {
                 assertEquals(Set.of("orders", "log"), admin.listTopics().names().get());
             }
             String output = container.getLogs();
-            assertTrue(output.contains("ZooKeeper is not needed any more"), output);
+            assertTrue(output.contains("ZooKeeper is not needed"), output);
         }
     }
 

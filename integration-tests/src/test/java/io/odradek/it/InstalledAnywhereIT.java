@@ -97,9 +97,9 @@ final class InstalledAnywhereIT {
                         "log.dirs=" + home.resolve("logs"))
                 .environment(Map.of("XDG_STATE_HOME", state.toString()))
                 .run();
-        assertTrue(result.err().startsWith("The node's own log is in " + state + "/odradek"), result::toString);
+        assertTrue(result.err().startsWith("Writing the node's log to " + state + "/odradek"), result::toString);
         assertTrue(Files.exists(state.resolve("odradek/server.log")), result::toString);
-        assertFalse(result.err().contains("LOG_DIR to one"), result::toString);
+        assertFalse(result.err().contains("LOG_DIR to a writable"), result::toString);
         assertEquals(1, result.status(), result::toString);
     }
 }

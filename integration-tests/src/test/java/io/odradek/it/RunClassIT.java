@@ -88,7 +88,7 @@ final class RunClassIT {
             value = {
                 "kafka.admin.TopicsCommand | use kafka-topics.sh",
                 "kafka.tools.ConsumerOffsetChecker | use kafka-consumer-groups.sh --describe",
-                "org.example.Nobody | CLASSPATH takes jars and folders with classes of your own"
+                "org.example.Nobody | add your own jars and class directories to CLASSPATH"
             })
     void unknownClassGetsAnErrorWithAdvice(String name, String advice) {
         Result none = run(name);

@@ -182,7 +182,7 @@ final class PortableScriptsIT {
         String up = shell(cluster + "up --dist . --console-port 0 --base-port " + Ports.free())
                 .ok();
         assertTrue(up.contains("Ready after"), up);
-        assertTrue(quiet(cluster + "up").contains("running already"));
+        assertTrue(quiet(cluster + "up").contains("already running"));
         // Ctrl-C in the terminal must not reach the nodes.
         quiet("read -r pid < 'my cluster/node-1/pid'; [ $(ps -o pgid= -p $pid) = $pid ]");
 
@@ -190,7 +190,7 @@ final class PortableScriptsIT {
         Await.until(
                 "node 3 has exited", Duration.ofSeconds(30), () -> processes().size() == 2);
         assertFails(cluster + "kill 3", "Node 3 is not running");
-        assertFails(cluster + "start 2", "Node 2 is running already");
+        assertFails(cluster + "start 2", "Node 2 is already running");
         quiet(cluster + "kill 2");
         assertTrue(quiet(cluster + "down").contains("node 1: stopped"));
         awaitNoProcesses();
@@ -219,7 +219,7 @@ final class PortableScriptsIT {
         useOwnLibs();
         Result result = shell("bin/odradek-train-aot.sh --if-possible");
         assertEquals(0, result.status(), result::toString);
-        assertTrue(result.err().matches("No ahead-of-time caches .*\\.jar: No such file.*\n"), result::toString);
+        assertTrue(result.err().matches("Failed to create the AOT caches.*\\.jar: No such file.*\n"), result::toString);
     }
 
     @Test
