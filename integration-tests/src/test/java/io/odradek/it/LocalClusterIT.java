@@ -61,7 +61,8 @@ final class LocalClusterIT {
                     .ok();
             new RestClient("http://127.0.0.1:" + (schemas + 5)).get("/brokers").ok();
 
-            String demo = run("demo", "--file", "../docs/reference/configuration.md").ok();
+            String demo =
+                    run("demo", "--file", "../docs/reference/configuration.md").ok();
             assertTrue(demo.contains("kill -9 node") && demo.contains("Equal: "), demo);
 
             for (int node = 1; node <= 3; node++) {
