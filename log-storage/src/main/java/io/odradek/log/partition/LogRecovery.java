@@ -162,6 +162,10 @@ final class LogRecovery {
         }
         if (newTopicId != null) {
             initialize(newTopicId);
+        } else if (!info.expected() && end == 0) {
+            // This may be the retry of a creation that failed before its directory entries were durable.
+            disk.syncDirectory(directory);
+            syncParent();
         }
         return parts;
     }
