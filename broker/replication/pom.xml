@@ -8,6 +8,8 @@
   <properties><forkCount>2</forkCount></properties>
   <dependencies>
     <dependency><groupId>io.odradek</groupId><artifactId>odradek-broker-network</artifactId></dependency>
+    <!-- Regular-expression subscriptions: RE2 matches any client-supplied pattern in linear time, and is the syntax that KIP-848 specifies. -->
+    <dependency><groupId>com.google.re2j</groupId><artifactId>re2j</artifactId></dependency>
     <dependency><groupId>io.odradek</groupId><artifactId>odradek-log-storage</artifactId></dependency>
     <dependency><groupId>io.odradek</groupId><artifactId>odradek-log-storage</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>io.odradek</groupId><artifactId>odradek-broker-network</artifactId><type>test-jar</type><scope>test</scope></dependency>
