@@ -41,6 +41,7 @@
     <module>broker/network</module>
     <module>broker/replication</module>
     <module>broker/tiering</module>
+    <module>broker/mirror</module>
     <module>broker/coordinator</module>
     <module>broker/server</module>
     <module>broker/plugins</module>
@@ -151,6 +152,7 @@
       <dependency><groupId>io.odradek</groupId><artifactId>odradek-broker-replication</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.odradek</groupId><artifactId>odradek-broker-replication</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.odradek</groupId><artifactId>odradek-broker-tiering</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.odradek</groupId><artifactId>odradek-broker-mirror</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.odradek</groupId><artifactId>odradek-broker-coordinator</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.odradek</groupId><artifactId>odradek-broker-coordinator</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.odradek</groupId><artifactId>odradek-broker</artifactId><version>${project.version}</version></dependency>

@@ -8,6 +8,7 @@
   <properties><forkCount>2</forkCount></properties>
   <dependencies>
     <dependency><groupId>io.odradek</groupId><artifactId>odradek-broker-tiering</artifactId></dependency>
+    <dependency><groupId>io.odradek</groupId><artifactId>odradek-broker-mirror</artifactId></dependency>
     <dependency><groupId>io.odradek</groupId><artifactId>odradek-broker-coordinator</artifactId></dependency>
     <dependency><groupId>io.odradek</groupId><artifactId>odradek-controller</artifactId></dependency>
     <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-registry-prometheus</artifactId></dependency>

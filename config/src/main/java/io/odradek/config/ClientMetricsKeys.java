@@ -8,11 +8,8 @@ import io.odradek.config.key.ResourceKey;
 import io.odradek.config.key.ValueRule;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** The config keys of a client metrics subscription (KIP-714). */
 public final class ClientMetricsKeys {
@@ -41,11 +38,7 @@ public final class ClientMetricsKeys {
                     ClientMetricsKeys::pattern),
             "Selects the clients that match every expression (RE2); empty selects all.");
 
-    private static final Map<String, ResourceKey<?>> BY_NAME = Stream.<ConfigKey<?>>of(INTERVAL_MS, METRICS, MATCH)
-            .map(ResourceKey::withoutSynonym)
-            .collect(Collectors.collectingAndThen(
-                    Collectors.toMap(ResourceKey::name, key -> key, (a, _) -> a, TreeMap::new),
-                    java.util.Collections::unmodifiableMap));
+    private static final Map<String, ResourceKey<?>> BY_NAME = ResourceKey.byName(INTERVAL_MS, METRICS, MATCH);
 
     /** All keys, by name. */
     public static Map<String, ResourceKey<?>> all() {

@@ -1,6 +1,9 @@
 package io.odradek.config.key;
 
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * The definition of a config of a topic, a group or another resource.
@@ -43,5 +46,14 @@ public record ResourceKey<T>(ConfigKey<T> key, List<Synonym> synonyms) {
     /** A config without a broker key. */
     public static <T> ResourceKey<T> withoutSynonym(ConfigKey<T> key) {
         return new ResourceKey<>(key, List.of());
+    }
+
+    /** Keys without synonyms, sorted by name. */
+    public static Map<String, ResourceKey<?>> byName(ConfigKey<?>... keys) {
+        Map<String, ResourceKey<?>> all = new TreeMap<>();
+        for (ConfigKey<?> key : keys) {
+            all.put(key.name(), withoutSynonym(key));
+        }
+        return Collections.unmodifiableMap(all);
     }
 }

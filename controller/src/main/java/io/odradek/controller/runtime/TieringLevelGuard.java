@@ -2,9 +2,7 @@ package io.odradek.controller.runtime;
 
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.ControllerLevel;
-import io.odradek.controller.image.FeatureLevels;
-import io.odradek.controller.image.SchemaValidationLevel;
-import io.odradek.controller.image.TieringImage;
+import io.odradek.controller.image.GatedFeature;
 import io.odradek.raft.RaftStatus;
 import io.odradek.wire.control.metadata.FeatureRecord;
 import io.odradek.wire.control.metadata.MetadataRecord;
@@ -18,7 +16,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps controllers of earlier releases out of a cluster with tiered storage or schema validation. As the active
+ * Keeps controllers of earlier releases out of a cluster with a {@link GatedFeature}. As the active
  * controller, one would admit brokers that lack these features, and delete topics without their objects. Thread-safe,
  * except for the methods about snapshots and images, which are confined to the controller's event loop.
  */
@@ -31,8 +29,7 @@ public final class TieringLevelGuard {
     /** The {@link ControllerLevel} that each peer last advertised. */
     private final Map<Integer, Integer> levels = new ConcurrentHashMap<>();
 
-    /** A feature at level 1 that earlier releases lack; empty if there is none. */
-    private volatile String required = "";
+    private volatile @Nullable GatedFeature required;
 
     private volatile boolean reported;
     private String requiredBySnapshot = "";
@@ -44,10 +41,8 @@ public final class TieringLevelGuard {
             levels.put(peer, level);
             reported = false;
         }
-        String feature = required;
-        boolean tiering = feature.equals(TieringImage.FEATURE);
-        if (feature.isEmpty()
-                || level >= (tiering ? ControllerLevel.TIERED_STORAGE : ControllerLevel.SCHEMA_VALIDATION)) {
+        @Nullable GatedFeature feature = required;
+        if (feature == null || level >= feature.controllerLevel()) {
             return true;
         }
         if (!reported) {
@@ -55,8 +50,8 @@ public final class TieringLevelGuard {
             LOG.error(
                     "Ignoring controller {}: its release has no {}, and the cluster is at {}=1. Upgrade it.",
                     peer,
-                    tiering ? "tiered storage" : "schema validation",
-                    feature);
+                    feature.description(),
+                    feature.feature());
         }
         return false;
     }
@@ -73,10 +68,13 @@ public final class TieringLevelGuard {
     }
 
     void applied(ClusterImage image) {
-        // The newer feature comes first: a node that has it also has the older one.
-        required = SchemaValidationLevel.isEnabled(image)
-                ? SchemaValidationLevel.FEATURE
-                : FeatureLevels.hasTieredStorage(image) ? TieringImage.FEATURE : "";
+        required = GatedFeature.required(image).orElse(null);
+    }
+
+    /** Empty if there is none. */
+    private String requiredName() {
+        @Nullable GatedFeature feature = required;
+        return feature == null ? "" : feature.feature();
     }
 
     void restored(List<MetadataRecord> snapshot) {
@@ -89,12 +87,12 @@ public final class TieringLevelGuard {
 
     /** Whether the level has changed since the last snapshot, which decides whether an earlier release starts on this log. */
     boolean needsSnapshot() {
-        return !required.equals(requiredBySnapshot);
+        return !requiredName().equals(requiredBySnapshot);
     }
 
     /** The records to add to the snapshot that is being taken: while the feature is on, one that stops earlier releases. */
     List<MetadataRecord> onSnapshot() {
-        requiredBySnapshot = required;
+        requiredBySnapshot = requiredName();
         return !requiredBySnapshot.isEmpty()
                 ? List.of(MetadataRecord.newBuilder()
                         .setRequiredFeature(FeatureRecord.newBuilder()

@@ -54,7 +54,7 @@ public record AlterConfigs(List<Item> resources, boolean replaceAll, boolean val
 
     public record Result(ConfigResource resource, ApiError error) {}
 
-    Decision<List<Result>> decide(CommandContext context, PolicyVerdicts policies) {
+    public Decision<List<Result>> decide(CommandContext context, PolicyVerdicts policies) {
         DraftBatch draftBatch = new DraftBatch(context.image());
         Set<ConfigResource> seen = new HashSet<>();
         List<Result> results = new ArrayList<>();

@@ -1,6 +1,7 @@
 package io.odradek.log.batch;
 
 import java.nio.ByteBuffer;
+import java.util.List;
 
 /**
  * Up-converts the message sets of clients before 0.11 to v2 record batches. Pure and thread-safe. Needs at most three
@@ -120,5 +121,37 @@ public final class UpConversion {
         }
         out.put(built);
         batch = new BatchBuilder();
+    }
+
+    /**
+     * Converts one message of a log, or one compressed wrapper, to a batch at the same offsets.
+     *
+     * @throws MalformedRecordException if it is corrupt, or has an offset below {@code minOffset}
+     */
+    public static ByteBuffer ofStored(ByteBuffer entry, int leaderEpoch, long minOffset) {
+        long nextOffset = minOffset;
+        MessageSetReader messages = new MessageSetReader(entry, Integer.MAX_VALUE, UNPACKED_BYTES_MAX);
+        BatchBuilder batch = new BatchBuilder().leaderEpoch(leaderEpoch);
+        long first = 0;
+        while (messages.next()) {
+            if (batch.count() == 0) {
+                first = messages.offset();
+                batch.baseOffset(first).compression(messages.compression());
+                if (messages.timestampType() == TimestampType.LOG_APPEND_TIME) {
+                    batch.appendTime(messages.timestamp());
+                }
+            }
+            if (messages.offset() < nextOffset) {
+                throw new MalformedRecordException("offsets go backwards to " + messages.offset());
+            }
+            batch.addAt(
+                    Math.toIntExact(messages.offset() - first),
+                    messages.timestamp(),
+                    messages.key(),
+                    messages.value(),
+                    List.of());
+            nextOffset = messages.offset() + 1;
+        }
+        return batch.build();
     }
 }

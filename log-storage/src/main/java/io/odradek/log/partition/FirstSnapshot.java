@@ -75,9 +75,7 @@ record FirstSnapshot(Disk disk, Path directory, StoredLogStart start, int genera
             }
             var headers = new HeaderScan(file, 0, file.size());
             while (headers.next()) {
-                if (headers.header().producerId() >= 0) {
-                    var _ = ProducerReplay.apply(table, headers.header(), readMarker(file, headers), nowMs);
-                }
+                var _ = ProducerReplay.apply(table, headers.header(), readMarker(file, headers), nowMs);
             }
             return true;
         }

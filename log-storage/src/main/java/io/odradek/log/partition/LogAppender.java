@@ -227,15 +227,11 @@ final class LogAppender {
             view.wrap(bytes, at);
             active.index(view);
             parts.epochs.assign(view.leaderEpoch(), view.baseOffset());
-            if (view.producerId() >= 0) {
-                TransactionMarker marker = known;
-                if (marker == null && view.isControl()) {
-                    marker = TransactionMarker.find(view).orElse(null);
-                }
-                AbortedTransaction aborted = ProducerReplay.apply(parts.producers, view, marker, nowMs);
-                if (aborted != null) {
-                    active.aborted(aborted);
-                }
+            AbortedTransaction aborted = known == null
+                    ? ProducerReplay.apply(parts.producers, view, nowMs)
+                    : ProducerReplay.apply(parts.producers, view, known, nowMs);
+            if (aborted != null) {
+                active.aborted(aborted);
             }
         }
     }

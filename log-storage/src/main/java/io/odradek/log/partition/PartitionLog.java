@@ -622,6 +622,11 @@ public final class PartitionLog {
         return Math.max(parts.cleaned.cleanedTo(), parts.offsets.logStart());
     }
 
+    /** Whether compaction may have acted on records from {@code offset} on. */
+    public boolean isCompactedBeyond(long offset) {
+        return cleanedTo() > Math.max(offset, logStartOffset());
+    }
+
     /**
      * Lets compaction remove expired tombstones and markers only below {@code offset}: the least {@link #cleanedTo} of all replicas. A
      * log that is never given one has no such limit. The offset is stored first; while that fails, the stored one applies.

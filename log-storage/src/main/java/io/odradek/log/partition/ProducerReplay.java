@@ -1,5 +1,6 @@
 package io.odradek.log.partition;
 
+import io.odradek.log.batch.ProducerReset;
 import io.odradek.log.batch.RecordBatchView;
 import io.odradek.log.batch.TransactionMarker;
 import io.odradek.log.segment.AbortedTransaction;
@@ -53,8 +54,7 @@ final class ProducerReplay {
             HeaderScan headers = segment.headersFrom(segment.positionOf(from));
             while (headers.next() && headers.header().baseOffset() < end) {
                 RecordBatchView batch = headers.header();
-                AbortedTransaction aborted =
-                        batch.producerId() < 0 ? null : apply(table, batch, marker(segment, headers), nowMs);
+                AbortedTransaction aborted = apply(table, batch, marker(segment, headers), nowMs);
                 if (aborted != null) {
                     aborts.accept(aborted);
                 }
@@ -68,14 +68,22 @@ final class ProducerReplay {
                 : null;
     }
 
+    /** For a batch that is in memory with its records. */
+    static @Nullable AbortedTransaction apply(ProducerStateTable table, RecordBatchView batch, long nowMs) {
+        return apply(
+                table, batch, batch.isControl() ? TransactionMarker.find(batch).orElse(null) : null, nowMs);
+    }
+
     /** Returns the transaction that the batch aborted, if it did. */
     static @Nullable AbortedTransaction apply(
             ProducerStateTable table, RecordBatchView batch, @Nullable TransactionMarker marker, long nowMs) {
-        if (marker != null) {
+        if (marker != null && batch.hasProducerId()) {
             return table.updateMarker(batch, marker, nowMs);
         }
         if (!batch.isControl()) {
             table.update(batch, nowMs);
+        } else if (ProducerReset.is(batch)) {
+            table.reset(batch.baseOffset());
         }
         return null;
     }

@@ -1,6 +1,7 @@
 package io.odradek.log.partition;
 
 import io.odradek.log.batch.BatchFormat;
+import io.odradek.log.batch.ProducerReset;
 import io.odradek.log.batch.RecordBatchView;
 import io.odradek.log.batch.RejectReason;
 import io.odradek.log.batch.Sequences;
@@ -229,13 +230,22 @@ final class ProducerStateTable {
         removeIf(e -> e.transactionStart() < 0 && nowMs - lastActiveMs.applyAsLong(e) >= expirationMs);
     }
 
-    /** @param expired never true of a producer with an open transaction */
+    /** Leaves the open transactions of the removed producers to the caller. */
     void removeIf(Predicate<ProducerEntry> expired) {
         entries.values().removeIf(expired);
         if (entries.isEmpty()) {
             entries = Collections.emptyMap();
         }
         latest = null;
+    }
+
+    /** Applies a {@link ProducerReset}. A transaction that has ended stays undecided until its marker is committed. */
+    void reset(long offset) {
+        removeIf(_ -> true);
+        if (transactions != null) {
+            transactions.removeOpenFrom(0);
+        }
+        lastMarker = offset;
     }
 
     /** The first offset of the oldest open transaction, or -1. */

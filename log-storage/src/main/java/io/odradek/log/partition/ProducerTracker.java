@@ -1,7 +1,6 @@
 package io.odradek.log.partition;
 
 import io.odradek.log.batch.RecordBatchView;
-import io.odradek.log.batch.TransactionMarker;
 import java.nio.ByteBuffer;
 import java.util.Comparator;
 import java.util.List;
@@ -38,11 +37,7 @@ public final class ProducerTracker {
 
     /** Applies the next batch of the log. */
     public void apply(RecordBatchView batch, long nowMs) {
-        if (batch.producerId() >= 0) {
-            TransactionMarker marker =
-                    batch.isControl() ? TransactionMarker.find(batch).orElse(null) : null;
-            var _ = ProducerReplay.apply(table, batch, marker, nowMs);
-        }
+        var _ = ProducerReplay.apply(table, batch, nowMs);
     }
 
     /** Forgets producers without an open transaction that have been inactive for {@code expirationMs}. */

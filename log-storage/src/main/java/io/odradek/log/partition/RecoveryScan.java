@@ -4,7 +4,6 @@ import io.odradek.log.batch.BatchFormat;
 import io.odradek.log.batch.BatchProblem;
 import io.odradek.log.batch.BatchValidator;
 import io.odradek.log.batch.RecordBatchView;
-import io.odradek.log.batch.TransactionMarker;
 import io.odradek.log.io.DiskFile;
 import io.odradek.log.segment.AbortedTransaction;
 import io.odradek.log.segment.Segment;
@@ -102,13 +101,9 @@ final class RecoveryScan {
         segment.index(view);
         parts.epochs.assign(view.leaderEpoch(), view.baseOffset());
         noteEpoch(view.leaderEpoch(), view.baseOffset(), view.lastOffset());
-        if (view.producerId() >= 0) {
-            TransactionMarker marker =
-                    view.isControl() ? TransactionMarker.find(view).orElse(null) : null;
-            AbortedTransaction aborted = ProducerReplay.apply(parts.producers, view, marker, nowMs);
-            if (aborted != null) {
-                segment.aborted(aborted);
-            }
+        AbortedTransaction aborted = ProducerReplay.apply(parts.producers, view, nowMs);
+        if (aborted != null) {
+            segment.aborted(aborted);
         }
     }
 

@@ -10,7 +10,10 @@ public enum BrokerFeature {
     DELETED_TOPICS,
     SCHEMA_VALIDATION,
     /** An API rather than a tagged field of Produce, which an earlier release would skip and so append unconditionally. */
-    APPEND_SCHEMAS;
+    APPEND_SCHEMAS,
+
+    /** Without it, a broker would accept writes to a mirror topic. */
+    MIRRORING;
 
     /** Those of this release. */
     public static final List<String> NAMES = Stream.of(values()).map(Enum::name).toList();

@@ -14,13 +14,14 @@ import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
  * TLS for the connections of one listener, and for connections to the same listener on other brokers, using the most
  * recently loaded keystore. Thread-safe.
  */
-public final class ListenerTls {
+public final class ListenerTls implements TlsConnector {
     /**
      * The most bytes of a response that are encrypted into one buffer: 1/4 of a consumer's default fetch size per
      * partition, plus space for the surrounding fields. Larger chunks exceed the CPU cache.
@@ -34,7 +35,8 @@ public final class ListenerTls {
     private final @Nullable SecureRandom random;
     private final KeyStoreReloader<Contexts> keyReloader;
 
-    private record Contexts(SslContext accepting, SslContext connecting) {}
+    /** @param accepting null without a keystore */
+    private record Contexts(@Nullable SslContext accepting, SslContext connecting) {}
 
     private ListenerTls(TlsSettings settings, Disk disk) throws TlsException {
         this.settings = settings;
@@ -55,14 +57,21 @@ public final class ListenerTls {
         return new ListenerTls(settings, disk);
     }
 
+    /** For settings that need not have a keystore. */
+    static TlsConnector connector(TlsSettings settings, Disk disk) throws TlsException {
+        return new ListenerTls(settings, disk);
+    }
+
     /** Creates the handler for an accepted connection. */
     public SslHandler accept(ByteBufAllocator allocator) {
-        SslHandler handler = keyReloader.current().accepting.newHandler(allocator);
+        SslHandler handler =
+                Objects.requireNonNull(keyReloader.current().accepting).newHandler(allocator);
         handler.setWrapDataSize(MAX_CHUNK_BYTES);
         return handler;
     }
 
     /** Creates the handler for an outgoing connection to another broker. */
+    @Override
     public SslHandler connect(ByteBufAllocator allocator, String host, int port) {
         return keyReloader.current().connecting.newHandler(allocator, host, port);
     }
@@ -95,20 +104,21 @@ public final class ListenerTls {
     }
 
     private Contexts contexts(KeyMaterial keys) throws GeneralSecurityException, IOException {
+        SslContextBuilder connecting = SslContextBuilder.forClient()
+                // Netty verifies host names unless this is set to null.
+                .endpointIdentificationAlgorithm(settings.verifiesHostNames() ? "HTTPS" : null)
+                .protocols(cipherPolicy.outgoingProtocols(settings.jsse().protocol()));
+        keys.trusted().ifPresent(connecting::trustManager);
+        if (keys.key() == null) {
+            return new Contexts(null, build(connecting));
+        }
+        connecting.keyManager(keys.privateKey(), keys.certificates());
         SslContextBuilder accepting = isNative()
                 ? SslContextBuilder.forServer(
                         new OpenSslCachingX509KeyManagerFactory(Sha1Guard.keyManagers(keys, cipherPolicy.policy())))
                 : SslContextBuilder.forServer(keys.privateKey(), keys.certificates());
         accepting.clientAuth(settings.clientAuth()).protocols(cipherPolicy.protocols());
-        SslContextBuilder connecting = SslContextBuilder.forClient()
-                .keyManager(keys.privateKey(), keys.certificates())
-                // Netty verifies host names unless this is set to null.
-                .endpointIdentificationAlgorithm(settings.verifiesHostNames() ? "HTTPS" : null)
-                .protocols(cipherPolicy.outgoingProtocols(settings.jsse().protocol()));
-        keys.trusted().ifPresent(trusted -> {
-            accepting.trustManager(trusted);
-            connecting.trustManager(trusted);
-        });
+        keys.trusted().ifPresent(accepting::trustManager);
         return new Contexts(build(accepting), build(connecting));
     }
 

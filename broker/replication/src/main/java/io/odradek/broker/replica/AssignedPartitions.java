@@ -52,6 +52,7 @@ final class AssignedPartitions implements SuspendableReplicas {
     private final TieredReplicas tiers;
     private final ReplicaRestarter restarts;
     private final OutdatedLogGuard outdatedLogs;
+    private final LeaderRewinder rewinds;
     private final ClosedLogRepairer closedLogs;
     private final InterruptedLogReopener interruptedLogs;
     private final Map<PartitionKey, AssignedPartition> partitions = new HashMap<>();
@@ -79,6 +80,7 @@ final class AssignedPartitions implements SuspendableReplicas {
         this.repairs = repairs;
         var restartQueue = new RestartQueue(context, this, store.suspendedLogs(), fetchers);
         this.restarts = new ReplicaRestarter(context, this, restartQueue);
+        this.rewinds = new LeaderRewinder(context, this, store.suspendedLogs());
         this.outdatedLogs = new OutdatedLogGuard(context, integrity, restartQueue);
         this.closedLogs = new ClosedLogRepairer(context, store.disk(), tiers.services(), integrity.stats());
         this.interruptedLogs = new InterruptedLogReopener(context, this, integrity, store, control);
@@ -233,6 +235,7 @@ final class AssignedPartitions implements SuspendableReplicas {
         outdatedLogs.inspect(assigned, hosted);
         boolean usable = integrity.onAssignment(assigned, hosted) && outdatedLogs.admit(assigned, hosted);
         boolean fetches = restarts.admit(assigned, hosted, usable) && usable;
+        rewinds.admit(assigned, hosted);
         hosted.apply(assigned.image, assigned.settings.minInsyncReplicas());
         if (fetches) {
             fetchers.assign(hosted);

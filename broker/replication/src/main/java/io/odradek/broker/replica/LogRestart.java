@@ -57,7 +57,9 @@ final class LogRestart {
         long offset = plan.point.offset();
         long endBefore = log.logEndOffset();
         long watermark = hosted.replica().highWatermark();
-        @Nullable LogCheckpoint lowered = plan.empties && offset < endBefore ? checkpointAtMost(offset) : null;
+        @Nullable
+        LogCheckpoint lowered =
+                plan.empties && offset < endBefore ? hosted.checkpointState().atMost(offset) : null;
         int epoch = assigned.image.leaderEpoch();
         Runnable reopen = replicas.suspend(hosted);
         hosted.close(() -> {
@@ -77,17 +79,6 @@ final class LogRestart {
                         }
                     }));
         });
-    }
-
-    private LogCheckpoint checkpointAtMost(long offset) {
-        LogCheckpoint state = hosted.checkpointState();
-        return new LogCheckpoint(
-                state.topic(),
-                state.partition(),
-                Math.min(state.highWatermark(), offset),
-                Math.min(state.recoveryPoint(), offset),
-                Math.min(state.logStartOffset(), offset),
-                0);
     }
 
     private void apply() throws IOException {

@@ -29,7 +29,9 @@ final class PartitionUpdateCollector {
      * Keyed by a topic's config overrides, which thousands of topics may share: parsing them for each would delay a
      * failover.
      */
-    private final Map<Map<String, String>, TopicSettings> settingsCache = new HashMap<>();
+    private final Map<Overrides, TopicSettings> settingsCache = new HashMap<>();
+
+    private record Overrides(Map<String, String> configs, boolean mirrored) {}
 
     private PartitionUpdateCollector(TopicSettings.Source topics, int self, ClusterImage image) {
         this.topics = topics;
@@ -55,6 +57,7 @@ final class PartitionUpdateCollector {
                 image.topic(resource.name()).ifPresent(all::addReconfigured);
             }
         }
+        delta.mirrorTopics().forEach(id -> image.topic(id).ifPresent(all::addReconfigured));
         return all.updates;
     }
 
@@ -141,6 +144,8 @@ final class PartitionUpdateCollector {
 
     private TopicSettings settings(String topic) {
         return settingsCache.computeIfAbsent(
-                image.configsOf(ConfigResource.topic(topic)), _ -> topics.of(image, topic));
+                new Overrides(
+                        image.configsOf(ConfigResource.topic(topic)), TopicSettings.Source.isMirrored(image, topic)),
+                _ -> topics.of(image, topic));
     }
 }

@@ -284,6 +284,8 @@ public final class ShardReplicas {
         @Nullable AssignedPartition assigned = partitions.get(key);
         if (assigned == null || assigned.hosted == null) {
             sink.deleted(index, partitions.unavailable(key).error(), -1);
+        } else if (context.brokers().image().mirrors().readOnly(key.topicId()) != null) {
+            sink.deleted(index, ErrorCode.POLICY_VIOLATION, -1);
         } else {
             assigned.hosted.deleter().deleteRecords(before, index, sink);
         }
@@ -296,6 +298,11 @@ public final class ShardReplicas {
     /** The replica and its log, for read-only requests; null if it is not online here. */
     public @Nullable PartitionAccess access(PartitionKey key) {
         return partitions.access(key);
+    }
+
+    /** The replica, or null if its log is not open here. */
+    public @Nullable HostedPartition hosted(PartitionKey key) {
+        return partitions.hosted(key);
     }
 
     /** Whether this broker is the partition's leader in that epoch while its log is not open, as during a log swap. */

@@ -19,6 +19,7 @@ import io.odradek.log.clean.DeliveryRules;
 import io.odradek.log.partition.LogConfig;
 import io.odradek.log.partition.Retention;
 import java.util.List;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -67,7 +68,8 @@ record TopicSettings(
                     value(image, topic, TopicKeys.SEGMENT_JITTER_MS),
                     new DeliveryRules(delayMs, value(image, topic, TopicKeys.DELIVERY_TIME_MAX_MS)),
                     value(image, topic, TopicKeys.INDEX_BYTES));
-            Retention retention = cleanup.contains("delete")
+            // A mirror topic keeps exactly what its source keeps.
+            Retention retention = cleanup.contains("delete") && !isMirrored(image, topic)
                     ? new Retention(
                             value(image, topic, TopicKeys.RETENTION_MS), value(image, topic, TopicKeys.RETENTION_BYTES))
                     : Retention.FOREVER;
@@ -85,6 +87,11 @@ record TopicSettings(
                     value(image, topic, TopicKeys.FLUSH_MS),
                     TopicTierSettings.of(configs, image, topic, retention, compaction),
                     TopicValidation.of(image.configsOf(ConfigResource.topic(topic))));
+        }
+
+        static boolean isMirrored(ClusterImage image, String topic) {
+            @Nullable UUID id = image.topicIds().get(topic);
+            return id != null && image.mirrors().readOnly(id) != null;
         }
 
         private CleanRules compaction(ClusterImage image, String topic) {

@@ -7,8 +7,10 @@ import io.odradek.broker.net.handler.RequestContext;
 import io.odradek.broker.net.handler.Responder;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.FeatureLevels;
+import io.odradek.controller.image.GatedFeature;
 import io.odradek.controller.image.SchemaValidationLevel;
 import io.odradek.controller.image.TieringImage;
+import io.odradek.controller.image.mirror.MirrorImage;
 import io.odradek.wire.api.ApiKey;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.codec.Response;
@@ -138,7 +140,7 @@ public final class ApiVersionsHandler implements ApiHandler<ApiVersionsRequest> 
                         e.getValue().max()))
                 .toList();
 
-        /** Tiered storage is listed only if some broker has an object store, and schema validation only while it is on. */
+        /** Tiered storage is listed only if some broker has an object store, and schema validation and mirrors only while they are on. */
         static List<Range> of(ClusterImage image) {
             boolean tiering = FeatureLevels.hasTieredStorage(image)
                     || !image.tiering().supportingBrokers().isEmpty();
@@ -146,6 +148,8 @@ public final class ApiVersionsHandler implements ApiHandler<ApiVersionsRequest> 
             return ALL.stream()
                     .filter(range -> tiering || !range.name().equals(TieringImage.FEATURE))
                     .filter(range -> validation || !range.name().equals(SchemaValidationLevel.FEATURE))
+                    .filter(range -> GatedFeature.MIRRORING.isEnabled(image)
+                            || !range.name().equals(MirrorImage.FEATURE))
                     .toList();
         }
     }

@@ -30,6 +30,11 @@ public record SchemasTopicCreator(
 
     /** The active controller's metadata offset, which it returns with any response; this request has no other effect. */
     public CompletableFuture<Long> controllerOffset() {
+        return controllerOffset(context, controller);
+    }
+
+    public static CompletableFuture<Long> controllerOffset(
+            RequestContext context, ControllerForwarder.Target controller) {
         ForwardRequest request = ControllerForwarder.envelope(
                         new ListPartitionReassignmentsRequest(TIMEOUT_MS, List.of()), (short) 0)
                 .setPrincipal(context.principal())

@@ -77,6 +77,7 @@ final class ApiHandlerFactory {
             ControlTransport transport,
             RequestIdGenerator requestIds,
 
+            MetadataOffsetWaiters waits,
             ControllerForwarder forwarder,
             InternalTopicCreator internalTopicCreator,
             StreamsTopicCreator streamsTopicCreator) {
@@ -96,6 +97,7 @@ final class ApiHandlerFactory {
                     control,
                     transport,
                     ids,
+                    waits,
                     forwarder,
                     new InternalTopicCreator(forwarder),
                     new StreamsTopicCreator(forwarder));
@@ -174,7 +176,7 @@ final class ApiHandlerFactory {
         return config.isSet(key) ? config.get(key) : AutoTopicCreator.CONTROLLER_DEFAULT;
     }
 
-    private static InternalTopicCreator.TopicSpec offsets(BrokerConfig config) {
+    static InternalTopicCreator.TopicSpec offsets(BrokerConfig config) {
         return spec(
                 config,
                 GroupConfig.TOPIC,

@@ -1,5 +1,7 @@
 package io.odradek.broker.app;
 
+import io.odradek.broker.api.MirrorApis;
+import io.odradek.broker.api.MirrorForwarder;
 import io.odradek.broker.api.OwnApi;
 import io.odradek.broker.api.SchemasTopicCreator;
 import io.odradek.broker.api.data.DataApis;
@@ -35,6 +37,8 @@ import io.odradek.broker.metadata.ReplacedQuorumGuard;
 import io.odradek.broker.metadata.RequestIdGenerator;
 import io.odradek.broker.metadata.UsageTracker;
 import io.odradek.broker.metrics.CoordinatorMetrics.GroupEventCounters;
+import io.odradek.broker.mirror.MirrorService;
+import io.odradek.broker.mirror.host.MirrorHost;
 import io.odradek.broker.net.handler.ApiHandler;
 import io.odradek.broker.net.handler.HandlerRegistry;
 import io.odradek.broker.net.handler.RequestContext;
@@ -128,6 +132,7 @@ public final class BrokerCore {
     private final List<FetchSessionCache> fetchSessions;
     private final ClientTelemetryStore clientTelemetryStore = new ClientTelemetryStore(CLIENT_METRICS_MAX_BYTES);
     private final ApiHandlerFactory.ControllerClients controllers;
+    private final MirrorService mirrors;
     private final HandlerRegistry handlers;
     private volatile Supplier<SchemaServiceStatus> schemaStatus = () -> SchemaServiceStatus.IDLE;
     private volatile @Nullable BrokerSession session;
@@ -233,6 +238,8 @@ public final class BrokerCore {
                 view,
                 config.get(NetKeys.REQUEST_TIMEOUT_MS));
         this.sharePartitions = openSharePartitions(controllers);
+        this.mirrors = openMirrors();
+        view.addListener(mirrors);
         this.handlers = withOwnApis(handlers(controllers), budgets);
     }
 
@@ -386,6 +393,38 @@ public final class BrokerCore {
                 replicas, view, SharePartitionConfig.settings(config, configs), topics, env.io());
     }
 
+    private MirrorService openMirrors() {
+        RequestContext own = internalContext();
+        var controller = new MirrorForwarder(
+                own,
+                controllers.forwarder(),
+                view,
+                controllers.waits(),
+                () -> SchemasTopicCreator.controllerOffset(own, env.transport()::forward));
+        var coordinators = new CoordinatorMirrorAccess(
+                transactions,
+                groups,
+                () -> controllers
+                        .internalTopicCreator()
+                        .create(
+                                own,
+                                ApiHandlerFactory.offsets(config),
+                                view.current().brokers().size()));
+        return new MirrorService(
+                new MirrorHost(
+                        plan.interBrokerListener(),
+                        view,
+                        configs,
+                        replicas,
+                        peers,
+                        env.disk(),
+                        env.io(),
+                        env.random(),
+                        controller,
+                        coordinators),
+                incarnationId);
+    }
+
     private HandlerRegistry handlers(ApiHandlerFactory.ControllerClients controllerClients) {
         List<ApiHandler<?>> localHandlers =
                 new ArrayList<>(DataApis.handlers(replicas, view, fetchSessions, configs, env.disk(), env.io()));
@@ -434,13 +473,10 @@ public final class BrokerCore {
                 LimitKeys.SCHEMAS.in(config.given(), env.limits().heapBytes()));
         var activity = new ActivityReporter(
                 env.control(), env.io(), view, fetchSessions, groups, transactions, sharePartitions);
-        return OwnApi.addTo(
-                all,
-                List.of(
-                        status.api(),
-                        status.tiering().api(),
-                        activity.api(),
-                        new SchemasAppender(replicas, view).api()));
+        List<OwnApi<?>> apis = new ArrayList<>(List.of(
+                status.api(), status.tiering().api(), activity.api(), new SchemasAppender(replicas, view).api()));
+        apis.addAll(MirrorApis.of(mirrors));
+        return OwnApi.addTo(all, apis);
     }
 
     /** The request handlers for this broker's listeners. */
@@ -541,6 +577,10 @@ public final class BrokerCore {
         return schemaStatus.get();
     }
 
+    public MirrorService mirrors() {
+        return mirrors;
+    }
+
     public HealthMonitor health() {
         return health;
     }
@@ -584,6 +624,7 @@ public final class BrokerCore {
     CompletableFuture<Void> close(boolean clean) {
         metadataFollower.stop();
         health.stop();
+        mirrors.close();
         if (tierMaintenance != null) {
             tierMaintenance.close();
         }

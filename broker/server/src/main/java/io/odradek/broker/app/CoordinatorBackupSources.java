@@ -57,7 +57,7 @@ record CoordinatorBackupSources(
         return result;
     }
 
-    private static <S extends CoordinatorStateMachine, R> CompletableFuture<R> read(
+    static <S extends CoordinatorStateMachine, R> CompletableFuture<R> read(
             HostedCoordinators<S> coordinators, PartitionKey key, int leaderEpoch, CoordinatorStep<S, R> step) {
         var result = new CompletableFuture<R>();
         coordinators.read(

@@ -40,6 +40,7 @@ public final class ApiGuards {
                         StreamsApiGuards.all(),
                         TransactionApiGuards.all(),
                         new TokenApiGuards(authorizer.metadata()).all(),
+                        MirrorApiGuards.all(),
                         ClusterApiGuards.all())
                 .flatMap(List::stream)
                 .forEach(guard -> byKey.put(guard.key(), guard));

@@ -49,6 +49,7 @@ final class EventLoggers {
                     STORE_VERIFIED,
                     STORE_UNVERIFIED -> "org.apache.kafka.server.log.remote.storage.RemoteLogManager";
             case CONFIG_CHANGED -> CONTROLLER + "ConfigurationControlManager";
+            case MIRROR_CHANGED, MIRROR_STATE_CHANGED, MIRROR_REWOUND -> CONTROLLER + "ClusterMirrorControlManager";
             case QUOTA_CHANGED -> CONTROLLER + "ClientQuotaControlManager";
             case ACL_CREATED, ACL_DELETED -> CONTROLLER + "AclControlManager";
             case SCRAM_CREDENTIAL_SET, SCRAM_CREDENTIAL_DELETED -> CONTROLLER + "ScramControlManager";
@@ -65,7 +66,7 @@ final class EventLoggers {
             case OFFSETS_RESET, OFFSETS_DELETED -> GROUP + "OffsetMetadataManager";
             case TRANSACTION_ABORTED, TRANSACTION_MARKER_FORCED -> TRANSACTION + "TransactionCoordinator";
             case TRANSACTIONAL_ID_EXPIRED -> TRANSACTION + "TransactionStateManager";
-            case LOG_START_ADVANCED, LOCAL_LOG_START_ADVANCED, LOG_TRUNCATED, LOG_RESTARTED ->
+            case LOG_START_ADVANCED, LOCAL_LOG_START_ADVANCED, LOG_TRUNCATED,  LOG_RESTARTED ->
                 "org.apache.kafka.storage.internals.log.UnifiedLog";
         };
     }

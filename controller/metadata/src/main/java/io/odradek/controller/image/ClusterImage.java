@@ -1,5 +1,6 @@
 package io.odradek.controller.image;
 
+import io.odradek.controller.image.mirror.MirrorImage;
 import io.odradek.wire.api.BrokerFeature;
 import io.odradek.wire.control.metadata.MetadataRecord;
 import java.util.List;
@@ -30,7 +31,8 @@ public record ClusterImage(
         long nextProducerId,
         AccessImage access,
         DeletedTopics deletedTopics,
-        TieringImage tiering) {
+        TieringImage tiering,
+        MirrorImage mirrors) {
 
     public static final ClusterImage EMPTY = new ClusterImage(
             -1,
@@ -44,7 +46,7 @@ public record ClusterImage(
             0,
             AccessImage.EMPTY);
 
-    /** An image without deleted topics and tiered storage. */
+    /** An image without deleted topics, tiered storage and mirrors. */
     public ClusterImage(
             long offset,
             int epoch,
@@ -68,7 +70,8 @@ public record ClusterImage(
                 nextProducerId,
                 access,
                 DeletedTopics.EMPTY,
-                TieringImage.EMPTY);
+                TieringImage.EMPTY,
+                MirrorImage.EMPTY);
     }
 
     public Optional<TopicImage> topic(String name) {

@@ -5,8 +5,10 @@ public final class ControllerLevel {
     public static final int TIERED_STORAGE = 1;
     public static final int SCHEMA_VALIDATION = 2;
 
+    public static final int MIRRORING = 3;
+
     /** The level of this release. */
-    public static final int CURRENT = SCHEMA_VALIDATION;
+    public static final int CURRENT = MIRRORING;
 
     private ControllerLevel() {}
 }

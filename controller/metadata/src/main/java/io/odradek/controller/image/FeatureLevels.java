@@ -1,5 +1,6 @@
 package io.odradek.controller.image;
 
+import io.odradek.controller.image.mirror.MirrorImage;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -9,34 +10,26 @@ public final class FeatureLevels {
 
     public record Range(int min, int max) {}
 
-    public static final Map<String, Range> SUPPORTED = new TreeMap<>(Map.of(
-            "metadata.version",
-            new Range(7, 33),
+    public static final Map<String, Range> SUPPORTED = new TreeMap<>(Map.ofEntries(
+            Map.entry("metadata.version", new Range(7, 33)),
             // 0: static quorum; 1: dynamic quorum (KIP-853).
-            "kraft.version",
-            new Range(0, 1),
-            "group.version",
-            new Range(0, 1),
+            Map.entry("kraft.version", new Range(0, 1)),
+            Map.entry("group.version", new Range(0, 1)),
             // 1: share groups (KIP-932); 2: also dead-letter queues (KIP-1191).
-            "share.version",
-            new Range(0, 2),
+            Map.entry("share.version", new Range(0, 2)),
             // 1: streams groups (KIP-1071).
-            "streams.version",
-            new Range(0, 1),
+            Map.entry("streams.version", new Range(0, 1)),
             // 2: a produce adds its partition to the transaction, and every commit or abort bumps the epoch (KIP-890).
-            "transaction.version",
-            new Range(0, 2),
-            "eligible.leader.replicas.version",
-            new Range(0, 1),
+            Map.entry("transaction.version", new Range(0, 2)),
+            Map.entry("eligible.leader.replicas.version", new Range(0, 1)),
             // Specific to Odradek: see SecurityLevel.
-            "security.version",
-            new Range(0, SecurityLevel.STRICT),
+            Map.entry("security.version", new Range(0, SecurityLevel.STRICT)),
             // Specific to Odradek. 1: topics can be tiered, and every broker has an object store.
-            TieringImage.FEATURE,
-            new Range(0, TieringImage.LEVEL),
+            Map.entry(TieringImage.FEATURE, new Range(0, TieringImage.LEVEL)),
             // Specific to Odradek: see SchemaValidationLevel.
-            SchemaValidationLevel.FEATURE,
-            new Range(0, SchemaValidationLevel.LEVEL)));
+            Map.entry(SchemaValidationLevel.FEATURE, new Range(0, SchemaValidationLevel.LEVEL)),
+            // 1: cluster mirrors (KIP-1279).
+            Map.entry(MirrorImage.FEATURE, new Range(0, 1))));
 
     public static boolean hasTieredStorage(ClusterImage image) {
         return image.features().getOrDefault(TieringImage.FEATURE, 0) >= TieringImage.LEVEL;

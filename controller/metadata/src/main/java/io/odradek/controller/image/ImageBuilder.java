@@ -3,6 +3,8 @@ package io.odradek.controller.image;
 import static io.odradek.controller.image.Uuids.fromProto;
 
 import io.odradek.common.id.KafkaUuid;
+import io.odradek.controller.image.mirror.MirrorImage;
+import io.odradek.controller.image.mirror.MirrorRecords;
 import io.odradek.wire.control.metadata.BrokerChangeRecord;
 import io.odradek.wire.control.metadata.BrokerRegistrationRecord;
 import io.odradek.wire.control.metadata.ConfigRecord;
@@ -44,6 +46,7 @@ public final class ImageBuilder {
     private long nextProducerId;
     private AccessImage access;
     private DeletedTopics deletedTopics;
+    private MirrorImage mirrors;
 
     /** Null until a record concerns tiered storage. */
     private @Nullable TieringReplay tiering;
@@ -59,6 +62,7 @@ public final class ImageBuilder {
         this.nextProducerId = before.nextProducerId();
         this.access = before.access();
         this.deletedTopics = before.deletedTopics();
+        this.mirrors = before.mirrors();
     }
 
     /** False for a record type that a newer version introduced. */
@@ -104,6 +108,8 @@ public final class ImageBuilder {
                     deletedTopic(record.getConfig());
                 } else if (TieringRecords.isTiering(record.getConfig())) {
                     tiering(record.getConfig());
+                } else if (MirrorRecords.isMirror(record.getConfig())) {
+                    mirror(record.getConfig());
                 } else {
                     config(record.getConfig());
                 }
@@ -145,6 +151,14 @@ public final class ImageBuilder {
             tiering = new TieringReplay(before.tiering());
         }
         tiering.replay(record, changes);
+    }
+
+    private void mirror(ConfigRecord record) {
+        mirrors = MirrorRecords.replay(mirrors, record);
+        MirrorRecords.topicOf(record).ifPresent(changes::mirrorTopic);
+        MirrorRecords.mirrorOf(record)
+                .ifPresent(name -> mirrors.topicsOf(name).forEach(topic -> changes.mirrorTopic(topic.id())));
+        changes.mirrors();
     }
 
     private static void requireSupported(FeatureRecord feature) {
@@ -292,7 +306,8 @@ public final class ImageBuilder {
                 nextProducerId,
                 access,
                 deletedTopics,
-                tiering == null ? before.tiering() : tiering.build());
+                tiering == null ? before.tiering() : tiering.build(),
+                mirrors);
     }
 
     /** The changes between the initial image and {@code after}, which this builder built. */

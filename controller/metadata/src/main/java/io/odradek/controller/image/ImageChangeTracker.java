@@ -25,6 +25,8 @@ final class ImageChangeTracker {
     private final Set<ConfigResource> configs = new LinkedHashSet<>();
     private final Set<UUID> deletedTopics = new LinkedHashSet<>();
     private final Set<RemoteLogId> remoteLogs = new LinkedHashSet<>();
+    private final Set<UUID> mirrorTopics = new LinkedHashSet<>();
+    private boolean mirrors;
     private boolean tiering;
     private boolean features;
     private boolean access;
@@ -57,6 +59,14 @@ final class ImageChangeTracker {
         tiering = true;
     }
 
+    void mirrorTopic(UUID id) {
+        mirrorTopics.add(id);
+    }
+
+    void mirrors() {
+        mirrors = true;
+    }
+
     void features() {
         features = true;
     }
@@ -84,6 +94,8 @@ final class ImageChangeTracker {
         features |= !before.features().equals(after.features());
         access |= !before.access().equals(after.access());
         compare(before.tiering(), after.tiering());
+        mirrors |= !before.mirrors().equals(after.mirrors());
+        mirrorTopics.addAll(before.mirrors().changedTopics(after.mirrors()));
     }
 
     private void compare(TieringImage before, TieringImage after) {
@@ -146,7 +158,9 @@ final class ImageChangeTracker {
                 access,
                 Collections.unmodifiableSet(new LinkedHashSet<>(deletedTopics)),
                 Collections.unmodifiableSet(new LinkedHashSet<>(remoteLogs)),
-                tiering);
+                tiering,
+                Collections.unmodifiableSet(new LinkedHashSet<>(mirrorTopics)),
+                mirrors);
     }
 
     private static @Nullable TopicDelta delta(

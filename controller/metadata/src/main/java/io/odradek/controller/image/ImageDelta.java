@@ -17,6 +17,8 @@ import org.jspecify.annotations.Nullable;
  * @param deletedTopics the ids whose entry in {@link ClusterImage#deletedTopics} was added, changed or removed
  * @param remoteLogs the partitions whose head was added, changed or removed; that alone does not put them in {@code topics}
  * @param tieringChanged whether anything else in {@link ClusterImage#tiering} changed
+ * @param mirrorTopics the topics whose mirror state, or whose mirror's record, changed
+ * @param mirrorsChanged whether anything in {@link ClusterImage#mirrors} changed
  */
 public record ImageDelta(
         ClusterImage before,
@@ -28,7 +30,9 @@ public record ImageDelta(
         boolean accessChanged,
         Set<UUID> deletedTopics,
         Set<RemoteLogId> remoteLogs,
-        boolean tieringChanged) {
+        boolean tieringChanged,
+        Set<UUID> mirrorTopics,
+        boolean mirrorsChanged) {
 
     /** How a topic changed. A name that is deleted and created again is two topics. */
     public enum Kind {
@@ -79,6 +83,7 @@ public record ImageDelta(
     private boolean changesOnlyHeads() {
         return topics.isEmpty()
                 && !tieringChanged
+                && !mirrorsChanged
                 && brokers.isEmpty()
                 && configs.isEmpty()
                 && !featuresChanged

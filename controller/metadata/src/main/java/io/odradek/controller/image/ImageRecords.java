@@ -2,6 +2,7 @@ package io.odradek.controller.image;
 
 import static io.odradek.controller.image.Uuids.toProto;
 
+import io.odradek.controller.image.mirror.MirrorRecords;
 import io.odradek.wire.control.metadata.BrokerRegistrationRecord;
 import io.odradek.wire.control.metadata.ClusterRecord;
 import io.odradek.wire.control.metadata.Endpoint;
@@ -40,6 +41,7 @@ public final class ImageRecords {
                 .sorted(Comparator.comparing(TopicImage::name))
                 .forEach(topic -> parts.add(() -> topic(topic)));
         parts.add(() -> afterTopics(image));
+        parts.add(() -> MirrorRecords.snapshot(image.mirrors()));
         parts.add(() -> TieringRecords.snapshot(image.tiering()));
         image.tiering().heads().keySet().stream()
                 .sorted()

@@ -31,6 +31,7 @@ import io.odradek.wire.control.ForwardRequest;
 import io.odradek.wire.control.ForwardResponse;
 import io.odradek.wire.control.NotController;
 import io.odradek.wire.control.metadata.DeletedTopicReport;
+import io.odradek.wire.control.mirror.MirrorCommand;
 import io.odradek.wire.frame.Frames;
 import io.odradek.wire.message.AddRaftVoterRequest;
 import io.odradek.wire.message.AlterClientQuotasRequest;
@@ -256,6 +257,10 @@ public final class ForwardedRequestHandler {
                 run(forward, tokens(forward).renew(RenewDelegationTokenRequest.read(in, version)));
             case EXPIRE_DELEGATION_TOKEN ->
                 run(forward, tokens(forward).expire(ExpireDelegationTokenRequest.read(in, version)));
+            case UPDATE_MIRRORS -> {
+                MirrorCommand command = UpdateMirrorsApi.read(in, version);
+                runIfAllowed(forward, verdicts -> UpdateMirrorsApi.call(command, verdicts, shard.wallClockMs()));
+            }
             case CREATE_ACLS -> run(forward, AclApis.create(CreateAclsRequest.read(in, version)));
             case DELETE_ACLS -> run(forward, AclApis.delete(DeleteAclsRequest.read(in, version)));
             case ELECT_LEADERS -> run(forward, ElectLeadersApi.call(ElectLeadersRequest.read(in, version)));

@@ -5,7 +5,7 @@ import io.odradek.config.TopicKeys;
 import io.odradek.controller.image.BrokerImage;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.ConfigResource;
-import io.odradek.controller.image.ControllerLevel;
+import io.odradek.controller.image.GatedFeature;
 import io.odradek.controller.image.ImageRecords;
 import io.odradek.controller.image.SchemaValidationLevel;
 import io.odradek.controller.state.context.CommandContext;
@@ -79,13 +79,18 @@ public final class SchemaValidationFeature {
     }
 
     private static Optional<String> obstacleToRaising(CommandContext context) {
-        List<Integer> brokers = context.image().brokersWithout(BrokerFeature.SCHEMA_VALIDATION);
+        return obstacleToRaising(context, BrokerFeature.SCHEMA_VALIDATION, GatedFeature.SCHEMA_VALIDATION);
+    }
+
+    /** Names the nodes that lack the feature; empty if there are none. */
+    static Optional<String> obstacleToRaising(CommandContext context, BrokerFeature ofBrokers, GatedFeature feature) {
+        List<Integer> brokers = context.image().brokersWithout(ofBrokers);
         if (!brokers.isEmpty()) {
             return Optional.of(
                     "Brokers %s run a release that would ignore it: upgrade them, or unregister those that are gone."
                             .formatted(brokers));
         }
-        List<Integer> controllers = TieringFeature.controllersBelow(context, ControllerLevel.SCHEMA_VALIDATION);
+        List<Integer> controllers = TieringFeature.controllersBelow(context, feature.controllerLevel());
         return controllers.isEmpty()
                 ? Optional.empty()
                 : Optional.of("Controllers %s are unreachable, or run an earlier release: start them on this release."

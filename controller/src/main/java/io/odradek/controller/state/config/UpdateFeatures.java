@@ -7,6 +7,7 @@ import io.odradek.controller.image.ImageRecords;
 import io.odradek.controller.image.SchemaValidationLevel;
 import io.odradek.controller.image.SecurityLevel;
 import io.odradek.controller.image.TieringImage;
+import io.odradek.controller.image.mirror.MirrorImage;
 import io.odradek.controller.state.context.ApiError;
 import io.odradek.controller.state.context.CommandContext;
 import io.odradek.controller.state.context.Decision;
@@ -56,6 +57,8 @@ public record UpdateFeatures(List<Item> features, boolean validateOnly) {
                         validateSecurityLevel(item.level(), context.image());
                     } else if (item.name().equals(SchemaValidationLevel.FEATURE)) {
                         SchemaValidationFeature.validateUpdate(context, item.level());
+                    } else if (item.name().equals(MirrorImage.FEATURE)) {
+                        MirrorFeature.validateUpdate(context, item.level());
                     }
                     records.addAll(
                             item.name().equals(TieringImage.FEATURE)

@@ -30,6 +30,11 @@ public record CreatePartitions(List<Item> topics, boolean validateOnly) {
     public record Result(String topic, ApiError error) {}
 
     public Decision<List<Result>> decide(CommandContext context) {
+        return decide(context, false);
+    }
+
+    /** @param byMirror only its mirror may add partitions to a mirror topic */
+    public Decision<List<Result>> decide(CommandContext context, boolean byMirror) {
         DraftBatch draftBatch = new DraftBatch(context.image());
         LogDirPlacement logDirPlacement = new LogDirPlacement(context);
         PartitionLimit limit = new PartitionLimit(context);
@@ -41,6 +46,9 @@ public record CreatePartitions(List<Item> topics, boolean validateOnly) {
                 if (!seen.add(item.topic())) {
                     throw new ItemRejectedException(
                             ErrorCode.INVALID_REQUEST, "Topic '" + item.topic() + "' appears twice in the request.");
+                }
+                if (!byMirror) {
+                    ReadOnlyTopics.requireWritable(context.image(), item.topic(), "add partitions at its source");
                 }
                 partitionsLeft -= add(context, draftBatch, logDirPlacement, limit, item, partitionsLeft);
                 results.add(new Result(item.topic(), ApiError.NONE));

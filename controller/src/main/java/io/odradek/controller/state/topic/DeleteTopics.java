@@ -6,6 +6,7 @@ import io.odradek.config.ReplicationKeys;
 import io.odradek.controller.image.DeletedTopic;
 import io.odradek.controller.image.TopicImage;
 import io.odradek.controller.image.Uuids;
+import io.odradek.controller.image.mirror.MirrorRecords;
 import io.odradek.controller.record.MetadataRecords;
 import io.odradek.controller.state.context.ApiError;
 import io.odradek.controller.state.context.CommandContext;
@@ -78,9 +79,16 @@ public record DeleteTopics(List<Target> topics, long wallMs) {
             return new Result(name, target.id(), error);
         }
         try {
+            ReadOnlyTopics.requireWritable(
+                    draftBatch.image(),
+                    topic.get().name(),
+                    "stop it first with kafka-cluster-mirrors.sh --stop --force");
             draftBatch.addAll(DeletedTopicRetention.onDeletion(context, draftBatch.image(), topic.get(), wallMs));
         } catch (ItemRejectedException rejection) {
             return new Result(topic.get().name(), topic.get().id(), rejection.error());
+        }
+        if (draftBatch.image().mirrors().topic(topic.get().id()) != null) {
+            draftBatch.add(MirrorRecords.topic(topic.get().id(), null));
         }
         draftBatch.add(MetadataRecords.removeTopic(topic.get().id()));
         return new Result(topic.get().name(), topic.get().id(), ApiError.NONE);

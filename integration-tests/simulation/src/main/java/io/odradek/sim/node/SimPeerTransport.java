@@ -2,6 +2,7 @@ package io.odradek.sim.node;
 
 import io.odradek.broker.net.peer.PeerLink;
 import io.odradek.broker.net.peer.PeerTransport;
+import io.odradek.broker.tls.TlsConnector;
 import io.odradek.log.shard.Shard;
 import io.odradek.raft.sim.SimProcess;
 import io.odradek.sim.net.StreamNetwork;
@@ -23,8 +24,14 @@ final class SimPeerTransport implements PeerTransport {
     private final BugHooks bugs;
     private final int host;
     private final SimProcess process;
+    private final Identity identity;
 
     SimPeerTransport(StreamNetwork streams, BugHooks bugs, int host, SimProcess process) {
+        this(streams, bugs, host, process, new Identity("broker-" + host));
+    }
+
+    private SimPeerTransport(StreamNetwork streams, BugHooks bugs, int host, SimProcess process, Identity identity) {
+        this.identity = identity;
         this.bugs = bugs;
         this.streams = streams;
         this.host = host;
@@ -33,12 +40,17 @@ final class SimPeerTransport implements PeerTransport {
 
     @Override
     public PeerLink connect(String name, int port, Shard shard, PeerLink.Events events) {
-        return open(new Identity("broker-" + host), name, shard, events);
+        return open(identity, name, shard, events);
     }
 
     @Override
-    public PeerTransport as(Identity identity) {
-        return (name, _, shard, events) -> open(identity, name, shard, events);
+    public PeerTransport as(Identity other) {
+        return new SimPeerTransport(streams, bugs, host, process, other);
+    }
+
+    @Override
+    public PeerTransport toOtherCluster(String clientId, @Nullable TlsConnector tls) {
+        return as(new Identity(clientId));
     }
 
     private PeerLink open(Identity identity, String name, Shard shard, PeerLink.Events events) {

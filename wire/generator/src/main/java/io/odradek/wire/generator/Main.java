@@ -63,7 +63,9 @@ final class Main {
     private static void addRecords(String name, String topic, Path jar, SortedMap<String, String> sources)
             throws IOException {
         Map<String, MessageSpec> records = new TreeMap<>();
-        SpecJar.read(jar).forEach((spec, json) -> records.put(spec, SpecMerger.single(json)));
+        for (var spec : SpecJar.read(jar).entrySet()) {
+            records.put(spec.getKey(), TaggedFieldOverlay.apply(SpecMerger.single(spec.getValue())));
+        }
         addSources(records, sources);
         sources.put("io/odradek/wire/coordinator/" + name + ".java", RecordTypesEmitter.emit(name, topic, records));
     }

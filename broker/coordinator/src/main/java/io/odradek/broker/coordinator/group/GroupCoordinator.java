@@ -13,7 +13,9 @@ import io.odradek.broker.coordinator.group.common.GroupType;
 import io.odradek.broker.coordinator.group.common.RequestOrigin;
 import io.odradek.broker.coordinator.group.consumer.ConsumerGroup;
 import io.odradek.broker.coordinator.group.consumer.ConsumerProtocol;
+import io.odradek.broker.coordinator.group.offsets.CommittedOffset;
 import io.odradek.broker.coordinator.group.offsets.DeletedTopicOffsetCleaner;
+import io.odradek.broker.coordinator.group.offsets.MirroredOffsets;
 import io.odradek.broker.coordinator.group.offsets.OffsetCommits;
 import io.odradek.broker.coordinator.group.offsets.OffsetDeletions;
 import io.odradek.broker.coordinator.group.offsets.OffsetEvents;
@@ -59,12 +61,15 @@ import io.odradek.wire.message.OffsetFetchResponse;
 import io.odradek.wire.message.SyncGroupRequest;
 import io.odradek.wire.message.SyncGroupResponse;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The state machine for the groups of one partition of {@code __consumer_offsets}. Confined to its event loop.
@@ -363,6 +368,70 @@ public final class GroupCoordinator implements CoordinatorStateMachine, GroupReq
         } catch (GroupException e) {
             out.reply(to, OffsetCommits.errorResponse(request, e.error()));
         }
+    }
+
+    /** Stores a cluster mirror's offsets. Replies with why some were not stored, or with an empty string. */
+    public void commitMirrored(
+            String groupId,
+            List<MirroredOffsets.Offset> mirrored,
+            MirroredOffsets rules,
+            ReplyTo<String> to,
+            StepTime now,
+            CoordinatorEffects out) {
+        @Nullable Group existing = groups.find(groupId);
+        List<MirroredOffsets.Offset> due = rules.due(offsets, groupId, mirrored, now);
+        String problem =
+                rules.isInUse(offsets, groupId, mirrored) ? "it has committed offsets of its own in this cluster" : "";
+        if (existing != null && existing.type() == GroupType.SHARE) {
+            problem = "it is a share group in this cluster";
+        } else if (existing != null
+                && !existing.isEmpty()
+                && due.stream()
+                        .anyMatch(
+                                offset -> existing.isSubscribedTo(offset.topic().name()))) {
+            problem = "it has members in this cluster";
+        } else if (!due.isEmpty()) {
+            OffsetCommitRequest request = MirroredOffsets.asRequest(groupId, due);
+            try {
+                if (request.topics().stream()
+                        .flatMap(topic -> topic.partitions().stream())
+                        .allMatch(commits::accepts)) {
+                    var _ = groupForCommit(true, request, now);
+                    rules.write(groupId, due, now, replaying(out));
+                } else {
+                    problem = "its offsets' metadata exceeds offset.metadata.max.bytes";
+                }
+            } catch (GroupException e) {
+                problem = String.valueOf(e.getMessage());
+            }
+        }
+        out.reply(to, problem);
+    }
+
+    /** See {@link MirroredOffsets#lower}. */
+    public void lowerMirrored(
+            MirroredOffsets.Topic topic,
+            List<Long> replacedFrom,
+            MirroredOffsets rules,
+            StepTime now,
+            CoordinatorEffects out) {
+        rules.lower(offsets, topic, replacedFrom, now, replaying(out));
+    }
+
+    /** Passes on the committed offsets for these topics, by group. */
+    public void forEachOffsets(Set<String> topics, OffsetsVisitor visitor) {
+        for (String group : offsets.groupIds()) {
+            offsets.of(group).forEach((topic, partitions) -> {
+                if (topics.contains(topic)) {
+                    visitor.visit(group, topic, partitions);
+                }
+            });
+        }
+    }
+
+    /** Receives a group's offsets for one topic. It must not retain the map. */
+    public interface OffsetsVisitor {
+        void visit(String group, String topic, Map<Integer, CommittedOffset> partitions);
     }
 
     /** Validates the member, and maps the errors to those that producers understand. */

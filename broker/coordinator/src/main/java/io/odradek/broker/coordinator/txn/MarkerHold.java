@@ -11,7 +11,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds back the markers of newly decided transactions while a backup takes its cut, so that each transaction has either
+ * Holds back the markers of newly decided transactions while a backup or a mirror takes its cut, so that each transaction has either
  * all its markers or none. A hold ends by itself when its lease expires. Confined to its coordinator.
  */
 final class MarkerHold {
@@ -54,6 +54,10 @@ final class MarkerHold {
         completing.addAll(preparing);
         timers.set(this, now.monotonicMs() + leaseMs, (_, effects) -> end(id, effects));
         replyIfDrained(out);
+    }
+
+    boolean isActive() {
+        return backupId != NONE;
     }
 
     void onComplete(String transactionalId, CoordinatorEffects out) {

@@ -474,6 +474,11 @@ public final class TransactionCoordinator implements CoordinatorStateMachine {
         markers.begin(backupId, leaseMs, preparing, to, now, out);
     }
 
+    /** Whether a hold is in effect, which {@link #holdMarkers} would end. */
+    public boolean isHoldingMarkers() {
+        return markers.isActive();
+    }
+
     /** Ends a hold, and returns whether it was in effect without interruption. */
     public boolean releaseMarkers(long backupId, CoordinatorEffects out) {
         return markers.end(backupId, out);

@@ -12,7 +12,7 @@ import io.odradek.broker.net.MemoryBudget;
 import io.odradek.broker.net.RequestMemory;
 import io.odradek.broker.net.Shards;
 import io.odradek.broker.sasl.SaslLogin;
-import io.odradek.broker.tls.ListenerTls;
+import io.odradek.broker.tls.TlsConnector;
 import io.odradek.log.shard.Shard;
 import io.odradek.wire.frame.OutFrame.Identity;
 import io.odradek.wire.runtime.Names;
@@ -33,12 +33,14 @@ public final class PeerClient implements PeerTransport {
         }
     }
 
+    private static final long OTHER_CLUSTER_CONNECT_TIMEOUT_MS = 5_000;
+
     private final Names resolver;
     private final Shards shards;
     private final Identity identity;
     private final PeerResponseMemory memory;
     private final @Nullable SaslLogin login;
-    private final @Nullable ListenerTls tls;
+    private final @Nullable TlsConnector tls;
     private final SocketOptions options;
 
     /** Creates a client without SASL or TLS. */
@@ -54,7 +56,7 @@ public final class PeerClient implements PeerTransport {
             Shards shards,
             String clientId,
             @Nullable SaslLogin login,
-            @Nullable ListenerTls tls,
+            @Nullable TlsConnector tls,
             SocketOptions options) {
         this(
                 Names.SHARED,
@@ -72,7 +74,7 @@ public final class PeerClient implements PeerTransport {
             Identity identity,
             PeerResponseMemory memory,
             @Nullable SaslLogin login,
-            @Nullable ListenerTls tls,
+            @Nullable TlsConnector tls,
             SocketOptions options) {
         this.options = options;
         this.tls = tls;
@@ -86,6 +88,13 @@ public final class PeerClient implements PeerTransport {
     @Override
     public PeerTransport as(Identity id) {
         return new PeerClient(resolver, shards, id, memory, login, tls, options);
+    }
+
+    @Override
+    public PeerTransport toOtherCluster(String clientId, @Nullable TlsConnector otherTls) {
+        var distant = new SocketOptions(OTHER_CLUSTER_CONNECT_TIMEOUT_MS, -1);
+        return new PeerClient(
+                resolver, shards, new Identity(clientId), memory.ofOtherClusters(), null, otherTls, distant);
     }
 
     @Override
@@ -122,14 +131,20 @@ public final class PeerClient implements PeerTransport {
      *
      * @param maxResponseBytes the maximum size of a response
      * @param large the budget for responses above {@code RequestMemory.SMALL}
+     * @param otherClusters the same for the sources of mirrors, so that replication never waits for them
      */
-    record PeerResponseMemory(int maxResponseBytes, MemoryBudget large) {
+    record PeerResponseMemory(int maxResponseBytes, MemoryBudget large, MemoryBudget otherClusters) {
         static final String RESPONSE_LIMIT = "half of direct memory; raise it with -Xmx in KAFKA_HEAP_OPTS";
 
         static PeerResponseMemory of(long directBytes) {
             return new PeerResponseMemory(
                     (int) Math.min(directBytes / 2, Integer.MAX_VALUE - FrameAssembler.LENGTH_BYTES),
-                    new MemoryBudget(directBytes / 4));
+                    new MemoryBudget(directBytes / 4),
+                    new MemoryBudget(directBytes / 8));
+        }
+
+        PeerResponseMemory ofOtherClusters() {
+            return new PeerResponseMemory(maxResponseBytes / 2, otherClusters, otherClusters);
         }
     }
 }

@@ -4,7 +4,7 @@ import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelPipeline;
 import io.odradek.broker.net.EventLoopShard;
-import io.odradek.broker.tls.ListenerTls;
+import io.odradek.broker.tls.TlsConnector;
 import io.odradek.wire.runtime.Names;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -23,7 +23,7 @@ final class PeerConnector {
     private final String host;
     private final int port;
     private final PeerConnection connection;
-    private final @Nullable ListenerTls tls;
+    private final @Nullable TlsConnector tls;
     private @Nullable InetAddress connectedAddress;
     private @Nullable List<InetAddress> resolvedAddresses;
 
@@ -34,7 +34,7 @@ final class PeerConnector {
             String host,
             int port,
             PeerConnection connection,
-            @Nullable ListenerTls tls) {
+            @Nullable TlsConnector tls) {
         this.tls = tls;
         this.resolver = resolver;
         this.bootstrap = bootstrap;

@@ -1,7 +1,9 @@
 package io.odradek.broker.net.peer;
 
+import io.odradek.broker.tls.TlsConnector;
 import io.odradek.log.shard.Shard;
 import io.odradek.wire.frame.OutFrame.Identity;
+import org.jspecify.annotations.Nullable;
 
 /** Opens connections to other brokers: over Netty in production, over the simulated network in tests. Thread-safe. */
 @FunctionalInterface
@@ -13,5 +15,14 @@ public interface PeerTransport {
     /** Returns a transport whose requests name this identity. A transport without request headers returns itself. */
     default PeerTransport as(Identity identity) {
         return this;
+    }
+
+    /**
+     * Returns a transport to another cluster. It has none of this broker's credentials.
+     *
+     * @param tls null for plaintext
+     */
+    default PeerTransport toOtherCluster(String clientId, @Nullable TlsConnector tls) {
+        throw new UnsupportedOperationException("This transport reaches only its own cluster");
     }
 }

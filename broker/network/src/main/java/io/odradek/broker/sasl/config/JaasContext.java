@@ -50,7 +50,7 @@ record JaasContext(String source, List<JaasEntry> modules) {
                 context.source, context.modules.stream().map(context::checked).toList());
     }
 
-    private static JaasEntry parse(String key, String text) {
+    static JaasEntry parse(String key, String text) {
         try {
             return JaasEntry.parse(text);
         } catch (IllegalArgumentException e) {

@@ -5,12 +5,10 @@ import io.odradek.broker.sasl.JaasEntry;
 import io.odradek.broker.sasl.KerberosMechanism;
 import io.odradek.broker.sasl.LoginSettings;
 import io.odradek.broker.sasl.OAuthBearerMechanism;
-import io.odradek.broker.sasl.PlainLogin;
 import io.odradek.broker.sasl.PlainMechanism;
 import io.odradek.broker.sasl.PluginMechanism;
 import io.odradek.broker.sasl.SaslLogin;
 import io.odradek.broker.sasl.SaslMechanism;
-import io.odradek.broker.sasl.ScramLogin;
 import io.odradek.broker.sasl.ScramMechanism;
 import io.odradek.broker.sasl.SessionLimitedMechanism;
 import io.odradek.config.key.ConfigException;
@@ -206,8 +204,6 @@ public final class SaslConfigurer {
                     "Nodes reach each other at the listener %s, which requires a login: add username=\"...\" password=\"...\" to %s."
                             .formatted(listener, jaas.source()));
         }
-        return plain
-                ? new PlainLogin(user, password)
-                : new ScramLogin(ScramHash.ofMechanism(mechanism), user, password, runtime.random());
+        return ClientLogins.of(mechanism, user, password, runtime.random());
     }
 }

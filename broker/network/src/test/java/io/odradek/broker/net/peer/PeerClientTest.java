@@ -216,7 +216,7 @@ final class PeerClientTest {
         int bytes = 1 << 20;
         byte[] response = responseBytes(bytes);
         try (ServerSocket leader = new ServerSocket(0, 5, InetAddress.ofLiteral("127.0.0.1"))) {
-            PeerResponseMemory memory = new PeerResponseMemory(64 << 20, new MemoryBudget(bytes));
+            PeerResponseMemory memory = new PeerResponseMemory(64 << 20, new MemoryBudget(bytes), new MemoryBudget(0));
             RecordedEvents first = fetching(leader, memory);
             try (Socket one = leader.accept()) {
                 one.getOutputStream().write(response, 0, 1000);

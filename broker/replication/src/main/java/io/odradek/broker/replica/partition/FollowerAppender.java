@@ -143,6 +143,12 @@ public final class FollowerAppender implements IdleReplicaSweeper.Part {
         if (decision != TruncationGuard.TruncationDecision.TRUNCATE) {
             return false;
         }
+        if (replica.predatesUncleanElection() && access.tier() == null && log.isCompactedBeyond(target)) {
+            // The records that are given up may have replaced earlier ones, which the leader still has.
+            restartAt(log.logStartOffset());
+            shared.truncations().forget(access);
+            return true;
+        }
         if (!log.isReadyToTruncate(target)) {
             host.flush();
             return true;

@@ -129,6 +129,11 @@ public final class HostedPartition extends ManagedReplica
         return compaction != null && compaction.isEnabled();
     }
 
+    /** Whether a compaction of the local log is in flight. */
+    public boolean isCompacting() {
+        return compaction != null && compaction.isRunning();
+    }
+
     public PartitionReplica replica() {
         return replica;
     }
@@ -248,6 +253,18 @@ public final class HostedPartition extends ManagedReplica
             compaction.onTierChange();
         }
         changed();
+    }
+
+    /** See {@link PartitionAccess#settledOffset}. */
+    public void setSettledOffset(long offset) {
+        if (offset != access.settledOffset()) {
+            access.setSettledOffset(offset);
+            changed();
+            @Nullable PartitionTier tier = access.tier();
+            if (tier != null) {
+                tier.onHighWatermark();
+            }
+        }
     }
 
     public void apply(PartitionImage image, int minIsr) {

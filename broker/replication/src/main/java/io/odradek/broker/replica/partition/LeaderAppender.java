@@ -10,6 +10,8 @@ import io.odradek.broker.replica.rules.PartitionReplica;
 import io.odradek.broker.replica.schedule.IdleReplicaSweeper;
 import io.odradek.broker.replica.schedule.ManagedReplica;
 import io.odradek.broker.replica.stats.TopicTraffic;
+import io.odradek.controller.image.mirror.MirrorTopic;
+import io.odradek.log.batch.BatchCursor;
 import io.odradek.log.batch.RejectReason;
 import io.odradek.log.batch.TransactionMarker;
 import io.odradek.log.partition.AppendOutcome;
@@ -101,12 +103,30 @@ public final class LeaderAppender implements IdleReplicaSweeper.Part {
     }
 
     private boolean checkWritable(ShardAppendRequest batch, ShardAppendRequest.Item item) {
-        ErrorCode error = checkAppend(batch.acks() == -1);
+        @Nullable MirrorTopic mirrored = mirrored();
+        if (mirrored != null && mirrored.isRunning()) {
+            String message =
+                    "Topic '%s' is read-only, because mirror '%s' copies it. Produce to its source, or stop the mirror with kafka-cluster-mirrors.sh."
+                            .formatted(access.topic(), mirrored.mirror());
+            reject(
+                    batch,
+                    item,
+                    PartitionAppendResult.failed(
+                            ErrorCode.POLICY_VIOLATION, message, replica.leader(), replica.leaderEpoch()));
+            return false;
+        }
+        // A topic that is about to become writable makes the producer retry.
+        ErrorCode error = mirrored != null ? ErrorCode.NOT_LEADER_OR_FOLLOWER : checkAppend(batch.acks() == -1);
         if (error != ErrorCode.NONE) {
             shared.unknownProducers().onRejected(key, item.records(), log::lastSequence);
             reject(batch, item, errorResult(error));
         }
         return error == ErrorCode.NONE;
+    }
+
+    /** Null unless only a mirror may write to the topic. */
+    private @Nullable MirrorTopic mirrored() {
+        return context.brokers().image().mirrors().readOnly(key.topicId());
     }
 
     /**
@@ -189,7 +209,8 @@ public final class LeaderAppender implements IdleReplicaSweeper.Part {
         if (error == ErrorCode.NONE && marker.leaderEpoch() >= 0 && marker.leaderEpoch() != replica.leaderEpoch()) {
             error = ErrorCode.NOT_LEADER_OR_FOLLOWER;
         }
-        if (error != ErrorCode.NONE || transactions.isLate(marker)) {
+        // A mirror's log has no transaction of this cluster, although the producer id may be in it.
+        if (error != ErrorCode.NONE || mirrored() != null || transactions.isLate(marker)) {
             batch.complete(index, errorResult(error));
             return;
         }
@@ -223,6 +244,10 @@ public final class LeaderAppender implements IdleReplicaSweeper.Part {
 
     /** Called at the start of a leader epoch: ends the transactions that ended while the topic was deleted. */
     void writeDeferredMarkers() {
+        if (mirrored() != null) {
+            markersDue = false;
+            return;
+        }
         int epoch = replica.leaderEpoch();
         markersDue = true;
         try {
@@ -258,6 +283,22 @@ public final class LeaderAppender implements IdleReplicaSweeper.Part {
             context.disk().logFailed(access, e);
             throw e;
         }
+    }
+
+    /**
+     * Appends another cluster's batches at their own offsets. Only their leader epochs are replaced, in place: epochs
+     * describe this cluster's elections, and no checksum covers them.
+     */
+    public AppendOutcome appendMirrored(ByteBuffer batches) throws LogException {
+        for (var cursor = new BatchCursor(batches); cursor.next(); ) {
+            cursor.view().setLeaderEpoch(replica.leaderEpoch());
+        }
+        AppendOutcome outcome = log.appendAsFollower(batches, context.wallClockMs());
+        if (outcome instanceof AppendOutcome.Appended appended) {
+            traffic.written(appended.lastOffset() - appended.firstOffset() + 1, batches.remaining());
+            onLeaderAppend(appended.firstOffset(), batches.remaining());
+        }
+        return outcome;
     }
 
     /** Called after the leader has appended to its log. */

@@ -5,6 +5,7 @@ import io.odradek.broker.remote.PartitionTier;
 import io.odradek.broker.remote.TierMode;
 import io.odradek.broker.replica.rules.PartitionKey;
 import io.odradek.broker.replica.rules.PartitionReplica;
+import io.odradek.controller.image.mirror.MirrorImage;
 import io.odradek.log.partition.PartitionLog;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +18,7 @@ public final class PartitionAccess {
     private final PartitionLog log;
     private @Nullable PartitionTier tier;
     private int usagePeriod;
+    private long settledOffset = Long.MAX_VALUE;
 
     public PartitionAccess(PartitionKey key, String topic, PartitionReplica replica, PartitionLog log) {
         this.key = key;
@@ -54,6 +56,15 @@ public final class PartitionAccess {
 
     void setTier(@Nullable PartitionTier newTier) {
         tier = newTier;
+    }
+
+    /** Compaction and uploads stay below this offset; see {@link MirrorImage#settledOffset}. */
+    public long settledOffset() {
+        return settledOffset;
+    }
+
+    void setSettledOffset(long offset) {
+        settledOffset = offset;
     }
 
     /** Call after an append, as leader or follower. */

@@ -145,7 +145,10 @@ final class PartitionCleaner {
         try {
             return reader.tryRead(() -> partition
                     .log()
-                    .planCleaning(currentRules, partition.replica().highWatermark(), shard.wallClockMs()));
+                    .planCleaning(
+                            currentRules,
+                            Math.min(partition.replica().highWatermark(), partition.settledOffset()),
+                            shard.wallClockMs()));
         } catch (LogException e) {
             disk.logFailed(partition, e);
             return new CleanPlan.NotYet(CleanPlan.NEVER);

@@ -4,6 +4,7 @@ import io.odradek.broker.replica.integrity.IntegrityIncidents.Kind;
 import io.odradek.broker.replica.integrity.IntegrityStats;
 import io.odradek.broker.replica.rules.EpochEnd;
 import io.odradek.broker.replica.rules.PartitionReplica;
+import io.odradek.controller.image.mirror.MirrorTopic;
 import io.odradek.log.io.Disk;
 import io.odradek.log.io.NonBlockingReader;
 import io.odradek.log.io.PageCacheMissException;
@@ -149,6 +150,15 @@ public final class TruncationGuard {
             }
         }
 
+        private String uncleanCause() {
+            @Nullable
+            MirrorTopic topic =
+                    context.brokers().image().mirrors().topic(partition.key().topicId());
+            return topic != null && topic.partition(partition.key().partition()).getDiscardedTo() > from
+                    ? "a failover or failback of mirror " + topic.mirror() + " gave up its last records"
+                    : "an unclean election chose a leader without its last records";
+        }
+
         private void report(String outcome) {
             boolean unclean = partition.replica().predatesUncleanElection();
             String detail = "offsets %d to %d %s".formatted(from, to - 1, outcome);
@@ -163,7 +173,7 @@ public final class TruncationGuard {
                     "Truncating {}: {}; {}",
                     partition.name(),
                     unclean
-                            ? "an unclean election chose a leader without its last records"
+                            ? uncleanCause()
                             : "possible data loss, because a leader without its last records was elected while this replica was down",
                     detail);
         }

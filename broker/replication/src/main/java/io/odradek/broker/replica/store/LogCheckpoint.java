@@ -20,4 +20,15 @@ public record LogCheckpoint(
     public LogCheckpoint flushedTo(long offset) {
         return new LogCheckpoint(topic, partition, highWatermark, offset, logStartOffset, cleanedTo);
     }
+
+    /** For a log that is about to end at {@code offset}. */
+    public LogCheckpoint atMost(long offset) {
+        return new LogCheckpoint(
+                topic,
+                partition,
+                Math.min(highWatermark, offset),
+                Math.min(recoveryPoint, offset),
+                Math.min(logStartOffset, offset),
+                0);
+    }
 }

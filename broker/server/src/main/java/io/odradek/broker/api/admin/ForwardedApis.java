@@ -7,6 +7,10 @@ import io.odradek.wire.api.ApiKey;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.codec.Request;
 import io.odradek.wire.codec.Response;
+import io.odradek.wire.control.mirror.MirrorResult;
+import io.odradek.wire.message.UpdateMirrorsRequest;
+import io.odradek.wire.message.UpdateMirrorsResponse;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,7 +25,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ForwardedApis {
     private static final Map<ApiKey, Api<?>> BY_KEY = Stream.of(
-                    AdminApis.forwarded(), SecurityAdminApis.forwarded(), DelegationTokenHandlers.forwarded())
+                    AdminApis.forwarded(),
+                    SecurityAdminApis.forwarded(),
+                    DelegationTokenHandlers.forwarded(),
+                    List.<Api<?>>of(updateMirrors()))
             .flatMap(List::stream)
             .collect(Collectors.toUnmodifiableMap(Api::key, api -> api));
 
@@ -40,6 +47,16 @@ public final class ForwardedApis {
     }
 
     private ForwardedApis() {}
+
+    private static Api<UpdateMirrorsRequest> updateMirrors() {
+        return new Api<>(
+                ApiKey.UPDATE_MIRRORS,
+                (_, _, error, message) -> new UpdateMirrorsResponse(ByteBuffer.wrap(MirrorResult.newBuilder()
+                        .setErrorCode(error.code())
+                        .setErrorMessage(message)
+                        .build()
+                        .toByteArray())));
+    }
 
     /** A handler that passes requests to {@code execute}; null for an API that no broker forwards for a client. */
     @SuppressWarnings("unchecked") // The caller decodes the request by the same key.

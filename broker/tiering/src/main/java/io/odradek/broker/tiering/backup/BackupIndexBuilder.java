@@ -7,6 +7,7 @@ import io.odradek.controller.image.DeletedTopicRecords;
 import io.odradek.controller.image.ImageRecords;
 import io.odradek.controller.image.MetadataHistory;
 import io.odradek.controller.image.TieringRecords;
+import io.odradek.controller.image.mirror.MirrorRecords;
 import io.odradek.controller.image.secret.SecretRecords;
 import io.odradek.controller.image.tiering.PurgeTask;
 import io.odradek.wire.backup.BackupCipher;
@@ -56,6 +57,10 @@ final class BackupIndexBuilder {
         MetadataBatch.Builder secrets = MetadataBatch.newBuilder();
         for (List<MetadataRecord> part : ImageRecords.snapshotParts(image)) {
             for (MetadataRecord record : part) {
+                // A restored mirror topic is an ordinary one: its log no longer ends where the mirror's state says.
+                if (MirrorRecords.isMirror(record.getConfig())) {
+                    continue;
+                }
                 Optional<OmittedSecret> described = SecretRecords.describe(record);
                 if (described.isPresent()) {
                     index.addSecretDescriptions(described.get().getDescription());

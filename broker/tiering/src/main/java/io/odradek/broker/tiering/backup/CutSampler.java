@@ -43,8 +43,10 @@ final class CutSampler {
             if (!currentLeader || !replica.watermarkIsCurrent() || mayLackDeferredMarkers(tier, image)) {
                 continue;
             }
-            long cut = Math.max(replica.highWatermark(), nextUploadOffset(tier));
-            long stable = Math.max(tier.log().committed(replica.highWatermark()), nextUploadOffset(tier));
+            long settled = image.mirrors().settledOffset(key.topicId(), key.partition());
+            long cut = Math.max(Math.min(replica.highWatermark(), settled), nextUploadOffset(tier));
+            long stable =
+                    Math.max(Math.min(tier.log().committed(replica.highWatermark()), settled), nextUploadOffset(tier));
             @Nullable RemoteCleaner cleaner = tier.part(RemoteCleaner.class);
             if (cleaner != null) {
                 cleaner.holdAt(stable);

@@ -167,7 +167,9 @@ public final class PartitionUploader implements TierListener {
         if (tier.mode() != TierMode.TIERED || hasHoles() || RemoteLogAlignment.of(tier) != RemoteLogAlignment.ALIGNED) {
             return UploadPlan.nothing(from);
         }
-        long stable = log.committed(tier.replica().highWatermark());
+        long stable = Math.min(
+                log.committed(tier.replica().highWatermark()),
+                reader.hosted().access().settledOffset());
         if (from < stable) {
             reader.hosted().touchFiles();
         }

@@ -68,6 +68,8 @@ public enum CauseCode {
     DELETE_RECORDS,
     COORDINATOR_SNAPSHOT,
     LEADER_LOG_START,
+    /** The source of a mirror topic has deleted these records. */
+    SOURCE_LOG_START,
     LOG_DIVERGED,
     REMOTE_LOG_END,
     REMOTE_LOG_REMOVED;

@@ -8,6 +8,7 @@ import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.DeletedTopicRecords;
 import io.odradek.controller.image.TieringRecords;
 import io.odradek.controller.image.TokenRecords;
+import io.odradek.controller.image.mirror.MirrorRecords;
 import io.odradek.wire.control.metadata.BatchCause;
 import io.odradek.wire.control.metadata.FeatureRecord;
 import io.odradek.wire.control.metadata.MetadataRecord;
@@ -58,7 +59,7 @@ public final class MetadataEvents {
                         access.token(TokenRecords.tokenId(record.getConfig()));
                     } else if (TieringRecords.isTiering(record.getConfig())) {
                         new TieringEvents(batch).changed(record.getConfig());
-                    } else {
+                    } else if (!MirrorRecords.isMirror(record.getConfig())) {
                         configs.changed(record.getConfig());
                     }
                 }
@@ -72,6 +73,7 @@ public final class MetadataEvents {
         if (records.stream().anyMatch(record -> DeletedTopicRecords.isDeletedTopic(record.getConfig()))) {
             new DeletedTopicEvents(batch).derive();
         }
+        new MirrorEvents(batch).derive(records);
         return batch.events();
     }
 

@@ -7,6 +7,7 @@ import io.odradek.controller.image.AccessImage.ScramUser;
 import io.odradek.controller.image.ConfigResource;
 import io.odradek.controller.image.ScramHash;
 import io.odradek.controller.image.TokenRecords;
+import io.odradek.controller.image.mirror.MirrorRecords;
 import io.odradek.wire.control.metadata.ConfigRecord;
 import io.odradek.wire.control.metadata.MetadataRecord;
 import io.odradek.wire.control.metadata.ScramRecord;
@@ -36,6 +37,10 @@ public final class SecretRecords {
         if (TokenRecords.isToken(config)) {
             // Its HMAC is derived from its random id, so only a digest is published.
             return secret("a delegation token", ScramHash.SHA_256.hash(config.toByteString()));
+        }
+        Optional<String> mirror = MirrorRecords.secretsOf(config);
+        if (mirror.isPresent()) {
+            return secret("the credentials of mirror " + mirror.get(), ByteString.EMPTY);
         }
         if (isPassword(config)) {
             String broker = config.getResourceName().isEmpty() ? "all brokers" : "broker " + config.getResourceName();

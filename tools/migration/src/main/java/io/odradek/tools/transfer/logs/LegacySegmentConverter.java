@@ -1,10 +1,7 @@
 package io.odradek.tools.transfer.logs;
 
-import io.odradek.log.batch.BatchBuilder;
 import io.odradek.log.batch.BatchFormat;
 import io.odradek.log.batch.MalformedRecordException;
-import io.odradek.log.batch.MessageSetReader;
-import io.odradek.log.batch.TimestampType;
 import io.odradek.log.batch.UpConversion;
 import io.odradek.log.io.Disk;
 import io.odradek.log.io.DiskFile;
@@ -14,7 +11,6 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 
 /**
  * Rewrites a segment that contains messages of formats 0 or 1 in format 2. Every entry becomes one batch, so that
@@ -105,7 +101,7 @@ final class LegacySegmentConverter {
                 epoch = Math.max(
                         epoch, Math.max(segmentEntryCursor.epoch(), from.epochAt(segmentEntryCursor.lastOffset())));
                 ByteBuffer batch = segmentEntryCursor.isLegacy()
-                        ? batchOf(segmentEntryCursor.bytes())
+                        ? UpConversion.ofStored(segmentEntryCursor.bytes(), epoch, nextOffset)
                         : segmentEntryCursor.bytes();
                 size += batch.remaining();
                 if (batch.remaining() <= buffer.remaining()) {
@@ -120,31 +116,5 @@ final class LegacySegmentConverter {
             file.sync();
             return more;
         }
-    }
-
-    private ByteBuffer batchOf(ByteBuffer entry) {
-        MessageSetReader messages = new MessageSetReader(entry, Integer.MAX_VALUE, UpConversion.UNPACKED_BYTES_MAX);
-        BatchBuilder batch = new BatchBuilder().leaderEpoch(epoch);
-        long first = 0;
-        while (messages.next()) {
-            if (batch.count() == 0) {
-                first = messages.offset();
-                batch.baseOffset(first).compression(messages.compression());
-                if (messages.timestampType() == TimestampType.LOG_APPEND_TIME) {
-                    batch.appendTime(messages.timestamp());
-                }
-            }
-            if (messages.offset() < nextOffset) {
-                throw new MalformedRecordException("offsets go backwards to " + messages.offset());
-            }
-            batch.addAt(
-                    Math.toIntExact(messages.offset() - first),
-                    messages.timestamp(),
-                    messages.key(),
-                    messages.value(),
-                    List.of());
-            nextOffset = messages.offset() + 1;
-        }
-        return batch.build();
     }
 }

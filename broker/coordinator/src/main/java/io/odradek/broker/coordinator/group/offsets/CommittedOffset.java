@@ -14,9 +14,27 @@ import java.util.UUID;
  * @param commitTimestampMs epoch milliseconds
  * @param expireTimestampMs epoch milliseconds; -1 if the broker's retention applies
  * @param topicId all zeroes if the broker did not know it at commit time
+ * @param mirroredAt if a cluster mirror stored it, the metadata offset at which that chose the value; otherwise -1
  */
 public record CommittedOffset(
-        long offset, int leaderEpoch, String metadata, long commitTimestampMs, long expireTimestampMs, UUID topicId) {
+        long offset,
+        int leaderEpoch,
+        String metadata,
+        long commitTimestampMs,
+        long expireTimestampMs,
+        UUID topicId,
+        long mirroredAt) {
+    /** For a client's commit. */
+    public CommittedOffset(
+            long offset,
+            int leaderEpoch,
+            String metadata,
+            long commitTimestampMs,
+            long expireTimestampMs,
+            UUID topicId) {
+        this(offset, leaderEpoch, metadata, commitTimestampMs, expireTimestampMs, topicId, -1);
+    }
+
     private static final String HIDDEN_PREFIX = "__deleted_";
 
     private static final int WITH_EXPIRY = 1;
@@ -30,7 +48,8 @@ public record CommittedOffset(
                 value.metadata(),
                 value.commitTimestamp(),
                 value.expireTimestamp(),
-                value.topicId());
+                value.topicId(),
+                value.mirroredAt());
     }
 
     /** Whether it is stored under {@code name} only because its topic is deleted, so that clients must not see it. */
@@ -45,7 +64,7 @@ public record CommittedOffset(
     }
 
     /** Whether it was committed for an earlier or later topic with the same name. */
-    boolean isForOtherTopicId(UUID topicId) {
+    public boolean isForOtherTopicId(UUID topicId) {
         return !this.topicId.equals(Limits.ZERO_UUID)
                 && !topicId.equals(Limits.ZERO_UUID)
                 && !this.topicId.equals(topicId);
@@ -61,7 +80,7 @@ public record CommittedOffset(
             value.leaderEpoch(leaderEpoch);
         }
         if (version == WITH_TOPIC_ID) {
-            value.topicId(topicId);
+            value.topicId(topicId).mirroredAt(mirroredAt);
         }
         return CoordinatorRecord.of(key, value.build(), version);
     }

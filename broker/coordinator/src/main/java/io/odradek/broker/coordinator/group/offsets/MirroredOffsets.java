@@ -1,0 +1,101 @@
+package io.odradek.broker.coordinator.group.offsets;
+
+import io.odradek.broker.coordinator.runtime.CoordinatorEffects;
+import io.odradek.broker.coordinator.runtime.StepTime;
+import io.odradek.wire.coordinator.OffsetCommitKey;
+import io.odradek.wire.message.OffsetCommitRequest;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides which offsets a cluster mirror may replace: its own earlier ones, and those from before it took over the topic.
+ * What a client has committed since then stays.
+ *
+ * @param mirroredAt the metadata offset at which the mirror chose the new offsets
+ * @param always whether to rewrite an unchanged offset, so that no earlier request can replace it
+ */
+public record MirroredOffsets(long mirroredAt, boolean always) {
+    /** An unchanged offset is rewritten at this age, so that it does not expire. */
+    private static final long RENEWAL_MS = 3_600_000;
+
+    /** A mirror topic, with the time and the metadata offset at which it became one. */
+    public record Topic(String name, UUID id, long startedMs, long generation) {}
+
+    public record Offset(Topic topic, int partition, long offset, String metadata) {}
+
+    /** Whether a client of this cluster has committed one of the offsets since its topic became a mirror topic. */
+    public boolean isInUse(OffsetTable table, String group, List<Offset> offsets) {
+        return offsets.stream()
+                .anyMatch(offset -> isOwn(table.find(group, offset.topic.name, offset.partition), offset.topic));
+    }
+
+    private static boolean isOwn(@Nullable CommittedOffset stored, Topic topic) {
+        return stored != null && stored.mirroredAt() < 0 && stored.commitTimestampMs() >= topic.startedMs;
+    }
+
+    /** The offsets that have to be written. */
+    public List<Offset> due(OffsetTable table, String group, List<Offset> offsets, StepTime now) {
+        return offsets.stream()
+                .filter(offset -> {
+                    @Nullable CommittedOffset stored = table.find(group, offset.topic.name, offset.partition);
+                    if (stored == null) {
+                        return true;
+                    }
+                    boolean changed = stored.offset() != offset.offset
+                            || !stored.metadata().equals(offset.metadata)
+                            || stored.mirroredAt() < 0
+                            || now.wallMs() - stored.commitTimestampMs() >= RENEWAL_MS;
+                    return !isOwn(stored, offset.topic) && stored.mirroredAt() <= mirroredAt && (changed || always);
+                })
+                .toList();
+    }
+
+    /** The same offsets as a client's request, to be validated like one. */
+    public static OffsetCommitRequest asRequest(String group, List<Offset> offsets) {
+        Map<Topic, List<OffsetCommitRequest.OffsetCommitRequestPartition>> topics = new LinkedHashMap<>();
+        offsets.forEach(offset -> topics.computeIfAbsent(offset.topic, _ -> new ArrayList<>())
+                .add(new OffsetCommitRequest.OffsetCommitRequestPartition(
+                        offset.partition, offset.offset, -1, -1, offset.metadata)));
+        return new OffsetCommitRequest(
+                group,
+                -1,
+                "",
+                null,
+                -1,
+                topics.entrySet().stream()
+                        .map(topic -> new OffsetCommitRequest.OffsetCommitRequestTopic(
+                                topic.getKey().name, topic.getKey().id, topic.getValue()))
+                        .toList());
+    }
+
+    /** The source's leader epochs mean nothing here, so the offsets have none. */
+    public void write(String group, List<Offset> offsets, StepTime now, CoordinatorEffects out) {
+        for (Offset offset : offsets) {
+            var value = new CommittedOffset(
+                    offset.offset, -1, offset.metadata, now.wallMs(), -1, offset.topic.id, mirroredAt);
+            out.append(value.record(new OffsetCommitKey(group, offset.topic.name, offset.partition)));
+        }
+    }
+
+    /** After a failback: lowers the offsets that point into records that were replaced. */
+    public void lower(OffsetTable table, Topic topic, List<Long> replacedFrom, StepTime now, CoordinatorEffects out) {
+        for (String group : new TreeSet<>(table.groupIds())) {
+            List<Offset> lowered = new ArrayList<>();
+            new TreeMap<>(table.of(group).getOrDefault(topic.name, Map.of())).forEach((partition, stored) -> {
+                if (partition < replacedFrom.size()
+                        && stored.offset() > replacedFrom.get(partition)
+                        && stored.commitTimestampMs() < topic.startedMs
+                        && stored.mirroredAt() < topic.generation) {
+                    lowered.add(new Offset(topic, partition, replacedFrom.get(partition), ""));
+                }
+            });
+            write(group, lowered, now, out);
+        }
+    }
+}

@@ -1,0 +1,13 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent><groupId>io.odradek</groupId><artifactId>odradek</artifactId><version>0.4.0-SNAPSHOT</version><relativePath>../../pom.xml</relativePath></parent>
+  <artifactId>odradek-broker-mirror</artifactId>
+  <name>Odradek :: broker :: mirror</name>
+  <dependencies>
+    <dependency><groupId>io.odradek</groupId><artifactId>odradek-broker-replication</artifactId></dependency>
+    <dependency><groupId>io.odradek</groupId><artifactId>odradek-log-storage</artifactId><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>org.apache.logging.log4j</groupId><artifactId>log4j-slf4j2-impl</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.odradek</groupId><artifactId>odradek-testing</artifactId></dependency>
+  </dependencies>
+</project>

@@ -1,0 +1,297 @@
+package io.odradek.broker.mirror.fetch;
+
+import io.odradek.broker.mirror.host.Async;
+import io.odradek.broker.mirror.host.MirrorException;
+import io.odradek.broker.replica.partition.HostedPartition;
+import io.odradek.broker.replica.partition.ShardIoScheduler;
+import io.odradek.broker.replica.request.DeleteRecordsSink;
+import io.odradek.controller.image.event.Cause;
+import io.odradek.controller.image.event.CauseCode;
+import io.odradek.log.batch.BatchCursor;
+import io.odradek.log.batch.ProducerReset;
+import io.odradek.log.batch.RecordBatchView;
+import io.odradek.log.batch.TransactionMarker;
+import io.odradek.log.io.NonBlockingReader;
+import io.odradek.log.io.PageCacheMissException;
+import io.odradek.log.partition.AppendOutcome;
+import io.odradek.log.partition.LogException;
+import io.odradek.log.partition.LogSlice;
+import io.odradek.log.partition.PartitionLog;
+import io.odradek.log.partition.ProducerState;
+import io.odradek.wire.api.ErrorCode;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+
+/** The log of a mirror partition, while this broker leads it. Failures are {@link MirrorException}s. Confined to its event loop. */
+final class MirrorLog {
+    private static final int SCAN_BYTES = 1 << 20;
+    private static final int UNCOMMITTED_BYTES_MAX = 2 * SourceBroker.BYTES_MAX;
+
+    /** A segment spans at most this many offsets. */
+    private static final long SPAN_MAX = Integer.MAX_VALUE;
+
+    private static final int RESETS_PER_CALL = 16;
+
+    private final HostedPartition hosted;
+    private final PartitionLog log;
+    private final Deque<Append> uncommitted = new ArrayDeque<>();
+    private long uncommittedBytes;
+    private Optional<BatchIdentity> last = Optional.empty();
+    private boolean loaded;
+
+    private record Append(long end, int bytes) {}
+
+    MirrorLog(HostedPartition hosted) {
+        this.hosted = hosted;
+        this.log = hosted.log();
+    }
+
+    HostedPartition hosted() {
+        return hosted;
+    }
+
+    long start() {
+        return hosted.access().logStartOffset();
+    }
+
+    long end() {
+        return log.logEndOffset();
+    }
+
+    long watermark() {
+        return hosted.replica().highWatermark();
+    }
+
+    boolean isCommitted() {
+        return watermark() >= end();
+    }
+
+    /** Whether the disks and the followers keep up. */
+    boolean acceptsMore() {
+        while (!uncommitted.isEmpty() && uncommitted.getFirst().end <= watermark()) {
+            uncommittedBytes -= uncommitted.removeFirst().bytes;
+        }
+        return uncommittedBytes < UNCOMMITTED_BYTES_MAX && hosted.replica().hasMinIsr() && !hosted.mustDelayAppend();
+    }
+
+    boolean isLoaded() {
+        return loaded;
+    }
+
+    /** Reads {@link #last}. */
+    CompletableFuture<Boolean> load() {
+        return read(end() - 1, 1, MirrorLog::lastOf).thenApply(found -> {
+            last = found;
+            loaded = true;
+            return true;
+        });
+    }
+
+    /** The last batch; empty if it is not in the local log, or may not be the source's. */
+    Optional<BatchIdentity> last() {
+        return last;
+    }
+
+    private static Optional<BatchIdentity> lastOf(ByteBuffer batches) {
+        var cursor = new BatchCursor(batches);
+        int position = -1;
+        while (cursor.next()) {
+            position = cursor.view().position();
+        }
+        return Optional.of(position)
+                .filter(found -> found >= 0)
+                .map(found -> new RecordBatchView().wrap(batches, found))
+                .filter(batch -> !ProducerReset.is(batch))
+                .map(BatchIdentity::of);
+    }
+
+    /** The offset of the first commit marker from {@code from} on; the log end offset if there is none. */
+    CompletableFuture<Long> firstCommit(long from) {
+        long offset = Math.max(from, hosted.access().localReadableStart());
+        if (offset >= end()) {
+            return CompletableFuture.completedFuture(end());
+        }
+        var result = new CompletableFuture<Long>();
+        scan(offset, result);
+        return result;
+    }
+
+    private record Scan(long offset, boolean found) {}
+
+    private void scan(long offset, CompletableFuture<Long> result) {
+        var _ = read(offset, SCAN_BYTES, MirrorLog::scan).whenComplete((scan, failure) -> {
+            if (failure != null) {
+                result.completeExceptionally(failure);
+            } else if (scan.found || scan.offset >= end()) {
+                result.complete(scan.offset);
+            } else if (scan.offset <= offset) {
+                result.completeExceptionally(
+                        MirrorException.retriable("Its log cannot be read at offset " + offset + "."));
+            } else {
+                scan(scan.offset, result);
+            }
+        });
+    }
+
+    private static Scan scan(ByteBuffer batches) {
+        long next = -1;
+        for (var cursor = new BatchCursor(batches);
+                cursor.next();
+                next = cursor.view().nextOffset()) {
+            RecordBatchView batch = cursor.view();
+            if (batch.isControl()
+                    && TransactionMarker.find(batch)
+                            .filter(TransactionMarker::commit)
+                            .isPresent()) {
+                return new Scan(batch.baseOffset(), true);
+            }
+        }
+        return new Scan(next, false);
+    }
+
+    /** Runs {@code parser} on an I/O thread. It gets no bytes if the offset is not in the local log. */
+    private <T> CompletableFuture<T> read(long offset, int bytesMax, Function<ByteBuffer, T> parser) {
+        var result = new CompletableFuture<T>();
+        read(offset, bytesMax, parser, new NonBlockingReader(), result);
+        return result;
+    }
+
+    private <T> void read(
+            long offset,
+            int bytesMax,
+            Function<ByteBuffer, T> parser,
+            NonBlockingReader reader,
+            CompletableFuture<T> result) {
+        ShardIoScheduler disk = hosted.context().disk();
+        if (hosted.isClosed()) {
+            result.completeExceptionally(MirrorException.retriable("Its log was closed."));
+            return;
+        }
+        try {
+            if (offset >= hosted.access().localReadableStart()
+                    && reader.tryRead(() -> log.read(offset, bytesMax, end(), true)) instanceof LogSlice slice) {
+                disk.run(
+                        () -> parse(slice, parser),
+                        parsed -> parsed.ifPresentOrElse(result::complete, () -> {
+                            hosted.reportCorruption(offset);
+                            result.completeExceptionally(
+                                    MirrorException.retriable("Its log cannot be read at offset " + offset + "."));
+                        }));
+            } else {
+                result.complete(parser.apply(ByteBuffer.allocate(0)));
+            }
+        } catch (PageCacheMissException miss) {
+            disk.prefetch(miss, () -> read(offset, bytesMax, parser, reader, result));
+        } catch (LogException e) {
+            result.completeExceptionally(failed(e));
+        }
+    }
+
+    private static <T> Optional<T> parse(LogSlice slice, Function<ByteBuffer, T> parser) {
+        try (slice) {
+            return Optional.of(slice.copyValid())
+                    .filter(ByteBuffer::hasRemaining)
+                    .map(parser);
+        } catch (IOException _) {
+            return Optional.empty();
+        }
+    }
+
+    /** Appends the source's batches, or the first of them. Returns the refusal, if the log rejects them. */
+    Optional<AppendOutcome.Rejected> append(ByteBuffer batches) {
+        var cursor = new BatchCursor(batches);
+        if (cursor.next()
+                && cursor.view().lastOffset() - end() > SPAN_MAX
+                && !skipTo(cursor.view().baseOffset())) {
+            return Optional.empty();
+        }
+        int limit = cursor.position();
+        while (cursor.next() && cursor.view().lastOffset() - end() <= SPAN_MAX) {
+            limit = cursor.position();
+        }
+        return write(batches.slice(batches.position(), limit - batches.position()));
+    }
+
+    /** Moves the log end towards {@code offset} with {@link ProducerReset}s, and returns whether it is there. */
+    boolean skipTo(long offset) {
+        for (int i = 0; i < RESETS_PER_CALL && end() < offset; i++) {
+            writeOwn(ProducerReset.batch(
+                    Math.min(offset - 1, end() + SPAN_MAX), hosted.context().wallClockMs()));
+        }
+        return end() >= offset;
+    }
+
+    /** Aborts the open transactions, and makes the log forget its producers. An empty log has none. */
+    void seal() {
+        long nowMs = hosted.context().wallClockMs();
+        for (ProducerState producer : openTransactions()) {
+            ByteBuffer abort = new TransactionMarker(false, Math.max(0, producer.coordinatorEpoch()))
+                    .batch(producer.producerId(), producer.epoch(), nowMs);
+            new RecordBatchView().wrap(abort, 0).setBaseOffset(end());
+            writeOwn(abort);
+        }
+        if (end() > 0) {
+            writeOwn(ProducerReset.batch(end(), nowMs));
+        }
+    }
+
+    /** The oldest first. */
+    List<ProducerState> openTransactions() {
+        return log.producers().stream()
+                .filter(ProducerState::isInTransaction)
+                .sorted(Comparator.comparingLong(ProducerState::transactionStart))
+                .toList();
+    }
+
+    private void writeOwn(ByteBuffer batch) {
+        write(batch).ifPresent(rejected -> {
+            throw new IllegalStateException("The log rejected a control batch: " + rejected.message());
+        });
+    }
+
+    private Optional<AppendOutcome.Rejected> write(ByteBuffer batches) {
+        try {
+            if (hosted.asLeader().appendMirrored(batches) instanceof AppendOutcome.Rejected rejected) {
+                return Optional.of(rejected);
+            }
+        } catch (LogException e) {
+            throw failed(e);
+        }
+        last = lastOf(batches);
+        uncommitted.add(new Append(end(), batches.remaining()));
+        uncommittedBytes += batches.remaining();
+        return Optional.empty();
+    }
+
+    /** Completes once every in-sync replica starts at {@code offset}, which must be committed. */
+    CompletableFuture<Boolean> deleteBefore(long offset) {
+        var result = new CompletableFuture<Boolean>();
+        hosted.deleter().deleteRecords(offset, 0, new DeleteRecordsSink() {
+            @Override
+            public void deleted(int index, ErrorCode error, long lowWatermark) {
+                var _ = error == ErrorCode.NONE
+                        ? result.complete(true)
+                        : result.completeExceptionally(
+                                MirrorException.retriable("Failed to advance its log start offset: " + error + "."));
+            }
+
+            @Override
+            public Cause cause() {
+                return CauseCode.SOURCE_LOG_START.because("the mirror's source deleted these records");
+            }
+        });
+        return Async.on(hosted.context().loop(), result);
+    }
+
+    private MirrorException failed(LogException e) {
+        hosted.context().disk().logFailed(hosted.access(), e);
+        return MirrorException.retriable("Its log has failed: " + LogException.reason(e));
+    }
+}

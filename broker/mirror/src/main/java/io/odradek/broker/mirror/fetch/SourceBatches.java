@@ -1,0 +1,93 @@
+package io.odradek.broker.mirror.fetch;
+
+import io.odradek.log.batch.BatchCursor;
+import io.odradek.log.batch.BatchFormat;
+import io.odradek.log.batch.MalformedRecordException;
+import io.odradek.log.batch.RecordBatchView;
+import io.odradek.log.batch.UpConversion;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Prepares the records of a fetch response for the log. Pure. */
+final class SourceBatches {
+    private SourceBatches() {}
+
+    /**
+     * The complete batches that reach {@code offset}, in the current format. They share the response's memory unless they had
+     * to be converted. A response that changes its format is cut there.
+     *
+     * @throws MalformedRecordException if they cannot be parsed
+     */
+    static ByteBuffer from(ByteBuffer records, long offset) {
+        if (UpConversion.isNeeded(records)) {
+            return converted(records, offset);
+        }
+        int from = records.position();
+        int to = from;
+        for (int size = entrySize(records, to);
+                size > 0 && records.get(to + BatchFormat.MAGIC) >= BatchFormat.CURRENT_MAGIC;
+                size = entrySize(records, to)) {
+            if (size < BatchFormat.RECORDS) {
+                throw new MalformedRecordException("a batch has only " + size + " bytes");
+            }
+            if (from == to && new RecordBatchView().wrap(records, to).lastOffset() < offset) {
+                from += size;
+            }
+            to += size;
+        }
+        return records.slice(from, to - from);
+    }
+
+    /** 0 if the entry is incomplete. */
+    private static int entrySize(ByteBuffer records, int position) {
+        if (records.limit() - position < BatchFormat.MAGIC_END) {
+            return 0;
+        }
+        int length = records.getInt(position + BatchFormat.LENGTH);
+        if (length < BatchFormat.MAGIC_END - BatchFormat.PREFIX) {
+            throw new MalformedRecordException("a batch has the length " + length);
+        }
+        return length > records.limit() - position - BatchFormat.PREFIX ? 0 : BatchFormat.PREFIX + length;
+    }
+
+    /** A message of the old formats carries the offset of its last record. */
+    private static ByteBuffer converted(ByteBuffer records, long offset) {
+        List<ByteBuffer> batches = new ArrayList<>();
+        int position = records.position();
+        long bytes = 0;
+        for (int size = entrySize(records, position);
+                size > 0 && bytes < SourceBroker.BYTES_MAX;
+                size = entrySize(records, position)) {
+            ByteBuffer entry = records.slice(position, size);
+            if (!UpConversion.isNeeded(entry)) {
+                break;
+            }
+            if (entry.getLong(0) >= offset) {
+                batches.add(UpConversion.ofStored(entry, BatchFormat.NO_LEADER_EPOCH, 0));
+                bytes += batches.getLast().remaining();
+            }
+            position += size;
+        }
+        ByteBuffer joined = ByteBuffer.allocate(Math.toIntExact(bytes));
+        batches.forEach(joined::put);
+        return joined.flip();
+    }
+
+    /** The last offset from {@code from} on that compaction may have removed; -1 if none. */
+    static long lastHole(ByteBuffer batches, long from) {
+        long hole = -1;
+        long next = from;
+        for (var cursor = new BatchCursor(batches);
+                cursor.next();
+                next = cursor.view().nextOffset()) {
+            RecordBatchView batch = cursor.view();
+            if (batch.recordCount() <= batch.lastOffsetDelta()) {
+                hole = batch.lastOffset();
+            } else if (batch.baseOffset() > next) {
+                hole = batch.baseOffset() - 1;
+            }
+        }
+        return hole;
+    }
+}

@@ -1,0 +1,37 @@
+package io.odradek.broker.mirror.host;
+
+import io.odradek.broker.replica.rules.PartitionKey;
+import io.odradek.controller.image.ClusterImage;
+import io.odradek.wire.control.mirror.CommitOffsets;
+import io.odradek.wire.control.mirror.GroupOffsets;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+
+/** This broker's coordinators, as mirrors see them. A future fails if its coordinator is unavailable. Thread-safe. */
+public interface MirrorCoordinators {
+    /** Completes with whether the markers of all earlier decisions are written; with false if another hold is in effect. */
+    CompletableFuture<Boolean> holdMarkers(PartitionKey coordinator, int leaderEpoch, long id, int leaseMs);
+
+    /** Completes with whether the hold has lasted until now. */
+    CompletableFuture<Boolean> releaseMarkers(PartitionKey coordinator, long id);
+
+    /** @param topics the ids by name */
+    CompletableFuture<List<GroupOffsets>> readOffsets(
+            PartitionKey coordinator, int leaderEpoch, Map<String, UUID> topics);
+
+    /**
+     * Stores the offsets of one group. Completes with why some were not stored, or with an empty string.
+     *
+     * @param image has all their topics as mirror topics
+     */
+    CompletableFuture<String> commit(
+            String group, List<GroupOffsets> offsets, CommitOffsets request, ClusterImage image);
+
+    /** Lowers all groups' offsets from before the topic's failback. */
+    CompletableFuture<?> lower(UUID topicId, CommitOffsets request, ClusterImage image);
+
+    /** Starts creating {@code __consumer_offsets}. */
+    void createOffsetsTopic();
+}

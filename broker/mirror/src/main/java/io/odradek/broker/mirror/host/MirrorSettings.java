@@ -1,0 +1,109 @@
+package io.odradek.broker.mirror.host;
+
+import com.google.re2j.Pattern;
+import io.odradek.broker.regex.BoundedRegex;
+import io.odradek.config.MirrorKeys;
+import io.odradek.config.key.ConfigKey;
+import io.odradek.controller.image.ClusterImage;
+import io.odradek.controller.image.SchemasTopic;
+import io.odradek.wire.api.ErrorCode;
+import io.odradek.wire.control.mirror.MirrorRecord;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/** The configs and topic rules of one mirror, with their expressions compiled. Immutable. */
+public final class MirrorSettings {
+    private record Rule(Pattern pattern, boolean include) {}
+
+    private final String name;
+    private final MirrorRecord record;
+    private final Map<String, String> configs;
+    private final List<Rule> rules;
+    private final Map<String, Pattern> patterns = new HashMap<>();
+
+    private MirrorSettings(String name, MirrorRecord record, Map<String, String> configs) {
+        this.name = name;
+        this.record = record;
+        this.configs = Map.copyOf(configs);
+        this.rules = record.getRulesList().stream()
+                .map(rule -> new Rule(compile(rule.getRegex()), rule.getInclude()))
+                .toList();
+        MirrorKeys.PATTERNS.forEach(key -> patterns.put(key.name(), compile(key.in(configs))));
+    }
+
+    /** @throws MirrorException if there is no such mirror */
+    public static MirrorSettings of(ClusterImage image, String name) {
+        @Nullable MirrorRecord record = image.mirrors().mirrors().get(name);
+        if (record == null) {
+            throw new MirrorException(
+                    ErrorCode.RESOURCE_NOT_FOUND, "Mirror '%s' does not exist.%s".formatted(name, existing(image)));
+        }
+        return new MirrorSettings(name, record, image.mirrors().configsOf(name));
+    }
+
+    private static String existing(ClusterImage image) {
+        Set<String> names = new TreeSet<>(image.mirrors().mirrors().keySet());
+        return names.isEmpty() ? "" : " The mirrors are " + String.join(", ", names) + ".";
+    }
+
+    /** @throws MirrorException if it is invalid or too costly */
+    public static Pattern compile(String regex) {
+        try {
+            return BoundedRegex.compile(regex);
+        } catch (IllegalArgumentException e) {
+            throw new MirrorException(ErrorCode.INVALID_REGULAR_EXPRESSION, e.getMessage() + ".");
+        }
+    }
+
+    /** This object, unless the mirror has changed. */
+    public MirrorSettings in(ClusterImage image) {
+        boolean same = record.equals(image.mirrors().mirrors().get(name))
+                && configs.equals(image.mirrors().configsOf(name));
+        return same ? this : of(image, name);
+    }
+
+    public String name() {
+        return name;
+    }
+
+    public MirrorRecord record() {
+        return record;
+    }
+
+    /** With the sensitive ones. */
+    public Map<String, String> configs() {
+        return configs;
+    }
+
+    public <T> T get(ConfigKey<T> key) {
+        return key.in(configs);
+    }
+
+    /** @param key one of {@link MirrorKeys#PATTERNS} */
+    public boolean matches(ConfigKey<String> key, String text) {
+        return Objects.requireNonNull(patterns.get(key.name())).matches(text);
+    }
+
+    /** Whether the rules choose this source topic. */
+    public boolean follows(String topic) {
+        boolean chosen = false;
+        for (Rule rule : rules) {
+            if (rule.include ? includes(rule.pattern, topic) : rule.pattern.matches(topic)) {
+                chosen = rule.include;
+            }
+        }
+        return chosen;
+    }
+
+    /** Whether starting the topics that match {@code pattern} starts this one. */
+    public boolean includes(Pattern pattern, String topic) {
+        return topic.equals(SchemasTopic.NAME)
+                ? get(MirrorKeys.SCHEMAS)
+                : !topic.startsWith("__") && pattern.matches(topic);
+    }
+}

@@ -1,0 +1,127 @@
+package io.odradek.broker.mirror.sync;
+
+import io.odradek.broker.mirror.host.Async;
+import io.odradek.broker.mirror.host.MirrorException;
+import io.odradek.broker.mirror.host.MirrorHost;
+import io.odradek.broker.mirror.source.SourceClient;
+import io.odradek.config.MirrorKeys;
+import io.odradek.controller.image.AccessImage;
+import io.odradek.controller.image.AccessRecords;
+import io.odradek.controller.image.AclFilter;
+import io.odradek.controller.image.ClusterImage;
+import io.odradek.controller.image.Uuids;
+import io.odradek.controller.image.mirror.MirrorTopic;
+import io.odradek.wire.api.ErrorCode;
+import io.odradek.wire.control.mirror.MirrorCommand;
+import io.odradek.wire.control.mirror.MirrorResult;
+import io.odradek.wire.control.mirror.SyncAcls;
+import io.odradek.wire.control.mirror.TopicError;
+import io.odradek.wire.message.DescribeAclsRequest;
+import io.odradek.wire.message.DescribeAclsResponse;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Follows the source's ACLs for the mirrored topics and groups, and for transactional ids. It never copies an ACL of the
+ * cluster, a token or a user: those would let the source's administrators run this cluster. Confined to {@link MirrorHost#loop}.
+ */
+record AclSync(SyncContext context) {
+    private static final int TOPIC = 2;
+    private static final int GROUP = 3;
+    private static final int TRANSACTIONAL_ID = 5;
+    private static final byte ANY = 1;
+    private static final int CHANGES_PER_COMMAND = 1_000;
+
+    CompletableFuture<SyncLoop.Round> round() {
+        if (!context.settings().get(MirrorKeys.ACLS)
+                || context.topics(context.host().image(), MirrorTopic::isCopying)
+                        .isEmpty()) {
+            return SyncLoop.Round.IDLE.done();
+        }
+        return sync().thenApply(failed -> new SyncLoop.Round(
+                context.settings().get(MirrorKeys.REFRESH_MS),
+                SyncContext.summarize("Some ACLs were refused", SyncContext.describe(failed))));
+    }
+
+    /** Completes with the resources whose ACLs were refused. */
+    CompletableFuture<List<TopicError>> sync() {
+        var all = new DescribeAclsRequest(ANY, null, ANY, null, null, ANY, ANY);
+        // The metadata request makes sure of the cluster.
+        return context.source()
+                .metadata(List.of())
+                .thenCompose(_ -> SourceClient.call(context.source().any(), all, 1, 3, DescribeAclsResponse.class))
+                .thenCompose(response -> Async.inChunks(changes(response), _ -> 1, CHANGES_PER_COMMAND, chunk -> {
+                    SyncAcls.Builder command = SyncAcls.newBuilder();
+                    chunk.forEach(command::mergeFrom);
+                    return context.submit(MirrorCommand.newBuilder().setSyncAcls(command))
+                            .thenApply(MirrorResult::getTopicErrorsList);
+                }));
+    }
+
+    private List<SyncAcls> changes(DescribeAclsResponse response) {
+        if (response.errorCode() == ErrorCode.SECURITY_DISABLED.code()) {
+            return List.of();
+        }
+        if (response.errorCode() == ErrorCode.CLUSTER_AUTHORIZATION_FAILED.code()) {
+            throw new MirrorException(
+                    ErrorCode.CLUSTER_AUTHORIZATION_FAILED,
+                    "The mirror's user needs Describe on the source cluster; or set acls.enable=false.");
+        }
+        MirrorException.check(response.errorCode(), "list the source's ACLs");
+        ClusterImage image = context.host().image();
+        var topics = new TreeSet<>(context.topics(image, MirrorTopic::isCopying).keySet());
+        Set<AccessImage.Acl> ofSource = new LinkedHashSet<>();
+        response.resources()
+                .forEach(resource -> resource.acls()
+                        .forEach(acl -> ofSource.add(new AccessImage.Acl(
+                                resource.resourceType(),
+                                resource.resourceName(),
+                                resource.patternType(),
+                                acl.principal(),
+                                acl.host(),
+                                acl.operation(),
+                                acl.permissionType()))));
+        List<SyncAcls> changes = new ArrayList<>();
+        Set<AccessImage.Acl> own = new HashSet<>(image.access().acls().values());
+        // Denials are added first, so that no allowance is ever in effect without them.
+        ofSource.stream()
+                .filter(acl -> isFollowed(acl, topics) && !own.contains(acl))
+                .sorted(Comparator.comparingInt(AccessImage.Acl::permission))
+                .forEach(acl -> changes.add(SyncAcls.newBuilder()
+                        .addAdd(AccessRecords.acl(Uuids.ZERO, acl).getAcl())
+                        .build()));
+        new TreeMap<>(image.mirrors().acls()).forEach((id, mirror) -> {
+            AccessImage.@Nullable Acl acl = image.access().acls().get(id);
+            if (mirror.equals(context.settings().name())
+                    && (acl == null || (isFollowed(acl, topics) && !ofSource.contains(acl)))) {
+                changes.add(SyncAcls.newBuilder().addRemove(Uuids.toProto(id)).build());
+            }
+        });
+        return changes;
+    }
+
+    private boolean isFollowed(AccessImage.Acl acl, TreeSet<String> topics) {
+        String name = acl.resourceName();
+        boolean prefixed = acl.patternType() == AclFilter.PREFIXED;
+        return switch (acl.resourceType()) {
+            case TOPIC ->
+                prefixed
+                        ? Objects.requireNonNullElse(topics.ceiling(name), "").startsWith(name)
+                        : name.equals("*") || topics.contains(name);
+            case GROUP ->
+                !context.settings().get(MirrorKeys.GROUPS).isEmpty()
+                        && (prefixed || name.equals("*") || context.settings().matches(MirrorKeys.GROUPS, name));
+            case TRANSACTIONAL_ID -> true;
+            default -> false;
+        };
+    }
+}

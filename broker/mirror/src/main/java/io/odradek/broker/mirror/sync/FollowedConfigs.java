@@ -1,0 +1,95 @@
+package io.odradek.broker.mirror.sync;
+
+import com.google.re2j.Pattern;
+import io.odradek.broker.mirror.host.Async;
+import io.odradek.broker.mirror.source.SourceClient;
+import io.odradek.config.MirrorKeys;
+import io.odradek.config.TopicKeys;
+import io.odradek.config.key.ResourceKey;
+import io.odradek.wire.message.DescribeConfigsRequest;
+import io.odradek.wire.message.DescribeConfigsResponse;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/** Decides which of a source topic's configs its mirror topic gets. */
+record FollowedConfigs(SyncContext context) {
+    private static final byte TOPIC = 2;
+    private static final byte DYNAMIC_TOPIC_CONFIG = 1;
+    private static final int TOPICS_PER_REQUEST = 500;
+
+    /** These describe a cluster's own replication and storage. */
+    private static final Pattern OWN = Pattern.compile(
+            "min[.]insync[.]replicas|unclean[.].*|.*[.]throttled[.]replicas|remote[.].*|local[.].*|flush[.].*|internal[.].*");
+
+    /** These decide which records a topic keeps and accepts, so they are copied even if the source inherits them. */
+    private static final List<ResourceKey<?>> INHERITED = List.of(
+            TopicKeys.CLEANUP_POLICY,
+            TopicKeys.RETENTION_MS,
+            TopicKeys.RETENTION_BYTES,
+            TopicKeys.DELETE_RETENTION_MS,
+            TopicKeys.COMPACTION_LAG_MIN_MS,
+            TopicKeys.MESSAGE_BYTES,
+            TopicKeys.TIMESTAMP_TYPE);
+
+    boolean isFollowed(String key) {
+        return TopicKeys.all().containsKey(key)
+                && !OWN.matches(key)
+                && !context.settings().matches(MirrorKeys.CONFIGS_EXCLUDE, key);
+    }
+
+    /** The overrides that each topic should have here. A topic is left out if the source does not describe it. */
+    CompletableFuture<Map<String, Map<String, String>>> of(Collection<String> topics) {
+        return Async.inChunks(List.copyOf(topics), _ -> 1, TOPICS_PER_REQUEST, this::describe)
+                .thenApply(results -> {
+                    Map<String, Map<String, String>> overrides = new TreeMap<>();
+                    results.stream()
+                            .filter(result -> result.errorCode() == 0)
+                            .forEach(result -> overrides.put(result.resourceName(), overrides(result.configs())));
+                    return overrides;
+                });
+    }
+
+    private CompletableFuture<List<DescribeConfigsResponse.DescribeConfigsResult>> describe(List<String> topics) {
+        var resources = topics.stream()
+                .map(name -> new DescribeConfigsRequest.DescribeConfigsResource(TOPIC, name, null))
+                .toList();
+        return SourceClient.call(
+                        context.source().any(),
+                        new DescribeConfigsRequest(resources, false, false),
+                        1,
+                        4,
+                        DescribeConfigsResponse.class)
+                .thenApply(DescribeConfigsResponse::results);
+    }
+
+    private Map<String, String> overrides(List<DescribeConfigsResponse.DescribeConfigsResourceResult> configs) {
+        Map<String, String> overrides = new TreeMap<>();
+        for (DescribeConfigsResponse.DescribeConfigsResourceResult config : configs) {
+            @Nullable ResourceKey<?> key = TopicKeys.all().get(config.name());
+            @Nullable String value = config.value();
+            if (key == null || value == null || !isFollowed(config.name())) {
+                continue;
+            }
+            // An invalid value is passed on, so that the controller reports it.
+            String normalized =
+                    key.key().problem(value).isPresent() ? value : key.key().normalize(value);
+            if (config.configSource() == DYNAMIC_TOPIC_CONFIG
+                    || (INHERITED.contains(key) && !normalized.equals(inherited(key)))) {
+                overrides.put(config.name(), normalized);
+            }
+        }
+        return overrides;
+    }
+
+    private String inherited(ResourceKey<?> key) {
+        return key.key()
+                .normalize(context.host()
+                        .configs()
+                        .effectiveCandidate(context.host().image(), "", key)
+                        .text());
+    }
+}

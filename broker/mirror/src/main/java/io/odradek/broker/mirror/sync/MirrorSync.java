@@ -1,0 +1,78 @@
+package io.odradek.broker.mirror.sync;
+
+import io.odradek.broker.mirror.cluster.OwnCluster;
+import io.odradek.broker.mirror.host.MirrorHost;
+import io.odradek.broker.mirror.host.MirrorSettings;
+import io.odradek.broker.mirror.source.SourceClient;
+import io.odradek.controller.image.ClusterImage;
+import io.odradek.controller.image.mirror.MirrorTopic;
+import io.odradek.wire.control.mirror.MirrorPhase;
+import io.odradek.wire.control.mirror.TopicRef;
+import io.odradek.wire.control.mirror.TopicRule;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/** The loops of one mirror, on the broker that is responsible for it. Confined to {@link MirrorHost#loop}. */
+public final class MirrorSync {
+    private final SyncContext context;
+    private final List<SyncLoop> loops = new ArrayList<>();
+    private Map<TopicRef, MirrorPhase> phases = Map.of();
+
+    public MirrorSync(MirrorHost host, OwnCluster cluster, MirrorSettings settings) {
+        this.context = new SyncContext(host, new SourceClient(host, settings, host.loop()), cluster);
+        SyncLoop topics = add("copy topics and their configs", new TopicSync(context)::round);
+        var _ = add("copy ACLs", new AclSync(context)::round);
+        var _ = add("copy group offsets", new OffsetSync(context, topics::wake)::round);
+        var switches = new SwitchSync(context, topics::wake);
+        var _ = add("prepare the planned switch", switches::drain);
+        var _ = add("store the final group offsets", switches::storeFinalOffsets);
+    }
+
+    /** The broker that runs the loops of a mirror; -1 if all are fenced. */
+    public static int ownerOf(ClusterImage image, String mirror) {
+        List<Integer> brokers = MirrorHost.liveBrokers(image);
+        return brokers.isEmpty() ? -1 : brokers.get(Math.floorMod(mirror.hashCode(), brokers.size()));
+    }
+
+    private SyncLoop add(String purpose, Supplier<CompletableFuture<SyncLoop.Round>> work) {
+        loops.add(new SyncLoop(context.host().loop(), context.settings().name(), purpose, () -> {
+            var _ = context.source().reconfigure(context.host().image());
+            return work.get();
+        }));
+        return loops.getLast();
+    }
+
+    /** Wakes the loops, unless only checkpoints and partitions have changed. */
+    public void apply(ClusterImage image) {
+        Map<TopicRef, MirrorPhase> current = image
+                .mirrors()
+                .topicsOf(context.settings().name())
+                .stream()
+                .collect(Collectors.toMap(MirrorTopic::ref, MirrorTopic::phase));
+        List<TopicRule> rules = context.settings().record().getRulesList();
+        boolean reconfigured = context.source().reconfigure(image);
+        if (reconfigured
+                || phases.isEmpty()
+                || !current.equals(phases)
+                || !rules.equals(context.settings().record().getRulesList())) {
+            phases = current;
+            loops.forEach(SyncLoop::wake);
+        }
+    }
+
+    public List<String> problems() {
+        return loops.stream()
+                .map(SyncLoop::problem)
+                .filter(problem -> !problem.isEmpty())
+                .toList();
+    }
+
+    public void close() {
+        loops.forEach(SyncLoop::close);
+        context.source().close();
+    }
+}

@@ -1,0 +1,96 @@
+package io.odradek.broker.mirror.sync;
+
+import io.odradek.broker.mirror.host.Async;
+import io.odradek.broker.mirror.host.MirrorSettings;
+import io.odradek.broker.mirror.source.SourceClient;
+import io.odradek.broker.mirror.source.SourceConnection;
+import io.odradek.broker.mirror.source.SourceMetadata;
+import io.odradek.common.runtime.Futures;
+import io.odradek.config.MirrorKeys;
+import io.odradek.wire.api.ApiKey;
+import io.odradek.wire.api.ErrorCode;
+import io.odradek.wire.control.mirror.GroupOffsets;
+import io.odradek.wire.message.ListGroupsRequest;
+import io.odradek.wire.message.ListGroupsResponse;
+import io.odradek.wire.message.OffsetFetchRequest;
+import io.odradek.wire.message.OffsetFetchResponse;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * The committed offsets of a source's groups, as Kafka's APIs report them.
+ *
+ * @param byTopic their topic ids are not set
+ * @param complete whether every coordinator has responded
+ */
+record SourceGroups(Map<String, List<GroupOffsets>> byTopic, boolean complete) {
+    private static final int GROUPS_IN_FLIGHT = 100;
+    private static final int STABLE_VERSION = 7;
+
+    /** @param stable whether an offset that a transaction is about to replace makes the result incomplete */
+    static CompletableFuture<SourceGroups> read(SyncContext context, SourceMetadata source, boolean stable) {
+        Map<String, List<GroupOffsets>> byTopic = new HashMap<>();
+        List<CompletableFuture<Boolean>> brokers = new ArrayList<>();
+        if (!context.settings().get(MirrorKeys.GROUPS).isEmpty()) {
+            source.brokers()
+                    .keySet()
+                    .forEach(id -> brokers.add(context.source()
+                            .broker(id)
+                            .thenCompose(broker -> read(context.settings(), broker, stable, byTopic))
+                            .exceptionally(_ -> false)));
+        }
+        return Futures.all(brokers).thenApply(results -> new SourceGroups(byTopic, !results.contains(false)));
+    }
+
+    private static CompletableFuture<Boolean> read(
+            MirrorSettings settings, SourceConnection broker, boolean stable, Map<String, List<GroupOffsets>> byTopic) {
+        return SourceClient.call(broker.ready(), ListGroupsRequest.builder().build(), 0, 4, ListGroupsResponse.class)
+                .thenCompose(listed -> {
+                    List<String> groups = listed.groups().stream()
+                            .map(ListGroupsResponse.ListedGroup::groupId)
+                            .filter(id -> settings.matches(MirrorKeys.GROUPS, id))
+                            .sorted()
+                            .toList();
+                    return Async.inChunks(
+                                    groups,
+                                    _ -> 1,
+                                    GROUPS_IN_FLIGHT,
+                                    chunk -> Futures.all(chunk.stream()
+                                            .map(group -> fetch(broker, group, stable, byTopic))
+                                            .toList()))
+                            .thenApply(results -> listed.errorCode() == 0 && !results.contains(false));
+                });
+    }
+
+    private static CompletableFuture<Boolean> fetch(
+            SourceConnection broker, String group, boolean stable, Map<String, List<GroupOffsets>> byTopic) {
+        int version = broker.version(ApiKey.OFFSET_FETCH, 2, STABLE_VERSION);
+        var request = new OffsetFetchRequest(group, null, List.of(), stable && version == STABLE_VERSION);
+        return broker.send(request, version, SourceConnection.TIMEOUT_MS, OffsetFetchResponse.class)
+                .thenApply(response -> {
+                    boolean complete =
+                            response.errorCode() == 0 || response.errorCode() == ErrorCode.GROUP_ID_NOT_FOUND.code();
+                    for (OffsetFetchResponse.OffsetFetchResponseTopic topic : response.topics()) {
+                        GroupOffsets.Builder offsets = GroupOffsets.newBuilder().setGroup(group);
+                        for (OffsetFetchResponse.OffsetFetchResponsePartition partition : topic.partitions()) {
+                            complete &= partition.errorCode() == 0;
+                            offsets.addOffsetsBuilder()
+                                    .setPartition(partition.partitionIndex())
+                                    .setOffset(partition.committedOffset())
+                                    .setMetadata(Objects.requireNonNullElse(partition.metadata(), ""));
+                        }
+                        byTopic.computeIfAbsent(topic.name(), _ -> new ArrayList<>())
+                                .add(offsets.build());
+                    }
+                    return complete;
+                });
+    }
+
+    List<GroupOffsets> of(String topic) {
+        return byTopic.getOrDefault(topic, List.of());
+    }
+}

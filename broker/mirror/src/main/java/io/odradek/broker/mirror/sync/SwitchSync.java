@@ -1,0 +1,184 @@
+package io.odradek.broker.mirror.sync;
+
+import io.odradek.broker.mirror.host.MirrorException;
+import io.odradek.broker.mirror.host.MirrorHost;
+import io.odradek.broker.mirror.source.SourceClient;
+import io.odradek.broker.mirror.source.SourceMetadata;
+import io.odradek.config.MirrorKeys;
+import io.odradek.controller.image.ClusterImage;
+import io.odradek.controller.image.mirror.MirrorTopic;
+import io.odradek.wire.control.mirror.Checkpoints;
+import io.odradek.wire.control.mirror.CommitOffsets;
+import io.odradek.wire.control.mirror.FinalOffsets;
+import io.odradek.wire.control.mirror.MirrorCheckpoint;
+import io.odradek.wire.control.mirror.MirrorCommand;
+import io.odradek.wire.control.mirror.MirrorPartitionRecord;
+import io.odradek.wire.control.mirror.MirrorPhase;
+import io.odradek.wire.control.mirror.TopicError;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/** The steps of a stop that concern whole topics. Confined to {@link MirrorHost#loop}. */
+final class SwitchSync {
+    /** The source counts as quiet if two samples that far apart are equal. */
+    private static final long QUIET_MS = 500;
+
+    private final SyncContext context;
+    private final Runnable refreshTopics;
+    private Map<String, MirrorCheckpoint> previous = Map.of();
+
+    /** @param refreshTopics called if the source has partitions that are missing here */
+    SwitchSync(SyncContext context, Runnable refreshTopics) {
+        this.context = context;
+        this.refreshTopics = refreshTopics;
+    }
+
+    /** Ends the copy of the DRAINING topics together, once the source is quiet and everything has arrived. */
+    CompletableFuture<SyncLoop.Round> drain() {
+        Map<String, MirrorTopic> draining =
+                context.topics(context.host().image(), topic -> topic.phase() == MirrorPhase.DRAINING);
+        if (draining.isEmpty()) {
+            previous = Map.of();
+            return SyncLoop.Round.IDLE.done();
+        }
+        return context.source()
+                .metadata(draining.keySet())
+                .thenCompose(source -> sample(source, draining))
+                .thenCompose(sample -> context.arrived(draining.values()).thenCompose(arrived -> {
+                    List<String> obstacles = new ArrayList<>();
+                    draining.forEach((name, topic) -> obstacle(
+                                    topic, sample.get(name), previous.get(name), arrived.get(topic.id()))
+                            .ifPresent(reason -> obstacles.add("'%s' %s".formatted(name, reason))));
+                    boolean first = previous.isEmpty() && !sample.isEmpty();
+                    previous = sample;
+                    return obstacles.isEmpty()
+                            ? finish(draining, sample.values())
+                            : new SyncLoop.Round(
+                                            QUIET_MS,
+                                            first
+                                                    ? ""
+                                                    : SyncContext.summarize("The planned switch is waiting", obstacles))
+                                    .done();
+                }));
+    }
+
+    private CompletableFuture<Map<String, MirrorCheckpoint>> sample(
+            SourceMetadata source, Map<String, MirrorTopic> draining) {
+        List<SourceMetadata.Topic> topics = source.topics().values().stream()
+                .filter(topic -> Optional.ofNullable(draining.get(topic.name()))
+                        .filter(topic::mayBeSourceOf)
+                        .isPresent())
+                .toList();
+        return SourceGroups.read(context, source, true).thenCompose(groups -> {
+            if (!groups.complete()) {
+                throw MirrorException.retriable(
+                        "A group coordinator of the source is unavailable, or a transaction is committing offsets there.");
+            }
+            return context.source()
+                    .offsets(topics, SourceClient.LATEST, true)
+                    .thenCombine(context.source().offsets(topics, SourceClient.LATEST, false), (stable, ends) -> {
+                        Map<String, MirrorCheckpoint> sample = new TreeMap<>();
+                        ends.forEach((name, offsets) -> {
+                            MirrorTopic topic = Objects.requireNonNull(draining.get(name));
+                            sample.put(
+                                    name,
+                                    MirrorCheckpoint.newBuilder()
+                                            .setTopicId(topic.ref().getTopicId())
+                                            .addAllStableOffsets(stable.getOrDefault(name, List.of()))
+                                            .addAllEndOffsets(offsets)
+                                            .addAllGroups(Samples.within(groups.of(name), topic.id(), offsets))
+                                            .build());
+                        });
+                        return sample;
+                    });
+        });
+    }
+
+    private Optional<String> obstacle(
+            MirrorTopic topic,
+            @Nullable MirrorCheckpoint now,
+            @Nullable MirrorCheckpoint before,
+            @Nullable MirrorCheckpoint here) {
+        if (topic.partitions().values().stream().anyMatch(MirrorPartitionRecord::hasFailure)) {
+            return Optional.of("has failed partitions");
+        }
+        if (now == null) {
+            return Optional.of("is unavailable at the source");
+        }
+        if (here != null && here.getEndOffsetsCount() < now.getEndOffsetsCount()) {
+            refreshTopics.run();
+        }
+        if (before == null || !before.getEndOffsetsList().equals(now.getEndOffsetsList())) {
+            return Optional.of("still receives records at the source");
+        }
+        if (!now.getStableOffsetsList().equals(now.getEndOffsetsList())) {
+            return Optional.of("has an open transaction at the source");
+        }
+        if (!before.equals(now)) {
+            return Optional.of("still has consumers that commit offsets at the source");
+        }
+        return Samples.reaches(here, now.getEndOffsetsList()) ? Optional.empty() : Optional.of("is still behind");
+    }
+
+    /** The configs and ACLs get their last changes. One that is refused has been reported all along, and holds nothing up. */
+    private CompletableFuture<SyncLoop.Round> finish(
+            Map<String, MirrorTopic> draining, Collection<MirrorCheckpoint> sample) {
+        var acls = context.settings().get(MirrorKeys.ACLS)
+                ? new AclSync(context).sync()
+                : CompletableFuture.completedFuture(List.<TopicError>of());
+        return TopicSync.configure(context, draining)
+                .thenCombine(acls, (_, _) -> true)
+                .thenCompose(_ -> {
+                    ClusterImage image = context.host().image();
+                    Map<String, MirrorTopic> current =
+                            context.topics(image, topic -> topic.phase() == MirrorPhase.DRAINING);
+                    if (!current.values().stream()
+                            .map(MirrorTopic::ref)
+                            .toList()
+                            .equals(draining.values().stream()
+                                    .map(MirrorTopic::ref)
+                                    .toList())) {
+                        throw MirrorException.retriable("The topics of the switch have changed.");
+                    }
+                    var drained = Checkpoints.newBuilder()
+                            .setBasis(image.mirrors()
+                                    .checkpointBasis(context.settings().name()))
+                            .addAllTopics(sample);
+                    return context.submit(MirrorCommand.newBuilder().setDrained(drained))
+                            .thenApply(_ -> new SyncLoop.Round(QUIET_MS, ""));
+                });
+    }
+
+    /** Gives the groups the offsets of the checkpoints at which the SEALING topics end. It does not need the source. */
+    CompletableFuture<SyncLoop.Round> storeFinalOffsets() {
+        ClusterImage image = context.host().image();
+        Collection<MirrorTopic> sealing = context.topics(
+                        image,
+                        topic -> topic.phase() == MirrorPhase.SEALING
+                                && !topic.record().getOffsetsFinal())
+                .values();
+        if (sealing.isEmpty()) {
+            return SyncLoop.Round.IDLE.done();
+        }
+        CommitOffsets.Builder request = CommitOffsets.newBuilder()
+                .setMetadataOffset(image.offset())
+                .setFinal(true)
+                .addAllRewoundTopicIds(OffsetSync.rewound(sealing));
+        sealing.forEach(topic -> request.addAllGroups(topic.checkpoint().getGroupsList()));
+        return context.cluster()
+                .commit(request.build())
+                .thenCompose(skipped -> context.submit(MirrorCommand.newBuilder()
+                        .setFinalOffsets(FinalOffsets.newBuilder()
+                                .addAllTopics(
+                                        sealing.stream().map(MirrorTopic::ref).toList())
+                                .addAllSkippedGroups(skipped.stream().limit(100).toList()))))
+                .thenApply(_ -> new SyncLoop.Round(QUIET_MS, ""));
+    }
+}

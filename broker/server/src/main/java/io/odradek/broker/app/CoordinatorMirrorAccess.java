@@ -1,0 +1,132 @@
+package io.odradek.broker.app;
+
+import io.odradek.broker.coordinator.group.GroupCoordinator;
+import io.odradek.broker.coordinator.group.offsets.MirroredOffsets;
+import io.odradek.broker.coordinator.runtime.CoordinatorAccess;
+import io.odradek.broker.coordinator.runtime.HostedCoordinators;
+import io.odradek.broker.coordinator.runtime.ReplyTo;
+import io.odradek.broker.coordinator.txn.TransactionCoordinator;
+import io.odradek.broker.mirror.host.MirrorCoordinators;
+import io.odradek.broker.mirror.host.MirrorException;
+import io.odradek.broker.replica.rules.PartitionKey;
+import io.odradek.controller.image.ClusterImage;
+import io.odradek.controller.image.Uuids;
+import io.odradek.wire.api.ErrorCode;
+import io.odradek.wire.control.mirror.CommitOffsets;
+import io.odradek.wire.control.mirror.GroupOffsets;
+import io.odradek.wire.control.mirror.MirrorTopicRecord;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Connects cluster mirrors to a broker's coordinators. Thread-safe.
+ *
+ * @param creator starts creating {@code __consumer_offsets}
+ */
+record CoordinatorMirrorAccess(
+        HostedCoordinators<TransactionCoordinator> transactions,
+        HostedCoordinators<GroupCoordinator> groups,
+        Runnable creator)
+        implements MirrorCoordinators {
+    @Override
+    public CompletableFuture<Boolean> holdMarkers(PartitionKey key, int leaderEpoch, long id, int leaseMs) {
+        return CoordinatorBackupSources.read(transactions, key, leaderEpoch, (state, to, now, out) -> {
+            if (state.isHoldingMarkers()) {
+                out.reply(to, false);
+            } else {
+                state.holdMarkers(id, leaseMs, to, now, out);
+            }
+        });
+    }
+
+    @Override
+    public CompletableFuture<Boolean> releaseMarkers(PartitionKey key, long id) {
+        return CoordinatorBackupSources.read(
+                transactions, key, 0, (state, to, _, out) -> out.reply(to, state.releaseMarkers(id, out)));
+    }
+
+    @Override
+    public CompletableFuture<List<GroupOffsets>> readOffsets(
+            PartitionKey key, int leaderEpoch, Map<String, UUID> topics) {
+        return CoordinatorBackupSources.read(groups, key, leaderEpoch, (state, to, _, out) -> {
+            List<GroupOffsets> found = new ArrayList<>();
+            state.forEachOffsets(topics.keySet(), (group, topic, partitions) -> {
+                UUID id = Objects.requireNonNull(topics.get(topic));
+                GroupOffsets.Builder offsets =
+                        GroupOffsets.newBuilder().setGroup(group).setTopicId(Uuids.toProto(id));
+                partitions.forEach((partition, offset) -> {
+                    if (!offset.isForOtherTopicId(id)) {
+                        offsets.addOffsetsBuilder()
+                                .setPartition(partition)
+                                .setOffset(offset.offset())
+                                .setMetadata(offset.metadata());
+                    }
+                });
+                found.add(offsets.build());
+            });
+            out.reply(to, found);
+        });
+    }
+
+    @Override
+    public CompletableFuture<String> commit(
+            String group, List<GroupOffsets> offsets, CommitOffsets request, ClusterImage image) {
+        List<MirroredOffsets.Offset> all = new ArrayList<>();
+        for (GroupOffsets ofTopic : offsets) {
+            MirroredOffsets.Topic topic = topic(Uuids.fromProto(ofTopic.getTopicId()), image);
+            ofTopic.getOffsetsList()
+                    .forEach(offset -> all.add(new MirroredOffsets.Offset(
+                            topic, offset.getPartition(), offset.getOffset(), offset.getMetadata())));
+        }
+        var result = new CompletableFuture<String>();
+        groups.submit(
+                group,
+                CoordinatorAccess.WRITE,
+                (state, to, now, out) -> state.commitMirrored(group, all, rules(request), to, now, out),
+                ReplyTo.<String>of(result::complete, error -> result.completeExceptionally(unavailable(error))));
+        return result;
+    }
+
+    @Override
+    public CompletableFuture<?> lower(UUID topicId, CommitOffsets request, ClusterImage image) {
+        List<Long> limits =
+                Objects.requireNonNull(image.mirrors().topic(topicId)).record().getReplacedFromList();
+        var result = new CompletableFuture<Boolean>();
+        groups.<Boolean>submitToAll(
+                CoordinatorAccess.WRITE,
+                (state, to, now, out) -> {
+                    state.lowerMirrored(topic(topicId, image), limits, rules(request), now, out);
+                    out.reply(to, true);
+                },
+                all -> {
+                    var _ = all.error() == ErrorCode.NONE
+                            ? result.complete(true)
+                            : result.completeExceptionally(unavailable(all.error()));
+                });
+        return result;
+    }
+
+    private static MirroredOffsets rules(CommitOffsets request) {
+        return new MirroredOffsets(request.getMetadataOffset(), request.getFinal());
+    }
+
+    private static MirroredOffsets.Topic topic(UUID id, ClusterImage image) {
+        MirrorTopicRecord record =
+                Objects.requireNonNull(image.mirrors().topic(id)).record();
+        return new MirroredOffsets.Topic(
+                image.topic(id).orElseThrow().name(), id, record.getStartedMs(), record.getGeneration());
+    }
+
+    private static MirrorException unavailable(ErrorCode error) {
+        return new MirrorException(error, "A group coordinator is unavailable: " + error + ".");
+    }
+
+    @Override
+    public void createOffsetsTopic() {
+        creator.run();
+    }
+}

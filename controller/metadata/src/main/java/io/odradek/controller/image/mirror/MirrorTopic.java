@@ -1,0 +1,67 @@
+package io.odradek.controller.image.mirror;
+
+import io.odradek.controller.image.Uuids;
+import io.odradek.wire.api.MirrorState;
+import io.odradek.wire.control.mirror.MirrorCheckpoint;
+import io.odradek.wire.control.mirror.MirrorPartitionRecord;
+import io.odradek.wire.control.mirror.MirrorPhase;
+import io.odradek.wire.control.mirror.MirrorTopicRecord;
+import io.odradek.wire.control.mirror.TopicRef;
+import java.util.List;
+import java.util.UUID;
+import org.pcollections.PMap;
+
+/**
+ * A topic that is or was copied from another cluster, where it has the same name. Immutable.
+ *
+ * @param partitions those whose record is not empty
+ * @param checkpoint empty if there is none, which places it at offset 0
+ */
+public record MirrorTopic(
+        UUID id,
+        MirrorTopicRecord record,
+        PMap<Integer, MirrorPartitionRecord> partitions,
+        MirrorCheckpoint checkpoint) {
+    public String mirror() {
+        return record.getMirror();
+    }
+
+    public MirrorPhase phase() {
+        return record.getPhase();
+    }
+
+    /** Whether its copy has not ended, although it may be paused. */
+    public boolean isRunning() {
+        return phase() != MirrorPhase.SEALING && phase() != MirrorPhase.STOPPED;
+    }
+
+    /** Whether it follows the source. */
+    public boolean isCopying() {
+        return isRunning() && phase() != MirrorPhase.PAUSED;
+    }
+
+    public MirrorState state() {
+        return switch (phase()) {
+            case MIRRORING -> MirrorState.MIRRORING;
+            case PAUSED -> MirrorState.PAUSED;
+            case DRAINING, SEALING, UNRECOGNIZED -> MirrorState.STOPPING;
+            case STOPPED -> MirrorState.STOPPED;
+        };
+    }
+
+    public MirrorPartitionRecord partition(int index) {
+        return partitions.getOrDefault(index, MirrorPartitionRecord.getDefaultInstance());
+    }
+
+    public TopicRef ref() {
+        return TopicRef.newBuilder()
+                .setTopicId(Uuids.toProto(id))
+                .setGeneration(record.getGeneration())
+                .build();
+    }
+
+    /** An offset of a list by partition. A partition that was added later has 0. */
+    public static long at(List<Long> offsets, int partition) {
+        return partition < offsets.size() ? offsets.get(partition) : 0;
+    }
+}
