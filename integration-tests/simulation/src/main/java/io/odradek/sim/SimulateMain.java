@@ -5,8 +5,12 @@ import io.odradek.sim.node.BugHooks;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -35,6 +39,9 @@ public final class SimulateMain implements Callable<Integer> {
             names = "--liveness",
             description = "Gives one of three nodes a permanent fault; the others must accept writes within 15 s.")
     private boolean liveness;
+
+    @Option(names = "--mirror", description = "Simulates two clusters through a mirror's failover and failback.")
+    private boolean mirror;
 
     @Option(names = "--mixed", description = "Skips the seeds without the mixed workload, which are two in three.")
     private boolean mixed;
@@ -88,8 +95,11 @@ public final class SimulateMain implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        if (Stream.of(raft, cluster, outages, liveness).filter(chosen -> chosen).count() > 1) {
-            System.err.println("--raft, --cluster, --outages and --liveness are mutually exclusive.");
+        if (Stream.of(raft, cluster, outages, liveness, mirror)
+                        .filter(chosen -> chosen)
+                        .count()
+                > 1) {
+            System.err.println("--raft, --cluster, --outages, --liveness and --mirror are mutually exclusive.");
             return CommandLine.ExitCode.USAGE;
         }
         if (raft) {
@@ -100,6 +110,9 @@ public final class SimulateMain implements Callable<Integer> {
         }
         if (liveness) {
             return liveness();
+        }
+        if (mirror) {
+            return mirror();
         }
         if (mutations) {
             return new MutationTable(from, seeds).print() ? 0 : 1;
@@ -141,6 +154,31 @@ public final class SimulateMain implements Callable<Integer> {
         OutageReport found =
                 OutageReport.run(from, seeds, threads, seed -> new LivenessSimulation(seed, BugHooks.NONE).run());
         System.out.println(found);
+        return found.failures().isEmpty() ? 0 : 1;
+    }
+
+    private int mirror() throws InterruptedException {
+        Map<MirrorSimulation.Outcome, Integer> outcomes = new ConcurrentHashMap<>();
+        OutageReport found = OutageReport.run(replay == -1 ? from : replay, replay == -1 ? seeds : 1, threads, seed -> {
+            try {
+                new MirrorSimulation(seed, BugHooks.NONE, replay != -1)
+                        .run()
+                        .forEach(outcome -> outcomes.merge(outcome, 1, Integer::sum));
+                return 0;
+            } catch (ClusterFailure failure) {
+                System.out.println(summarize(failure));
+                throw failure;
+            }
+        });
+
+        if (replay != -1) {
+            found.failures()
+                    .forEach(failure ->
+                            Objects.requireNonNull(failure.getCause()).printStackTrace(System.out));
+        }
+        System.out.printf(
+                "%d seeds passed and %d failed: %s%n",
+                found.waitsMs().size(), found.failures().size(), new TreeMap<>(outcomes));
         return found.failures().isEmpty() ? 0 : 1;
     }
 

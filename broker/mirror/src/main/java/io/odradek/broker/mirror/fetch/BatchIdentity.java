@@ -2,7 +2,11 @@ package io.odradek.broker.mirror.fetch;
 
 import io.odradek.log.batch.RecordBatchView;
 
-/** What tells a batch from another at the same offsets. Immutable. */
+/**
+ * What tells a batch from another at the same offsets. Immutable.
+ *
+ * @param rewritten whether compaction has changed it, in a way that can differ from one log to another
+ */
 record BatchIdentity(
         long baseOffset,
         long lastOffset,
@@ -10,9 +14,8 @@ record BatchIdentity(
         short producerEpoch,
         int sequence,
         int crc,
-        int records,
-        short attributes,
-        long timestampMs) {
+        boolean transactional,
+        boolean rewritten) {
     static BatchIdentity of(RecordBatchView batch) {
         return new BatchIdentity(
                 batch.baseOffset(),
@@ -21,18 +24,17 @@ record BatchIdentity(
                 batch.producerEpoch(),
                 batch.baseSequence(),
                 batch.crc(),
-                batch.recordCount(),
-                batch.attributes(),
-                batch.maxTimestamp());
+                batch.isTransactional(),
+                batch.hasDeleteHorizon() || batch.recordCount() <= batch.lastOffsetDelta());
     }
 
-    /** Compaction, on either side, changes a batch's checksum only together with its record count or its attributes. */
+    /** Compaction may also clear the transactional flag of a committed batch. */
     boolean isSameAs(BatchIdentity other) {
         return baseOffset == other.baseOffset
                 && lastOffset == other.lastOffset
                 && producerId == other.producerId
                 && producerEpoch == other.producerEpoch
                 && sequence == other.sequence
-                && (crc == other.crc || records != other.records || attributes != other.attributes);
+                && (crc == other.crc || rewritten || other.rewritten || transactional != other.transactional);
     }
 }

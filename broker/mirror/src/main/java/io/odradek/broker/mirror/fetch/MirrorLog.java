@@ -43,10 +43,14 @@ final class MirrorLog {
     private final PartitionLog log;
     private final Deque<Append> uncommitted = new ArrayDeque<>();
     private long uncommittedBytes;
-    private Optional<BatchIdentity> last = Optional.empty();
+    private Tail tail = Tail.UNKNOWN;
     private boolean loaded;
 
     private record Append(long end, int bytes) {}
+
+    private record Tail(Optional<BatchIdentity> batch, long timestampMs) {
+        static final Tail UNKNOWN = new Tail(Optional.empty(), -1);
+    }
 
     MirrorLog(HostedPartition hosted) {
         this.hosted = hosted;
@@ -87,8 +91,8 @@ final class MirrorLog {
 
     /** Reads {@link #last}. */
     CompletableFuture<Boolean> load() {
-        return read(end() - 1, 1, MirrorLog::lastOf).thenApply(found -> {
-            last = found;
+        return read(end() - 1, 1, MirrorLog::tailOf).thenApply(found -> {
+            tail = found;
             loaded = true;
             return true;
         });
@@ -96,20 +100,26 @@ final class MirrorLog {
 
     /** The last batch; empty if it is not in the local log, or may not be the source's. */
     Optional<BatchIdentity> last() {
-        return last;
+        return tail.batch;
     }
 
-    private static Optional<BatchIdentity> lastOf(ByteBuffer batches) {
+    /** That of the last batch; -1 if it is not in the local log. */
+    long lastTimestampMs() {
+        return tail.timestampMs;
+    }
+
+    private static Tail tailOf(ByteBuffer batches) {
         var cursor = new BatchCursor(batches);
-        int position = -1;
+        boolean found = false;
         while (cursor.next()) {
-            position = cursor.view().position();
+            found = true;
         }
-        return Optional.of(position)
-                .filter(found -> found >= 0)
-                .map(found -> new RecordBatchView().wrap(batches, found))
-                .filter(batch -> !ProducerReset.is(batch))
-                .map(BatchIdentity::of);
+        RecordBatchView last = cursor.view();
+        return found
+                ? new Tail(
+                        ProducerReset.is(last) ? Optional.empty() : Optional.of(BatchIdentity.of(last)),
+                        last.maxTimestamp())
+                : Tail.UNKNOWN;
     }
 
     /** The offset of the first commit marker from {@code from} on; the log end offset if there is none. */
@@ -264,7 +274,7 @@ final class MirrorLog {
         } catch (LogException e) {
             throw failed(e);
         }
-        last = lastOf(batches);
+        tail = tailOf(batches);
         uncommitted.add(new Append(end(), batches.remaining()));
         uncommittedBytes += batches.remaining();
         return Optional.empty();

@@ -26,6 +26,7 @@ import io.odradek.wire.message.MetadataResponse;
 import java.nio.ByteBuffer;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -382,20 +383,23 @@ final class MirroredPartition {
         });
     }
 
-    /** A tombstone outlives the records that it replaces by {@code delete.retention.ms}. */
+    /**
+     * A tombstone stays for {@code delete.retention.ms} after it was written. Any that is missing was written after the
+     * records that precede it, and after the last moment at which everything had arrived.
+     */
     private boolean mayHaveMissedTombstones(MirrorLog open, ByteBuffer batches) {
-        if (!open.hosted().isCompacted()
-                || open.start() == open.end()
-                || SourceBatches.lastHole(batches, open.end()) < state().getMaySkipBelow()) {
+        OptionalLong precedingMs = open.hosted().isCompacted() && open.start() < open.end()
+                ? SourceBatches.timestampBeforeHole(batches, open.end(), state().getMaySkipBelow())
+                : OptionalLong.empty();
+        if (precedingMs.isEmpty()) {
             return false;
         }
         MirrorTopicRecord record = mirrored().record();
-        long currentMs = Math.max(
-                Math.max(
-                        source.caughtUpMs(),
-                        open.last().map(BatchIdentity::timestampMs).orElse(-1L)),
-                record.getReplacedFromCount() == 0 ? record.getStartedMs() : -1);
-        return shard.loop().wallClockMs() - currentMs
+        long recordsMs = Math.max(precedingMs.getAsLong(), open.lastTimestampMs());
+        // After a failback, the log is older than the mirror.
+        long startedMs = record.getReplacedFromCount() == 0 || recordsMs < 0 ? record.getStartedMs() : -1;
+        long writtenAfterMs = Math.max(Math.max(recordsMs, startedMs), source.caughtUpMs());
+        return shard.loop().wallClockMs() - writtenAfterMs
                 > shard.host().replicas().topicConfig(shard.image(), topic, TopicKeys.DELETE_RETENTION_MS);
     }
 

@@ -8,6 +8,7 @@ import io.odradek.log.batch.UpConversion;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 
 /** Prepares the records of a fetch response for the log. Pure. */
 final class SourceBatches {
@@ -74,20 +75,24 @@ final class SourceBatches {
         return joined.flip();
     }
 
-    /** The last offset from {@code from} on that compaction may have removed; -1 if none. */
-    static long lastHole(ByteBuffer batches, long from) {
-        long hole = -1;
+    /**
+     * Looks for the first offset from {@code from} on that compaction has removed, and ignores those below {@code accepted}.
+     *
+     * @return the timestamp of the batch before it, or -1 if it precedes the batches; empty if there is no such offset
+     */
+    static OptionalLong timestampBeforeHole(ByteBuffer batches, long from, long accepted) {
+        long timestamp = -1;
         long next = from;
         for (var cursor = new BatchCursor(batches);
                 cursor.next();
                 next = cursor.view().nextOffset()) {
             RecordBatchView batch = cursor.view();
-            if (batch.recordCount() <= batch.lastOffsetDelta()) {
-                hole = batch.lastOffset();
-            } else if (batch.baseOffset() > next) {
-                hole = batch.baseOffset() - 1;
+            if (batch.baseOffset() > Math.max(next, accepted)
+                    || (batch.recordCount() <= batch.lastOffsetDelta() && batch.lastOffset() >= accepted)) {
+                return OptionalLong.of(timestamp);
             }
+            timestamp = Math.max(timestamp, batch.maxTimestamp());
         }
-        return hole;
+        return OptionalLong.empty();
     }
 }

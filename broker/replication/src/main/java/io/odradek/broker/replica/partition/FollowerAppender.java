@@ -156,7 +156,9 @@ public final class FollowerAppender implements IdleReplicaSweeper.Part {
         log.truncateTo(target);
         shared.truncations().forget(access);
         host.flush();
-        context.eventLogger().truncation(access, before, replica.onTruncated());
+        long lost = replica.onTruncated();
+        boolean ordered = context.brokers().image().mirrors().discards(key.topicId(), key.partition(), target);
+        context.eventLogger().truncation(access, before, ordered ? 0 : lost);
         host.afterStateChange();
         return log.logEndOffset() < before;
     }

@@ -4,7 +4,6 @@ import io.odradek.broker.replica.integrity.IntegrityIncidents.Kind;
 import io.odradek.broker.replica.integrity.IntegrityStats;
 import io.odradek.broker.replica.rules.EpochEnd;
 import io.odradek.broker.replica.rules.PartitionReplica;
-import io.odradek.controller.image.mirror.MirrorTopic;
 import io.odradek.log.io.Disk;
 import io.odradek.log.io.NonBlockingReader;
 import io.odradek.log.io.PageCacheMissException;
@@ -151,11 +150,11 @@ public final class TruncationGuard {
         }
 
         private String uncleanCause() {
-            @Nullable
-            MirrorTopic topic =
-                    context.brokers().image().mirrors().topic(partition.key().topicId());
-            return topic != null && topic.partition(partition.key().partition()).getDiscardedTo() > from
-                    ? "a failover or failback of mirror " + topic.mirror() + " gave up its last records"
+            return context.brokers()
+                            .image()
+                            .mirrors()
+                            .discards(partition.key().topicId(), partition.key().partition(), from)
+                    ? "a mirror's failover or failback gave up its last records"
                     : "an unclean election chose a leader without its last records";
         }
 

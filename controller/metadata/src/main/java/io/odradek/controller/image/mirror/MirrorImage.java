@@ -1,6 +1,5 @@
 package io.odradek.controller.image.mirror;
 
-import java.util.zip.CRC32C;
 import io.odradek.wire.control.mirror.MirrorPartitionRecord;
 import io.odradek.wire.control.mirror.MirrorPhase;
 import io.odradek.wire.control.mirror.MirrorRecord;
@@ -13,6 +12,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.HashTreePMap;
 import org.pcollections.PMap;
@@ -85,6 +85,14 @@ public record MirrorImage(
         return endsAtCheckpoint(topic)
                 ? MirrorTopic.at(topic.checkpoint().getStableOffsetsList(), partition)
                 : Long.MAX_VALUE;
+    }
+
+    /** Whether a failover or failback has given up the partition's record at {@code offset}. */
+    public boolean discards(UUID topicId, int partition, long offset) {
+        @Nullable MirrorTopic topic = topic(topicId);
+        return topic != null
+                && topic.partition(partition).getDiscardedFrom() <= offset
+                && topic.partition(partition).getDiscardedTo() > offset;
     }
 
     /** A checksum of a mirror's running topics and their checkpoints. A command that builds on them is fenced by it. */

@@ -1,0 +1,264 @@
+package io.odradek.sim;
+
+import io.odradek.log.batch.LogRecord;
+import io.odradek.sim.check.ClusterChecker;
+import io.odradek.sim.check.LogsAgree;
+import io.odradek.sim.client.RecordId;
+import io.odradek.sim.client.SimPartition;
+import io.odradek.sim.client.TransactionAttempt;
+import io.odradek.sim.client.TransactionalProducer;
+import io.odradek.wire.api.ErrorCode;
+import io.odradek.wire.message.DescribeMirrorsResponse;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** The properties of a mirror, checked through the clients' APIs while no client writes. */
+final class MirrorChecker {
+    private MirrorChecker() {}
+
+    private static void require(boolean holds, String format, Object... details) {
+        if (!holds) {
+            throw new ClusterChecker.Violation(MirrorChecker.class, String.format(Locale.ROOT, format, details));
+        }
+    }
+
+    private static void forEachPartition(MirrorSite site, BiConsumer<String, Integer> check) {
+        MirrorWorkload.TOPICS.forEach(topic ->
+                IntStream.range(0, site.partitions(topic)).forEach(partition -> check.accept(topic, partition)));
+    }
+
+    /**
+     * Below the offset at which it was stopped, the copy has the source's batches. Nothing but control records follows.
+     *
+     * @param complete whether it must have all of them
+     */
+    static void stoppedCopyMatches(MirrorSite copy, MirrorSite source, boolean complete) {
+        forEachPartition(copy, (topic, partition) -> {
+            long end = copy.describe(topic).partitions().get(partition).offset();
+            List<MirrorSite.Batch> original = source.read(topic, partition);
+            List<MirrorSite.Batch> copied = copy.read(topic, partition);
+            require(
+                    copied.stream().allMatch(batch -> batch.baseOffset() < end || batch.control()),
+                    "%s-%d has records after its end %d",
+                    topic,
+                    partition,
+                    end);
+            require(
+                    !complete || end == source.offset(topic, partition, -1),
+                    "%s-%d ends at %d, but the source at %d",
+                    topic,
+                    partition,
+                    end,
+                    source.offset(topic, partition, -1));
+            if (topic.equals(MirrorWorkload.COMPACTED)) {
+                require(
+                        !complete || lastValues(original).equals(lastValues(copied)),
+                        "%s has %s, but the source %s",
+                        topic,
+                        lastValues(copied),
+                        lastValues(original));
+                return;
+            }
+            long start = source.offset(topic, partition, -2);
+            require(
+                    copy.offset(topic, partition, -2) <= start,
+                    "%s-%d starts after the source's %d",
+                    topic,
+                    partition,
+                    start);
+            List<String> expected = identities(original, start, end);
+            List<String> actual = identities(copied, start, end);
+            require(
+                    expected.equals(actual),
+                    "%s-%d differs below %d: %s, but the source has %s",
+                    topic,
+                    partition,
+                    end,
+                    actual,
+                    expected);
+        });
+    }
+
+    private static List<String> identities(List<MirrorSite.Batch> batches, long start, long end) {
+        return batches.stream()
+                .filter(batch -> batch.lastOffset() >= start && batch.baseOffset() < end)
+                .map(MirrorSite.Batch::identity)
+                .toList();
+    }
+
+    private static Map<String, String> lastValues(List<MirrorSite.Batch> batches) {
+        Map<String, String> values = new TreeMap<>();
+        visible(batches)
+                .forEach(record -> values.compute(
+                        text(Objects.requireNonNull(record.key())),
+                        (_, _) -> record.value() == null ? null : record.offset() + "=" + text(record.value())));
+        return values;
+    }
+
+    private static String text(ByteBuffer bytes) {
+        return StandardCharsets.UTF_8.decode(bytes.duplicate()).toString();
+    }
+
+    private static Stream<LogRecord> visible(List<MirrorSite.Batch> batches) {
+        return batches.stream()
+                .filter(batch -> !batch.control() && !batch.aborted())
+                .flatMap(batch -> batch.records().stream());
+    }
+
+    private static Set<RecordId> committedRecords(MirrorSite site) {
+        Set<RecordId> records = new HashSet<>();
+        for (String topic : List.of(MirrorWorkload.INPUT, MirrorWorkload.TRANSACTIONAL)) {
+            for (int partition = 0; partition < site.partitions(topic); partition++) {
+                visible(site.read(topic, partition))
+                        .flatMap(record -> Stream.ofNullable(record.value()))
+                        .filter(value -> value.remaining() > PROBE.length())
+                        .forEach(value -> records.add(RecordId.read(value)));
+            }
+        }
+        return records;
+    }
+
+    /**
+     * The copy shows nothing that the source has aborted. If it reports whole transactions, each application's committed
+     * transactions are there entirely up to some point and not at all after it, and its offset is that of this point.
+     */
+    static void transactionsAreWhole(MirrorSite copy, MirrorSite source, MirrorWorkload workload, boolean whole) {
+        Set<RecordId> original = committedRecords(source);
+        Set<RecordId> copied = committedRecords(copy);
+        require(original.containsAll(copied), "the copy shows records that the source has aborted");
+        for (TransactionalProducer producer : whole ? workload.transactions : List.<TransactionalProducer>of()) {
+            long offset = -1;
+            boolean cut = false;
+            for (TransactionAttempt attempt : producer.attempts()) {
+                Set<RecordId> records = attempt.records().keySet();
+                if (records.isEmpty() || !original.containsAll(records)) {
+                    continue;
+                }
+                boolean present = copied.containsAll(records);
+                require(
+                        present || Collections.disjoint(copied, records),
+                        "%s of %s is partly visible",
+                        attempt,
+                        producer.group());
+                require(!present || !cut, "%s of %s is visible, but an earlier one is not", attempt, producer.group());
+                cut |= !present;
+                offset = present && attempt.commitsOffset() ? attempt.number() : offset;
+            }
+            long committed = copy.committed(producer.group(), MirrorWorkload.INPUT, 0);
+            require(
+                    committed == offset,
+                    "%s has the offset %d, but its visible transactions end with %d",
+                    producer.group(),
+                    committed,
+                    offset);
+        }
+    }
+
+    static void acknowledgedIsKept(MirrorSite site, MirrorWorkload workload) {
+        workload.acknowledged.forEach((at, records) -> {
+            Map<RecordId, Long> found = new HashMap<>();
+            visible(site.read(at.topic(), at.partition()))
+                    .flatMap(record -> Stream.ofNullable(record.value())
+                            .filter(value -> value.remaining() > PROBE.length())
+                            .map(value -> Map.entry(RecordId.read(value), record.offset())))
+                    .forEach(record -> require(
+                            found.put(record.getKey(), record.getValue()) == null,
+                            "%s is twice in %s",
+                            record.getKey(),
+                            at));
+            records.forEach((record, offset) -> require(
+                    offset.equals(found.get(record)),
+                    "%s was acknowledged at %d of %s, but is at %s in %s",
+                    record,
+                    offset,
+                    at,
+                    found.get(record),
+                    site.name));
+        });
+    }
+
+    private static final String PROBE = "new";
+
+    /** A producer of this cluster may have any of the ids in the mirrored records. */
+    static void noProducerIdCollides(MirrorSite site) {
+        for (SimPartition at :
+                List.of(new SimPartition(MirrorWorkload.PLAIN, 0), new SimPartition(MirrorWorkload.TRANSACTIONAL, 0))) {
+            List<MirrorSite.Batch> batches = site.read(at.topic(), at.partition());
+            long end = site.offset(at.topic(), at.partition(), -1);
+            batches.stream()
+                    .map(MirrorSite.Batch::producerId)
+                    .filter(id -> id >= 0)
+                    .max(Long::compare)
+                    .ifPresent(id -> {
+                        var result = site.produce(
+                                at.topic(),
+                                at.partition(),
+                                site.batch(1, null, PROBE).producer(id, (short) 0, 0),
+                                ErrorCode.INVALID_PRODUCER_EPOCH,
+                                ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER);
+                        require(
+                                result.errorCode() == 0 && result.baseOffset() >= end,
+                                "a new producer with the id %d got %s in %s, which ended at %d",
+                                id,
+                                result,
+                                at,
+                                end);
+                        require(site.image().nextProducerId() > id, "the next producer id is not above %d", id);
+                    });
+        }
+    }
+
+    /** No offset points beyond the copied records, where a consumer would skip new ones. */
+    static void offsetsMatch(MirrorSite copy, MirrorSite source, boolean exactly) {
+        long original = source.committed(MirrorWorkload.GROUP, MirrorWorkload.PLAIN, 0);
+        long copied = copy.committed(MirrorWorkload.GROUP, MirrorWorkload.PLAIN, 0);
+        long end = copy.describe(MirrorWorkload.PLAIN).partitions().getFirst().offset();
+        require(
+                copied <= end && (!exactly || original < 0 || copied == original),
+                "the group is at %d of %d, and at %d in the source",
+                copied,
+                end,
+                original);
+    }
+
+    /** Returns the number of partitions that were rewound. */
+    static long discardedIsQuarantined(MirrorSite site) {
+        long rewound = 0;
+        for (DescribeMirrorsResponse.DescribedTopic topic : site.describe().topics()) {
+            for (DescribeMirrorsResponse.DescribedPartition partition : topic.partitions()) {
+                if (partition.discardedTo() > partition.discardedFrom()
+                        && !topic.name().equals(MirrorWorkload.PURGED)) {
+                    String pattern =
+                            ".*/[.]quarantine/[0-9]+/%s-%d/.*[.]log".formatted(topic.name(), partition.partition());
+                    require(
+                            site.hosts.stream()
+                                    .flatMap(host -> host.disk().files().stream())
+                                    .anyMatch(file -> file.toString().matches(pattern)),
+                            "%s-%d has nothing in quarantine",
+                            topic.name(),
+                            partition.partition());
+                    rewound++;
+                }
+            }
+        }
+        return rewound;
+    }
+
+    static void replicasAgree(MirrorSite site) {
+        site.awaitInSync();
+        new LogsAgree(topic -> topic.equals(MirrorWorkload.COMPACTED) || topic.equals(MirrorWorkload.PURGED))
+                .finished(site.hosts);
+    }
+}
