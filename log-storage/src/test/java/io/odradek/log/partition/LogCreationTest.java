@@ -3,6 +3,7 @@ package io.odradek.log.partition;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.odradek.log.io.FlakyDisk;
 import io.odradek.log.io.SimDisk;
 import io.odradek.log.io.SimulatedCrash;
 import java.io.IOException;
@@ -37,6 +38,30 @@ final class LogCreationTest {
             disk.crash();
             assertEquals(Optional.of(TOPIC), PartitionMetadata.read(disk, LOG));
             assertTrue(disk.exists(LOG.resolve("00000000000000000000.log")));
+        }
+    }
+
+    /** The broker opens a log as soon as its directory has a topic id, also if its creation failed after that. */
+    @Test
+    void aCreationThatIsRetriedAfterAnErrorIsDurable() throws IOException {
+        boolean failed = true;
+        for (int skip = 0; failed; skip++) {
+            for (int seed = 0; seed < 20; seed++) {
+                SimDisk disk = disk(seed);
+                var flaky = new FlakyDisk(disk);
+                flaky.fail(FlakyDisk.Errno.EMFILE, skip, 1);
+                try {
+                    var _ = PartitionLog.create(flaky, LOG, TOPIC, LogConformance.CONFIG, OpenInfo.UNKNOWN, 0);
+                } catch (LogException _) {
+                    var _ = disk.isDirectory(LOG)
+                                    && PartitionMetadata.read(disk, LOG).isPresent()
+                            ? PartitionLog.open(disk, LOG, LogConformance.CONFIG, OpenInfo.UNKNOWN, 0)
+                            : create(disk);
+                }
+                failed = flaky.failures() > 0;
+                disk.crash();
+                assertEquals(Optional.of(TOPIC), PartitionMetadata.read(disk, LOG), "after " + skip + " calls");
+            }
         }
     }
 
