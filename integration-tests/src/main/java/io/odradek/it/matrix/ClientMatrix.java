@@ -81,9 +81,9 @@ public final class ClientMatrix {
                 new CrossClientCheck(cluster, launcher).run(ready, results);
             }
         }
-        MatrixReport.faults(results, logs);
         String table = MatrixReport.table(results);
         System.out.println("\n" + table);
+        MatrixReport.faults(results, logs);
         if (options.writeReadme && complete) {
             MatrixReport.write(Path.of("docs/use/clients.md"), table);
         } else if (options.writeReadme) {

@@ -65,11 +65,8 @@ final class MatrixReport {
                 result.incompleteSteps().forEach(s -> System.out.println("  " + s));
             }
             if (!result.allPassed()) {
-                System.out.println("\n"
-                        + result.client().name()
-                        + " ("
-                        + logs.resolve(result.client().name())
-                        + ")");
+                System.out.println("FAILED " + result.client().name() + " ("
+                        + logs.resolve(result.client().name()) + ")");
                 for (Column column : Column.values()) {
                     List<String> faults = result.faultsOf(column);
                     faults.stream().limit(5).forEach(f -> System.out.println("  " + column + ": " + f));

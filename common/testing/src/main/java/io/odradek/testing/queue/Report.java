@@ -41,8 +41,16 @@ final class Report {
         }
         List<String> excerpt =
                 outcome.failed() > 0 ? excerpt(new String(Files.readAllBytes(job.log()), UTF_8)) : List.of();
+        // Without such a line, the cause is at the end of the output.
+        boolean marked = !excerpt.isEmpty() && excerpt.getFirst().startsWith("FAILED ");
         var entry = new Entry(
-                job, outcome, time, excerpt.stream().limit(CAUSE_LINES).toList());
+                job,
+                outcome,
+                time,
+                excerpt.stream()
+                        .skip(marked ? 0 : Math.max(0, excerpt.size() - CAUSE_LINES))
+                        .limit(CAUSE_LINES)
+                        .toList());
         entries.add(entry);
         out.println((outcome.failed() > 0 ? "FAILED " : outcome.passed() > 0 ? "passed " : "skipped") + entry.line());
         outcome.skipped().forEach(test -> out.println("    skipped " + test));
