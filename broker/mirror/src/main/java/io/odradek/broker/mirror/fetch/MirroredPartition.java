@@ -254,7 +254,7 @@ final class MirroredPartition {
     private void followLogStart(MirrorLog open) {
         MirrorTopic mirrored = mirrored();
         long wanted = shard.image().mirrors().endsAtCheckpoint(mirrored)
-                ? Math.min(source.start(), MirrorTopic.at(mirrored.checkpoint().getStartOffsetsList(), key.partition()))
+                ? MirrorTopic.at(mirrored.checkpoint().getStartOffsetsList(), key.partition())
                 : source.start();
         long possible = Math.min(wanted, open.watermark());
         if (deleting || wanted <= open.start() || !verified) {

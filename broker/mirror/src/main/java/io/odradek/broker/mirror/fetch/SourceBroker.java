@@ -55,6 +55,7 @@ final class SourceBroker {
     private @Nullable SourceConnection connection;
     private int sessionId;
     private int sessionEpoch;
+    private long sessionNanos;
     private boolean byId;
     private boolean running;
     private long timeoutMs = SourceConnection.TIMEOUT_MS;
@@ -157,8 +158,12 @@ final class SourceBroker {
     }
 
     private CompletableFuture<Long> send(SourceConnection ready) {
-        // A session would not repeat the offsets that it has reported to a partition's predecessor.
+        // A session would not repeat the offsets that it has reported to a partition's predecessor, and need not report
+        // that
+        // an idle partition's log start has moved.
         if (sessionEpoch == 0
+                || loop.nanoTime() - sessionNanos
+                        >= TimeUnit.MILLISECONDS.toNanos(fetcher.settings().get(MirrorKeys.REFRESH_MS))
                 || changed.stream()
                         .anyMatch(each -> isMember(each)
                                 && (!each.equals(session.getOrDefault(slot(each), each)) || (byId && !hasId(each))))) {
@@ -166,6 +171,7 @@ final class SourceBroker {
             session.clear();
             changed.clear();
             changed.addAll(partitions.values());
+            sessionNanos = loop.nanoTime();
             byId = ready.highest(ApiKey.FETCH) >= BY_ID_VERSION
                     && changed.stream().allMatch(SourceBroker::hasId);
         }
