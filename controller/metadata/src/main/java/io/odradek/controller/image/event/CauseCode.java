@@ -70,6 +70,7 @@ public enum CauseCode {
     LEADER_LOG_START,
     /** The source of a mirror topic has deleted these records. */
     SOURCE_LOG_START,
+    MIRROR_REWIND,
     LOG_DIVERGED,
     REMOTE_LOG_END,
     REMOTE_LOG_REMOVED;

@@ -14,7 +14,10 @@ record PartitionCauses(BatchCauses batch, int position, PartitionImage old, Part
 
     Cause ofLeader() {
         if (now.uncleanLeaderEpoch() != old.uncleanLeaderEpoch()) {
-            return uncleanElection();
+            // Only a mirror's rewind keeps the leader.
+            return old.leader() == now.leader()
+                    ? CauseCode.MIRROR_REWIND.because("a mirror's failover or failback gave up records")
+                    : uncleanElection();
         }
         if (old.isReplica(old.leader()) && !now.isReplica(old.leader())) {
             return ofReassignment();
