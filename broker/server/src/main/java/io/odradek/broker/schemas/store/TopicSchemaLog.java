@@ -163,7 +163,7 @@ public final class TopicSchemaLog implements SchemaLog, AutoCloseable {
                 yield new AppendResult.Committed();
             }
             case OFFSET_OUT_OF_RANGE -> new AppendResult.Conflict();
-            case MESSAGE_TOO_LARGE, RECORD_LIST_TOO_LARGE, INVALID_RECORD, INVALID_TIMESTAMP ->
+            case MESSAGE_TOO_LARGE, RECORD_LIST_TOO_LARGE, INVALID_RECORD, INVALID_TIMESTAMP, POLICY_VIOLATION ->
                 new AppendResult.Rejected(leader.describe(response.errorCode(), response.errorMessage()));
             default -> throw leader.failure(response.errorCode(), response.errorMessage());
         };
