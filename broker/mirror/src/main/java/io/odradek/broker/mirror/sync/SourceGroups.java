@@ -72,8 +72,10 @@ record SourceGroups(Map<String, List<GroupOffsets>> byTopic, boolean complete) {
         var request = new OffsetFetchRequest(group, null, List.of(), stable && version == STABLE_VERSION);
         return broker.send(request, version, SourceConnection.TIMEOUT_MS, OffsetFetchResponse.class)
                 .thenApply(response -> {
-                    boolean complete =
-                            response.errorCode() == 0 || response.errorCode() == ErrorCode.GROUP_ID_NOT_FOUND.code();
+                    // A user who may describe the cluster sees every group listed, also those that it may not describe.
+                    boolean complete = response.errorCode() == 0
+                            || response.errorCode() == ErrorCode.GROUP_ID_NOT_FOUND.code()
+                            || response.errorCode() == ErrorCode.GROUP_AUTHORIZATION_FAILED.code();
                     for (OffsetFetchResponse.OffsetFetchResponseTopic topic : response.topics()) {
                         GroupOffsets.Builder offsets = GroupOffsets.newBuilder().setGroup(group);
                         for (OffsetFetchResponse.OffsetFetchResponsePartition partition : topic.partitions()) {
