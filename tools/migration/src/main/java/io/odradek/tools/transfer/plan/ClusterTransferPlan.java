@@ -86,7 +86,9 @@ public final class ClusterTransferPlan {
         List<ConfigRecord> shared = settings;
         if (export) {
             TieredExport.requireLocalTopics(before);
-            shared = OdradekOnlyConfigs.without(TieredExport.without(settings, findings), controller, findings);
+            MirrorExport.requireStoppedTopics(before);
+            shared = MirrorExport.without(TieredExport.without(settings, findings), findings);
+            shared = OdradekOnlyConfigs.without(shared, controller, findings);
         }
         DynamicConfigMigration.migrate(shared, controller, findings).forEach(after::accept);
         nodes.values().stream()

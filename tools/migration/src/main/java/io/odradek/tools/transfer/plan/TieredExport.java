@@ -78,7 +78,8 @@ final class TieredExport {
     static boolean isFeature(MetadataRecord record) {
         return record.hasRequiredFeature()
                 || record.getFeature().getName().equals("tiered.storage.version")
-                || record.getFeature().getName().equals("schema.validation.version");
+                || record.getFeature().getName().equals("schema.validation.version")
+                || record.getFeature().getName().equals("mirror.version");
     }
 
     private static boolean isMetadata(ConfigRecord setting) {
