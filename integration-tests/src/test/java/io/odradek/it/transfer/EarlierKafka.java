@@ -19,14 +19,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * Runs an Apache Kafka release before 4.0 on the node directories of a test cluster, with the {@code java} on the PATH.
  */
-final class EarlierKafka implements AutoCloseable {
+public final class EarlierKafka implements AutoCloseable {
 
     private final Path libs;
     private final ProcessCluster cluster;
     private final List<BackgroundProcess> brokers = new ArrayList<>();
     private @Nullable BackgroundProcess zooKeeper;
 
-    EarlierKafka(String version, ProcessCluster cluster) {
+    public EarlierKafka(String version, ProcessCluster cluster) {
         this.libs = Path.of("kafka-earlier/target", version).toAbsolutePath();
         this.cluster = cluster;
         assertTrue(
@@ -35,7 +35,7 @@ final class EarlierKafka implements AutoCloseable {
     }
 
     /** Starts ZooKeeper, configures the nodes as its brokers, and returns its address. */
-    String withZooKeeper() throws IOException {
+    public String withZooKeeper() throws IOException {
         Path home = cluster.node(1).config().dir().resolveSibling("zookeeper");
         int port = Ports.free();
         Path config = Files.writeString(
@@ -78,7 +78,7 @@ final class EarlierKafka implements AutoCloseable {
         return Command.of("env", java(arguments).toArray(String[]::new)).run().ok();
     }
 
-    void start() {
+    public void start() {
         for (NodeProcess node : cluster.nodes()) {
             brokers.add(BackgroundProcess.start(
                     java("kafka.Kafka", node.config().file().toString()),
