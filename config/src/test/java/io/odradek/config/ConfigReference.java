@@ -46,6 +46,9 @@ final class ConfigReference {
         page.append("\n## Client metrics (`kafka-configs.sh --client-metrics NAME`)\n\n| key | value |"
                 + " default | broker key | description |\n|---|---|---|---|---|\n");
         page.append(ofResources(ClientMetricsKeys.all().values()));
+        page.append("\n## Cluster mirrors (`kafka-cluster-mirrors.sh --mirror-config FILE`)\n\n| key | value |"
+                + " default | broker key | description |\n|---|---|---|---|---|\n");
+        page.append(ofResources(MirrorKeys.all().values()));
         return page.append(refused()).append(ignored()).append('\n').toString();
     }
 
