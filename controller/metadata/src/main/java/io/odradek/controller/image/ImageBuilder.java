@@ -4,7 +4,6 @@ import static io.odradek.controller.image.Uuids.fromProto;
 
 import io.odradek.common.id.KafkaUuid;
 import io.odradek.controller.image.mirror.MirrorImage;
-import io.odradek.controller.image.mirror.MirrorRecords;
 import io.odradek.wire.control.metadata.BrokerChangeRecord;
 import io.odradek.wire.control.metadata.BrokerRegistrationRecord;
 import io.odradek.wire.control.metadata.ConfigRecord;

@@ -2,7 +2,7 @@ package io.odradek.controller.state.mirror;
 
 import io.odradek.config.MirrorKeys;
 import io.odradek.config.key.ConfigKey;
-import io.odradek.controller.image.mirror.MirrorRecords;
+import io.odradek.controller.image.MirrorRecords;
 import io.odradek.controller.state.config.ConfigRules;
 import io.odradek.controller.state.config.MirrorFeature;
 import io.odradek.controller.state.context.ItemRejectedException;

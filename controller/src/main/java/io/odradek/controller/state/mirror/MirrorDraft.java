@@ -1,9 +1,9 @@
 package io.odradek.controller.state.mirror;
 
 import io.odradek.controller.image.ClusterImage;
+import io.odradek.controller.image.MirrorRecords;
 import io.odradek.controller.image.TopicImage;
 import io.odradek.controller.image.Uuids;
-import io.odradek.controller.image.mirror.MirrorRecords;
 import io.odradek.controller.image.mirror.MirrorTopic;
 import io.odradek.controller.state.context.ApiError;
 import io.odradek.controller.state.context.CommandContext;

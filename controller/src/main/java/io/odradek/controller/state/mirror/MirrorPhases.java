@@ -1,7 +1,7 @@
 package io.odradek.controller.state.mirror;
 
 import io.odradek.config.MirrorKeys;
-import io.odradek.controller.image.mirror.MirrorRecords;
+import io.odradek.controller.image.MirrorRecords;
 import io.odradek.controller.image.mirror.MirrorTopic;
 import io.odradek.controller.record.MetadataRecords;
 import io.odradek.controller.state.context.ItemRejectedException;

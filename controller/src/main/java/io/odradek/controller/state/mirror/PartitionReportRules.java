@@ -1,8 +1,8 @@
 package io.odradek.controller.state.mirror;
 
+import io.odradek.controller.image.MirrorRecords;
 import io.odradek.controller.image.PartitionImage;
 import io.odradek.controller.image.Uuids;
-import io.odradek.controller.image.mirror.MirrorRecords;
 import io.odradek.controller.image.mirror.MirrorTopic;
 import io.odradek.controller.image.tiering.RemoteLogHead;
 import io.odradek.controller.record.MetadataRecords;

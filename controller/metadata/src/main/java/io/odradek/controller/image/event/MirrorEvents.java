@@ -2,9 +2,9 @@ package io.odradek.controller.image.event;
 
 import io.odradek.common.history.EventKind;
 import io.odradek.common.history.HistorySubject;
+import io.odradek.controller.image.MirrorRecords;
 import io.odradek.controller.image.TopicImage;
 import io.odradek.controller.image.mirror.MirrorImage;
-import io.odradek.controller.image.mirror.MirrorRecords;
 import io.odradek.controller.image.mirror.MirrorTopic;
 import io.odradek.wire.api.MirrorState;
 import io.odradek.wire.control.metadata.MetadataRecord;

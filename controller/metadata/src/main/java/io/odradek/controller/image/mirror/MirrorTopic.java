@@ -1,7 +1,7 @@
 package io.odradek.controller.image.mirror;
 
-import io.odradek.controller.image.Uuids;
 import io.odradek.wire.api.MirrorState;
+import io.odradek.wire.control.metadata.Uuid;
 import io.odradek.wire.control.mirror.MirrorCheckpoint;
 import io.odradek.wire.control.mirror.MirrorPartitionRecord;
 import io.odradek.wire.control.mirror.MirrorPhase;
@@ -55,7 +55,8 @@ public record MirrorTopic(
 
     public TopicRef ref() {
         return TopicRef.newBuilder()
-                .setTopicId(Uuids.toProto(id))
+                .setTopicId(
+                        Uuid.newBuilder().setMost(id.getMostSignificantBits()).setLeast(id.getLeastSignificantBits()))
                 .setGeneration(record.getGeneration())
                 .build();
     }

@@ -1,5 +1,5 @@
 /**
- * The metadata of cluster mirrors. {@link MirrorImage} is the state, and {@link MirrorRecords} its encoding; mirror.proto
+ * The metadata of cluster mirrors. {@link MirrorImage} is the state, and {@code MirrorRecords} its encoding; mirror.proto
  * describes the fields.
  */
 @NullMarked

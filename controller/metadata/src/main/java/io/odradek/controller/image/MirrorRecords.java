@@ -1,10 +1,11 @@
-package io.odradek.controller.image.mirror;
+package io.odradek.controller.image;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;
 import io.odradek.common.id.KafkaUuid;
-import io.odradek.controller.image.ConfigResource;
+import io.odradek.controller.image.mirror.MirrorImage;
+import io.odradek.controller.image.mirror.MirrorTopic;
 import io.odradek.wire.control.metadata.ConfigRecord;
 import io.odradek.wire.control.metadata.MetadataRecord;
 import io.odradek.wire.control.mirror.MirrorCheckpoint;
