@@ -28,6 +28,7 @@ import java.util.stream.Stream;
 final class MirrorChecker {
     private MirrorChecker() {}
 
+    @SuppressWarnings("AnnotateFormatMethod") // Every caller is in this file.
     private static void require(boolean holds, String format, Object... details) {
         if (!holds) {
             throw new ClusterChecker.Violation(MirrorChecker.class, String.format(Locale.ROOT, format, details));
@@ -184,7 +185,7 @@ final class MirrorChecker {
                     record,
                     offset,
                     at,
-                    found.get(record),
+                    String.valueOf(found.get(record)),
                     site.name));
         });
     }
