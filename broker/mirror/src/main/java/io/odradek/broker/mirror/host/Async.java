@@ -20,7 +20,7 @@ public final class Async {
 
     /** Runs {@code work} on {@code loop}. What it throws fails the future. */
     public static <T> CompletableFuture<T> start(Shard loop, Supplier<CompletableFuture<T>> work) {
-        return CompletableFuture.supplyAsync(work, loop::execute).thenCompose(started -> started);
+        return CompletableFuture.completedFuture(work).thenComposeAsync(Supplier::get, loop::execute);
     }
 
     public static CompletableFuture<Boolean> sleep(Shard loop, long ms) {
