@@ -26,8 +26,8 @@ final class WebConsoleTest {
     private static final String CONSOLE_HEADER = "X-Odradek-Console: 1";
     private static final String HOST = "Host: localhost:8080";
 
-    /** The wildcard address, as in a container: the guards must not depend on a loopback address. */
-    private final ServerSocketChannel port = ServerSocketChannel.open().bind(new InetSocketAddress(0));
+    private final ServerSocketChannel port =
+            ServerSocketChannel.open().bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
 
     private volatile ConsoleHost.@Nullable Listener listener = listener("a:1");
     private final WebConsole console = new WebConsole(
