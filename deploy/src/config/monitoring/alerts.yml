@@ -177,3 +177,19 @@ groups:
         annotations:
           summary: "The cluster has no recent complete backup in the object store."
           action: "kafka-explain.sh shows what the backup waits for. Until the next one, expired objects are not deleted."
+
+      - alert: KafkaMirrorFailed
+        expr: sum by (mirror) (odradek_mirror_partitions{state="FAILED"}) > 0 or sum by (mirror) (odradek_mirror_problems) > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "Mirror {{ $labels.mirror }} cannot follow its source in some partitions, configs, group offsets or ACLs."
+          action: "kafka-cluster-mirrors.sh --describe shows the causes."
+
+      - alert: KafkaMirrorBehind
+        expr: max by (mirror) (odradek_mirror_lag_seconds) > 60
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "Mirror {{ $labels.mirror }} is {{ $value | humanizeDuration }} behind its source, which a failover would lose."
+          action: "kafka-explain.sh shows whether it is paused, has failed, or cannot reach the source. Otherwise check its throttle and the link."

@@ -204,3 +204,21 @@ tests:
           - {labels: '{alertname="KafkaRemoteDataDamaged"}', value: 1}
           - {labels: '{alertname="KafkaUploadsFallBehind"}', value: 1}
           - {labels: '{alertname="KafkaBackupStale"}', value: 1}
+
+  - name: a mirror that catches up, one that fails, and one whose ACLs do not follow
+    interval: 1m
+    input_series:
+      - {series: 'kafka_controller_kafkacontroller_activecontrollercount{instance="a"}', values: '1x30'}
+      - {series: 'odradek_mirror_lag_seconds{instance="a", mirror="brief", topic="t"}', values: '0+60x8 0x21'}
+      - {series: 'odradek_mirror_partitions{instance="a", mirror="brief", state="MIRRORING"}', values: '3x30'}
+      - {series: 'odradek_mirror_problems{instance="a", mirror="brief"}', values: '1x8 0x21'}
+      - {series: 'odradek_mirror_lag_seconds{instance="a", mirror="broken", topic="t"}', values: '0+60x30'}
+      - {series: 'odradek_mirror_partitions{instance="a", mirror="broken", state="FAILED"}', values: '1x30'}
+      - {series: 'odradek_mirror_problems{instance="a", mirror="acls"}', values: '1x30'}
+    promql_expr_test:
+      - eval_time: 30m
+        expr: 'group by (alertname, mirror) (count_over_time(ALERTS{alertstate="firing"}[30m]))'
+        exp_samples:
+          - {labels: '{alertname="KafkaMirrorBehind", mirror="broken"}', value: 1}
+          - {labels: '{alertname="KafkaMirrorFailed", mirror="broken"}', value: 1}
+          - {labels: '{alertname="KafkaMirrorFailed", mirror="acls"}', value: 1}

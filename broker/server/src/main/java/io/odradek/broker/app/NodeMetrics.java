@@ -19,6 +19,7 @@ import io.odradek.broker.metrics.LogMaintenanceMetrics;
 import io.odradek.broker.metrics.LogSizeMetrics;
 import io.odradek.broker.metrics.LoginMetrics;
 import io.odradek.broker.metrics.MetadataMetrics;
+import io.odradek.broker.metrics.MirrorMetrics;
 import io.odradek.broker.metrics.PartitionMetrics;
 import io.odradek.broker.metrics.ProcessMetrics;
 import io.odradek.broker.metrics.QuorumMetrics;
@@ -84,6 +85,7 @@ final class NodeMetrics {
                     new GroupMetrics(core.groups(), core.view(), core.replicas()),
                     new IntegrityMetrics(core.replicas().integrityStats()),
                     new DeletedTopicMetrics(core.replicas().retainedLogs()),
+                    new MirrorMetrics(core.mirrors()),
                     new GrayFailureMetrics(core.health()),
                     new SchemaRegistryMetrics(broker.schemas()),
                     new QuotaMetrics(broker.quotas().throttled()),

@@ -139,6 +139,11 @@ final class MetricsReference {
             odradek_tiered_downloaded_bytes_total | bytes | Far above `remotefetchbytes`: records are evicted before they are read. Raise `remote.log.cache.bytes`.
             odradek_tiered_failed_downloads_total | requests | Rising: the store is unavailable, or objects are missing or corrupt.
             odradek_tiered_revoked_responses_total | responses | Rising: clients request remote records and do not read the responses; their connections are closed.
+            ## Cluster mirrors
+            odradek_mirror_partitions | partitions | `FAILED`: `kafka-cluster-mirrors.sh --describe --failed` shows the causes.
+            odradek_mirror_lag_records | offsets | Rising: the mirror's throttle, the link or a quota of the source limits the copy. Constant while the source is unreachable.
+            odradek_mirror_lag_seconds | s | What a failover would lose. It also rises while the mirror is paused, or the source is unreachable.
+            odradek_mirror_problems | problems | Above 0: `--describe` lists them. One broker reports each mirror.
             ## Schema registry and REST proxy
             odradek_schema_registry_unavailable | 0 or 1 | 1 for long: validated topics reject writes, and new ids cannot be looked up. `/health/schemas-ready` gives the reason.
             odradek_schema_registry_offset | offset | Stays behind the other brokers': this one cannot read `_schemas`. It is 0 until a listener or a validated record needs the registry.

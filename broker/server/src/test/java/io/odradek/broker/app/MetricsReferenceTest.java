@@ -22,7 +22,7 @@ final class MetricsReferenceTest {
     private static final Path PAGE = Path.of("../../docs/reference/metrics.md");
 
     @Test
-    void pageListsEveryExportedMetric(@TempDir Path directory) throws Exception {
+    void pageListsEveryExportedMetric(@TempDir Path directory, @TempDir Path source) throws Exception {
         TestNode.format(directory, TestNode.CLUSTER_ID, 1);
         String scraped;
         Map<String, String> properties = TestNode.propertiesWithTls(directory);
@@ -38,7 +38,9 @@ final class MetricsReferenceTest {
                         .get();
             }
             TestNode.triggerThrottleAndError(node);
-            scraped = TestNode.scrape(node);
+            try (Node _ = TestNode.startMirror(node, source)) {
+                scraped = TestNode.scrape(node);
+            }
         }
         String page = MetricsReference.page(scraped);
         if (Boolean.getBoolean("reference.write")) {

@@ -34,7 +34,7 @@ final class MonitoringFilesTest {
     /** Some series exist only after a client was served, rejected or throttled. */
     @BeforeAll
     @Timeout(180)
-    static void scrapeAnActiveNode(@TempDir Path directory) throws Exception {
+    static void scrapeAnActiveNode(@TempDir Path directory, @TempDir Path source) throws Exception {
         TestNode.format(directory, TestNode.CLUSTER_ID, 1);
         Map<String, String> properties = TestNode.propertiesWithTls(directory);
         properties.put("remote.log.storage.system.enable", "true");
@@ -53,8 +53,10 @@ final class MonitoringFilesTest {
                 }
                 consumer.commitSync();
                 TestNode.triggerThrottleAndError(node);
-                // A scrape omits the sources that time out on a busy node.
-                series = new ScrapedSeries(TestNode.scrape(node) + TestNode.scrape(node) + TestNode.scrape(node));
+                try (Node _ = TestNode.startMirror(node, source)) {
+                    // A scrape omits the sources that time out on a busy node.
+                    series = new ScrapedSeries(TestNode.scrape(node) + TestNode.scrape(node) + TestNode.scrape(node));
+                }
             }
         }
     }

@@ -1,12 +1,17 @@
 package io.odradek.broker.app;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.common.id.KafkaUuid;
 import io.odradek.config.node.BrokerConfig;
 import io.odradek.log.dir.MetaProperties;
 import io.odradek.log.io.NioDisk;
 import io.odradek.testing.FreePort;
+import io.odradek.wire.frame.RawKafkaClient;
+import io.odradek.wire.message.AlterMirrorsRequest;
+import io.odradek.wire.message.AlterMirrorsResponse;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -78,6 +83,34 @@ public final class TestNode {
         Node node = Node.start(BrokerConfig.of(properties), Path.of("server.properties"), fatal::add);
         node.ready().get(60, TimeUnit.SECONDS);
         return node;
+    }
+
+    /** Has the node mirror a topic from another, which the caller closes. Returns when the mirror's series exist. */
+    static Node startMirror(Node node, Path sourceDirectory) throws Exception {
+        format(sourceDirectory, "bWlycm9yLXNvdXJjZS0wMQ", 1);
+        Node source = start(properties(sourceDirectory, FreePort.next()));
+        String address = "127.0.0.1:" + source.kafkaPort("PLAINTEXT");
+        try (Admin admin = Admin.create(Map.of("bootstrap.servers", address));
+                var client = new RawKafkaClient(node.kafkaPort("PLAINTEXT"))) {
+            admin.createTopics(List.of(new NewTopic("silk", 1, (short) 1)))
+                    .all()
+                    .get();
+            var configs = List.of(new AlterMirrorsRequest.MirrorConfig("bootstrap.servers", address));
+            var create = new AlterMirrorsRequest("m", "CREATE", "", false, configs);
+            assertEquals(0, client.call(create, 0, AlterMirrorsResponse.class).errorCode());
+            var start = new AlterMirrorsRequest("m", "START", "silk", false, List.of());
+            for (int tries = 0;
+                    !scrape(node).contains("odradek_mirror_lag_seconds{mirror=\"m\",topic=\"silk\"} 0.0");
+                    tries++) {
+                var response = client.call(start, 0, AlterMirrorsResponse.class);
+                assertTrue(tries < 300, () -> "The mirror has not caught up: " + response);
+                Thread.sleep(100);
+            }
+            return source;
+        } catch (Exception | Error e) {
+            source.close();
+            throw e;
+        }
     }
 
     /** Causes a throttled request and a rejected one; their series do not exist until then. */
