@@ -70,11 +70,12 @@ public final class Explainer {
     public Explanation cluster() {
         return explain("Is anything wrong with the cluster?", (survey, next) -> {
             boolean securityLegacy = survey.isSecurityLegacy();
+            var mirrors = new MirrorRules(survey.mirrors(List.of()), next);
             ClusterFacts facts = survey.cluster();
             Set<String> topics =
                     facts.partitions().stream().map(PartitionView::topic).collect(Collectors.toSet());
             return rules(survey.deletedTopics(topics, null), next)
-                    .addToCluster(new DiagnosisRules(facts, next).cluster(securityLegacy));
+                    .addToCluster(mirrors.addToCluster(new DiagnosisRules(facts, next).cluster(securityLegacy)));
         });
     }
 
@@ -83,8 +84,7 @@ public final class Explainer {
     }
 
     public Explanation partition(String topic, int partition) {
-        return partitions(
-                "partition " + topic + "-" + partition, topic, one -> one.id().partition() == partition);
+        return partitions("partition " + topic + "-" + partition, topic, index -> index == partition);
     }
 
     /** Stopping the nodes is safe unless the severity is {@link Severity#PROBLEM}. */
@@ -124,9 +124,11 @@ public final class Explainer {
                 });
     }
 
-    private Explanation partitions(String subject, String topic, Predicate<PartitionView> filter) {
+    private Explanation partitions(String subject, String topic, Predicate<Integer> wanted) {
         return explain("Is anything wrong with " + subject + "?", (survey, next) -> {
-            List<Finding> findings = new DiagnosisRules(survey.topic(topic, filter), next).topic(subject);
+            var mirrors = new MirrorRules(survey.mirrors(List.of(topic)), next);
+            ClusterFacts facts = survey.topic(topic, one -> wanted.test(one.id().partition()));
+            List<Finding> findings = mirrors.addToTopic(new DiagnosisRules(facts, next).topic(subject), topic, wanted);
             return rules(survey.deletedTopics(Set.of(topic), null), next).addToTopic(findings);
         });
     }

@@ -22,6 +22,7 @@ import io.odradek.tools.explain.facts.TransactionFacts;
 import io.odradek.tools.partitions.StopSafety;
 import io.odradek.tools.state.ConfigView;
 import io.odradek.tools.state.PartitionView;
+import io.odradek.wire.message.DescribeMirrorsResponse.DescribedMirror;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
@@ -122,6 +123,15 @@ public final class FactCollector {
                         .map(broker -> new NodeSecurity(broker.settings().values()))
                         .anyMatch(node -> node.ignoresAclsIfLegacy() || node.acceptsPlaintextIfLegacy())
                 && nodes.isSecurityLegacy();
+    }
+
+    /**
+     * Call it before collecting {@link ClusterFacts}, which list what is missing.
+     *
+     * @param names topics; empty for all
+     */
+    public List<DescribedMirror> mirrors(List<String> names) {
+        return reports.mirrors(responsive.getFirst(), names);
     }
 
     public ClusterFacts cluster() {

@@ -15,6 +15,9 @@ import io.odradek.wire.message.DescribeBrokerStatusRequest;
 import io.odradek.wire.message.DescribeBrokerStatusResponse;
 import io.odradek.wire.message.DescribeClientActivityRequest;
 import io.odradek.wire.message.DescribeClientActivityResponse;
+import io.odradek.wire.message.DescribeMirrorsRequest;
+import io.odradek.wire.message.DescribeMirrorsResponse;
+import io.odradek.wire.message.DescribeMirrorsResponse.DescribedMirror;
 import io.odradek.wire.message.DescribeTieredPartitionsRequest;
 import io.odradek.wire.message.DescribeTieredPartitionsResponse;
 import java.util.Collection;
@@ -63,6 +66,29 @@ record ReportSource(Map<String, ?> settings, Collection<Node> nodes, HedgedAdmin
 
     HedgedAdminCalls.Results<Integer, DescribeBrokerStatusResponse> requestStatus(Collection<Integer> brokers) {
         return request(brokers, new DescribeBrokerStatusRequest(), DescribeBrokerStatusResponse.class);
+    }
+
+    /**
+     * The mirrors, with their brokers' progress. Failing to learn whether there are any is not recorded: the status request
+     * fails alike.
+     *
+     * @param topics empty for all
+     */
+    List<DescribedMirror> mirrors(int broker, List<String> topics) {
+        DescribeMirrorsResponse stored =
+                requestMirrors(broker, topics, false).values().get(broker);
+        if (stored == null || stored.mirrors().isEmpty()) {
+            return List.of();
+        }
+        var live = requestMirrors(broker, topics, true);
+        live.failures().values().forEach(failure -> calls.recordMissing("the progress of mirrors", failure));
+        return live.values().getOrDefault(broker, stored).mirrors();
+    }
+
+    private HedgedAdminCalls.Results<Integer, DescribeMirrorsResponse> requestMirrors(
+            int broker, List<String> topics, boolean live) {
+        return request(
+                List.of(broker), new DescribeMirrorsRequest("", topics, live, false), DescribeMirrorsResponse.class);
     }
 
     private HedgedAdminCalls.Results<Integer, DescribeClientActivityResponse> requestActivity(
