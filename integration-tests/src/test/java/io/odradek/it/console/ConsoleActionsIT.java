@@ -16,10 +16,13 @@ import com.microsoft.playwright.options.ColorScheme;
 import io.odradek.it.LogTails;
 import io.odradek.it.SideBySide;
 import io.odradek.it.cluster.Await;
+import io.odradek.it.cluster.ProcessCluster;
+import io.odradek.it.cluster.Tools;
 import io.odradek.tools.state.DeletedTopicsClient;
 import java.net.URLEncoder;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
@@ -28,6 +31,7 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.GroupListing;
 import org.apache.kafka.clients.admin.ListShareGroupOffsetsSpec;
@@ -55,6 +59,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Performs the console's actions in Chromium on two brokers, and checks their effects with an admin client.
@@ -442,6 +447,36 @@ final class ConsoleActionsIT {
         confirm("Delete topic");
         follow("Deleted");
         assertThat(cells("Topic")).hasText(new String[] {topic});
+    }
+
+    @Test
+    void aMirroredTopicIsListedAndExplained(@TempDir Path directory) throws Exception {
+        try (var source = ProcessCluster.shared(1)) {
+            source.createTopic("imports", 2, 1, Map.of());
+            Path config = Files.writeString(
+                    directory.resolve("source.properties"),
+                    "bootstrap.servers=" + source.bootstrap() + "\nacls.enable=false\nschemas.enable=false");
+            mirrors("--create", "--mirror-config=" + config);
+            mirrors("--start", "--topics=imports");
+            open("topics");
+            follow("Mirrors");
+            assertThat(cells("Lag")).hasText(new String[] {"0"});
+            mirrors("--pause");
+            assertThat(cells("State")).hasText(new String[] {"Paused"});
+            screenshot("mirrors");
+            open("topic?topic=imports&tab=explain");
+            assertThat(page.locator("main")).containsText("Mirror old is paused for 2 partitions");
+            mirrors("--stop", "--force");
+        }
+    }
+
+    private static void mirrors(String... args) {
+        String[] line =
+                Stream.concat(Stream.of("--mirror=old"), Stream.of(args)).toArray(String[]::new);
+        Tools.of(cluster.nodes())
+                .command("kafka-cluster-mirrors.sh", line)
+                .run()
+                .ok();
     }
 
     @Test

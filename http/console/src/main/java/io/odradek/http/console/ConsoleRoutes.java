@@ -12,6 +12,7 @@ import io.odradek.http.console.pages.ExplainPage;
 import io.odradek.http.console.pages.GroupActionPages;
 import io.odradek.http.console.pages.GroupPages;
 import io.odradek.http.console.pages.HistoryPage;
+import io.odradek.http.console.pages.MirrorPage;
 import io.odradek.http.console.pages.PartitionActionPages;
 import io.odradek.http.console.pages.QuotaPages;
 import io.odradek.http.console.pages.ReassignmentPages;
@@ -51,6 +52,7 @@ final class ConsoleRoutes {
         routes.put("POST /api/topic/partitions", PartitionActionPages::addPartitions);
         routes.put("GET /api/topic/delete-records", PartitionActionPages::planDeletion);
         routes.put("POST /api/topic/delete-records", PartitionActionPages::deleteRecords);
+        routes.put("GET /api/mirrors", MirrorPage::list);
         routes.put("GET /api/deleted", DeletedTopicPages::list);
         routes.put("POST /api/deleted/restore", DeletedTopicPages::restore);
         routes.put("POST /api/deleted/purge", DeletedTopicPages::purge);
