@@ -31,10 +31,7 @@ final class LocalClusterIT {
     void upServesTheConsoleAndTheDemoSurvivesAFailover() throws Exception {
         int port = Ports.freeTen() * 10;
         int schemas = Ports.freeTen() * 10;
-        // A link, so that the script neither rebuilds nor trains the distribution that other tests use.
-        Path dist = Files.createDirectory(data.resolve("distribution"));
-        Files.createSymbolicLink(
-                dist.resolve("bin"), Distribution.underTest().home().resolve("bin"));
+        Path dist = linkedDistribution();
         try (var http = HttpClient.newHttpClient()) {
             String console = "http://127.0.0.1:" + (port + 6);
             String up = run(
@@ -72,6 +69,29 @@ final class LocalClusterIT {
         } finally {
             run("down").ok();
         }
+    }
+
+    @Test
+    @Soak
+    void theMirrorDemoSurvivesTheLossOfItsPrimary() throws IOException {
+        String demo = Command.of(
+                        "../deploy/mirror-demo",
+                        data.toString(),
+                        "" + Ports.freeTen() * 10,
+                        "" + Ports.freeTen() * 10,
+                        linkedDistribution().toString())
+                .within(Duration.ofMinutes(5))
+                .run()
+                .ok();
+        assertTrue(demo.contains("after a failover. Transactions are whole.") && demo.contains("orders once."), demo);
+    }
+
+    /** A link, so that the scripts neither rebuild nor train the distribution that other tests use. */
+    private Path linkedDistribution() throws IOException {
+        Path dist = Files.createDirectory(data.resolve("distribution"));
+        Files.createSymbolicLink(
+                dist.resolve("bin"), Distribution.underTest().home().resolve("bin"));
+        return dist;
     }
 
     @Test
