@@ -9,13 +9,12 @@ import org.jspecify.annotations.Nullable;
  *
  * @param position that of the change in its batch
  */
-record PartitionCauses(BatchCauses batch, int position, PartitionImage old, PartitionImage now) {
+record PartitionCauses(BatchCauses batch, int position, PartitionImage old, PartitionImage now, boolean mirrored) {
     private static final Cause REASSIGNMENT_IN_SYNC = CauseCode.REASSIGNMENT.because("all target replicas are in sync");
 
     Cause ofLeader() {
         if (now.uncleanLeaderEpoch() != old.uncleanLeaderEpoch()) {
-            // Only a mirror's rewind keeps the leader.
-            return old.leader() == now.leader()
+            return mirrored && old.leader() == now.leader()
                     ? CauseCode.MIRROR_REWIND.because("a mirror's failover or failback gave up records")
                     : uncleanElection();
         }

@@ -38,7 +38,8 @@ final class PartitionEvents {
         PartitionImage old =
                 batch.before().partition(topicId, record.getPartition()).orElse(null);
         if (topic != null && now != null && old != null && seen.add(new Key(topicId, now.partition()))) {
-            PartitionCauses causes = new PartitionCauses(batch.causes(), position, old, now);
+            PartitionCauses causes = new PartitionCauses(
+                    batch.causes(), position, old, now, batch.after().mirrors().readOnly(topicId) != null);
             new Change(HistorySubject.topic(topic.name()), old, now, causes).derive();
         }
     }
