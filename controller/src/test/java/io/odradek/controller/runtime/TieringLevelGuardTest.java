@@ -8,6 +8,7 @@ import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.ImageRecords;
 import io.odradek.controller.image.SchemaValidationLevel;
 import io.odradek.controller.image.TieringRecords;
+import io.odradek.controller.image.mirror.MirrorImage;
 import io.odradek.raft.RaftStatus;
 import io.odradek.wire.control.metadata.MetadataRecord;
 import java.util.List;
@@ -29,7 +30,7 @@ final class TieringLevelGuardTest {
                 .map(id -> new RaftStatus.Voter(id, RaftStatus.Voter.NO_DIRECTORY, "h", 1))
                 .toList();
         assertEquals(
-                Map.of(1, OptionalInt.of(2), 2, OptionalInt.of(0), 3, OptionalInt.empty()), guard.levelsOf(voters, 1));
+                Map.of(1, OptionalInt.of(3), 2, OptionalInt.of(0), 3, OptionalInt.empty()), guard.levelsOf(voters, 1));
         guard.applied(ENABLED);
         assertFalse(guard.admits(2, 0));
         assertTrue(guard.admits(2, 1));
@@ -44,6 +45,16 @@ final class TieringLevelGuardTest {
         assertTrue(guard.needsSnapshot());
         assertEquals(
                 SchemaValidationLevel.FEATURE,
+                guard.onSnapshot().getFirst().getRequiredFeature().getName());
+    }
+
+    @Test
+    void mirroringStopsEveryEarlierRelease() {
+        guard.applied(ENABLED.apply(2, 1, List.of(ImageRecords.feature(MirrorImage.FEATURE, 1))));
+        assertFalse(guard.admits(2, 2));
+        assertTrue(guard.admits(2, 3));
+        assertEquals(
+                MirrorImage.FEATURE,
                 guard.onSnapshot().getFirst().getRequiredFeature().getName());
     }
 
