@@ -15,6 +15,8 @@ import io.odradek.it.LogTails;
 import io.odradek.it.SideBySide;
 import io.odradek.it.cluster.Await;
 import io.odradek.log.batch.BatchFormat;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -23,6 +25,7 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.UUID;
 import java.util.regex.Pattern;
@@ -310,6 +313,11 @@ final class MessageBrowserIT {
         try (var producer = cluster.producer(Map.of())) {
             for (String word : List.of("alpha", "beta", "gamma")) {
                 send(producer, "archive", word + " ".repeat(700_000));
+                // Were the last record in the first object too, its local copy would repair a part of that.
+                Await.until(
+                        "the first record is uploaded",
+                        ConsoleCluster.DEADLINE,
+                        () -> firstObject().isPresent());
             }
         }
         page.navigate(cluster.url() + "#/topic?topic=archive");
@@ -319,12 +327,7 @@ final class MessageBrowserIT {
         assertThat(page.locator(".cluster-health")).hasText("In sync");
         Chromium.screenshot(page, "topic-tiered");
 
-        Path object;
-        try (var files = Files.walk(cluster.nodes().node(1).config().dir().resolve("store"))) {
-            object = files.filter(file -> String.valueOf(file.getFileName()).matches("0{20}-.*\\.data"))
-                    .findAny()
-                    .orElseThrow();
-        }
+        Path object = firstObject().orElseThrow();
         byte[] intact = Files.readAllBytes(object);
         byte[] corrupt = intact.clone();
         corrupt[200] ^= 1;
@@ -348,6 +351,16 @@ final class MessageBrowserIT {
         browse("archive", "&from=oldest");
         assertValues("^alpha", "^beta", "^gamma");
         assertThat(page.locator(".cluster-health")).hasText("In sync");
+    }
+
+    private static Optional<Path> firstObject() throws IOException {
+        try (var files = Files.walk(cluster.nodes().node(1).config().dir().resolve("store"))) {
+            return files.filter(file -> String.valueOf(file.getFileName()).matches("0{20}-.*\\.data"))
+                    .findAny();
+        } catch (UncheckedIOException _) {
+            // A temporary file has vanished.
+            return Optional.empty();
+        }
     }
 
     /** Last, because it restarts the node: a broker checks the CRC of only the batches that it reads from disk. */
