@@ -66,7 +66,7 @@ final class EventLoggers {
             case OFFSETS_RESET, OFFSETS_DELETED -> GROUP + "OffsetMetadataManager";
             case TRANSACTION_ABORTED, TRANSACTION_MARKER_FORCED -> TRANSACTION + "TransactionCoordinator";
             case TRANSACTIONAL_ID_EXPIRED -> TRANSACTION + "TransactionStateManager";
-            case LOG_START_ADVANCED, LOCAL_LOG_START_ADVANCED, LOG_TRUNCATED,  LOG_RESTARTED ->
+            case LOG_START_ADVANCED, LOCAL_LOG_START_ADVANCED, LOG_TRUNCATED, LOG_RESTARTED ->
                 "org.apache.kafka.storage.internals.log.UnifiedLog";
         };
     }
