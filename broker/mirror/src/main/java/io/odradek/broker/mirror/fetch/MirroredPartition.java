@@ -370,7 +370,7 @@ final class MirroredPartition {
             fail(MirrorFailure.newBuilder()
                     .setSkipBelow(sourceEnd)
                     .setMessage(
-                            "It was behind for longer than delete.retention.ms, and the source has compacted the records after offset %d, so deletions and transaction markers may be missing. --recover accepts that. To copy it anew, stop it with --force, delete it and start it again."
+                            "It was behind for longer than delete.retention.ms, and the source has compacted the records after offset %d, so deletions and transaction markers may be missing. --recover accepts that. To copy it from the start, stop it with --force, delete it and start it again."
                                     .formatted(open.end() - 1)));
             return;
         }
@@ -454,7 +454,7 @@ final class MirroredPartition {
                         .setDiverged(true)
                         .setMessage(
                                 message
-                                        + " Nothing was deleted here. To copy it anew, stop it with --force, delete it and start it again."));
+                                        + " Nothing was deleted here. To copy it from the start, stop it with --force, delete it and start it again."));
     }
 
     private void fail(MirrorFailure.Builder cause) {

@@ -7,7 +7,7 @@
  * log end offset, and everything else is in the metadata.
  *
  * <p>Batches get this cluster's leader epochs, so replication needs no rule of its own for mirrors. A source that was
- * truncated or re-created is therefore recognized by content: whenever a fetch begins anew, the last batch is fetched again
+ * truncated or re-created is therefore recognized by content: whenever a fetch restarts, the last batch is fetched again
  * and compared.
  */
 @NullMarked
