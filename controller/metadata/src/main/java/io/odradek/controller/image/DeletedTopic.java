@@ -44,12 +44,29 @@ public record DeletedTopic(
      * What one broker has retained of the topic.
      *
      * @param missing its partitions that were purged or are in an offline log directory
-     * @param stale whether the broker has returned with a disk that may lack acknowledged records
+     * @param stale whether the broker runs with a disk that may lack acknowledged records
      * @param purgedEnds the log end offsets of the replicas that it has purged for disk space, by partition
+     * @param trackedDirs the ids under which exchanged directories are tracked now, by the partitions' directory assignment
      */
-    public record RetainedReplicas(long bytes, Set<Integer> missing, boolean stale, Map<Integer, Long> purgedEnds) {
+    public record RetainedReplicas(
+            long bytes,
+            Set<Integer> missing,
+            boolean stale,
+            Map<Integer, Long> purgedEnds,
+            Map<UUID, UUID> trackedDirs) {
+
         /** What is assumed of a broker that has not reported yet. */
-        public static final RetainedReplicas UNREPORTED = new RetainedReplicas(0, Set.of(), false, Map.of());
+        public static final RetainedReplicas UNREPORTED = new RetainedReplicas(0, Set.of(), false, Map.of(), Map.of());
+
+        /** With what the broker itself knows. */
+        public RetainedReplicas reported(long newBytes, Set<Integer> newMissing, Map<Integer, Long> newPurgedEnds) {
+            return new RetainedReplicas(newBytes, newMissing, stale, newPurgedEnds, trackedDirs);
+        }
+
+        /** Whether they are stale, and the return of no disk can change that. */
+        public boolean isLost() {
+            return stale && (trackedDirs.isEmpty() || trackedDirs.containsValue(PartitionImage.LOST));
+        }
     }
 
     public boolean isRestored() {
@@ -65,18 +82,30 @@ public record DeletedTopic(
         return replicas.getOrDefault(brokerId, RetainedReplicas.UNREPORTED);
     }
 
+    /** The directory that has what the broker's replica had at the deletion. */
+    public UUID directory(PartitionImage partition, int brokerId) {
+        UUID assigned = partition.directory(brokerId);
+        return replicasOf(brokerId).trackedDirs().getOrDefault(assigned, assigned);
+    }
+
     /** The replicas that had every committed record of {@code partition}, and are not known to have lost any. */
     public List<Integer> completeReplicas(PartitionImage partition) {
-        return eligible(partition)
-                .filter(broker -> isPresent(partition, broker))
+        return eligibleReplicas(partition).stream()
+                .filter(broker -> !replicasOf(broker).stale())
                 .toList();
     }
 
-    private Stream<Integer> eligible(PartitionImage partition) {
+    /** The complete replicas, and those that are complete once their original disk returns. */
+    public List<Integer> eligibleReplicas(PartitionImage partition) {
+        return completeAtDeletion(partition)
+                .filter(broker -> !replicasOf(broker).isLost() && isPresent(partition, broker))
+                .toList();
+    }
+
+    private static Stream<Integer> completeAtDeletion(PartitionImage partition) {
         List<Integer> eligible = Stream.concat(partition.isr().stream(), partition.eligibleLeaderReplicas().stream())
                 .toList();
-        return (eligible.isEmpty() ? partition.lastKnownElr() : eligible)
-                .stream().filter(broker -> !replicasOf(broker).stale());
+        return (eligible.isEmpty() ? partition.lastKnownElr() : eligible).stream();
     }
 
     /**
@@ -85,7 +114,8 @@ public record DeletedTopic(
      */
     public boolean mayHaveLostRecords(PartitionImage partition, TieringImage tiering) {
         @Nullable RemoteLogHead head = tiering.head(id, partition.partition());
-        long end = eligible(partition)
+        long end = completeAtDeletion(partition)
+                .filter(broker -> !replicasOf(broker).stale())
                 .mapToLong(broker -> replicasOf(broker).purgedEnds().getOrDefault(partition.partition(), -1L))
                 .max()
                 .orElse(-1);

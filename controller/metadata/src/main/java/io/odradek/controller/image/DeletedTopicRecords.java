@@ -91,12 +91,16 @@ public final class DeletedTopicRecords {
     }
 
     public static RetainedReplicasRecord toProto(DeletedTopic.RetainedReplicas replicas) {
-        return RetainedReplicasRecord.newBuilder()
+        RetainedReplicasRecord.Builder record = RetainedReplicasRecord.newBuilder()
                 .setBytes(replicas.bytes())
                 .addAllMissingPartitions(new TreeSet<>(replicas.missing()))
                 .setStale(replicas.stale())
-                .putAllPurgedEndOffsets(new TreeMap<>(replicas.purgedEnds()))
-                .build();
+                .putAllPurgedEndOffsets(new TreeMap<>(replicas.purgedEnds()));
+        sorted(replicas.trackedDirs())
+                .forEach((assigned, tracked) -> record.addTrackedDirectoriesBuilder()
+                        .setAssigned(Uuids.toProto(assigned))
+                        .setTracked(Uuids.toProto(tracked)));
+        return record.build();
     }
 
     public static MetadataRecord markers(UUID id, long producerId, List<DeferredMarker> markers) {

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.HashTreePMap;
 import org.pcollections.PMap;
@@ -101,7 +102,11 @@ final class DeletedTopicReplay {
                 value.getBytes(),
                 Set.copyOf(value.getMissingPartitionsList()),
                 value.getStale(),
-                Map.copyOf(value.getPurgedEndOffsetsMap()));
+                Map.copyOf(value.getPurgedEndOffsetsMap()),
+                value.getTrackedDirectoriesList().stream()
+                        .collect(Collectors.toUnmodifiableMap(
+                                entry -> Uuids.fromProto(entry.getAssigned()),
+                                entry -> Uuids.fromProto(entry.getTracked()))));
     }
 
     private static List<DeferredMarker> markers(ConfigRecord record) throws InvalidProtocolBufferException {

@@ -182,7 +182,7 @@ public record BrokerRegistration(
         long epoch = context.nextOffset();
         SortedMap<UUID, Integer> missingDirs = reconciliation.missingDirs(context);
         List<MetadataRecord> records = new ArrayList<>(partitionChanges);
-        records.addAll(DeletedTopicReports.onRegistration(context, brokerId, reconciliation));
+        records.addAll(DeletedTopicReports.onRegistration(context, this, reconciliation));
         // An offset from the future is corrupt. If stored, it would make the directory look stale at its next start.
         Map<UUID, Long> clampedOffsets = new HashMap<>(reconciliation.servedOffsets(missingDirs));
         clampedOffsets.replaceAll((_, offset) -> Math.min(offset, epoch));

@@ -15,6 +15,7 @@ import io.odradek.wire.control.metadata.DeferredMarker;
 import io.odradek.wire.control.metadata.DeletedTopicReport;
 import io.odradek.wire.control.metadata.MetadataRecord;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -44,12 +45,11 @@ public final class DeletedTopicReports {
     private static Decision<ApiError> replicas(CommandContext context, DeletedTopic topic, DeletedTopicReport report) {
         int broker = report.getBrokerId();
         ApiError error = BrokerEpochs.check(context, broker, report.getBrokerEpoch());
-        DeletedTopic.RetainedReplicas before = topic.replicasOf(broker);
-        var after = new DeletedTopic.RetainedReplicas(
-                report.getReplicas().getBytes(),
-                Set.copyOf(report.getReplicas().getMissingPartitionsList()),
-                before.stale(),
-                Map.copyOf(report.getReplicas().getPurgedEndOffsetsMap()));
+        DeletedTopic.RetainedReplicas after = topic.replicasOf(broker)
+                .reported(
+                        report.getReplicas().getBytes(),
+                        Set.copyOf(report.getReplicas().getMissingPartitionsList()),
+                        Map.copyOf(report.getReplicas().getPurgedEndOffsetsMap()));
         if (error.code() != ErrorCode.NONE || after.equals(topic.replicas().get(broker))) {
             return Decision.reply(error);
         }
@@ -98,31 +98,36 @@ public final class DeletedTopicReports {
     }
 
     /**
-     * Marks a registering broker's replicas as stale if its disk is an older copy, whose logs would look complete. Logs
-     * that a crash may have shortened report that themselves.
+     * Follows a registering broker's exchanged disks, as for the replicas of live topics. The logs of an older copy would
+     * look complete; those that a crash may have shortened report that themselves.
      */
-    static List<MetadataRecord> onRegistration(CommandContext context, int brokerId, DepartingReplicas returned) {
+    static List<MetadataRecord> onRegistration(
+            CommandContext context, BrokerRegistration registration, LogDirReconciliation returned) {
+        int broker = registration.brokerId();
         List<MetadataRecord> records = new ArrayList<>();
         for (DeletedTopic topic : context.image().deletedTopics().allRetained()) {
-            DeletedTopic.RetainedReplicas known = topic.replicasOf(brokerId);
-
-            if (!known.stale()
-                    && topic.partitions().stream()
-                            .anyMatch(partition ->
-                                    partition.isReplica(brokerId) && isStale(partition, brokerId, returned))) {
+            DeletedTopic.RetainedReplicas known = topic.replicasOf(broker);
+            if (known.isLost()) {
+                continue;
+            }
+            Map<UUID, UUID> tracked = new HashMap<>();
+            for (PartitionImage partition : topic.partitions()) {
+                if (partition.isReplica(broker)) {
+                    UUID directory = returned.directory(topic.directory(partition, broker));
+                    boolean older = returned.retainedData(broker, directory) == DepartingReplicas.RetainedData.OLDER;
+                    tracked.put(partition.directory(broker), older ? PartitionImage.LOST : directory);
+                }
+            }
+            tracked.entrySet().removeIf(entry -> entry.getKey().equals(entry.getValue()));
+            boolean stale = !registration.logDirs().containsAll(tracked.values());
+            if (stale != known.stale() || !tracked.equals(known.trackedDirs())) {
                 records.add(DeletedTopicRecords.replicas(
                         topic.id(),
-                        brokerId,
-                        new DeletedTopic.RetainedReplicas(known.bytes(), known.missing(), true, known.purgedEnds())));
+                        broker,
+                        new DeletedTopic.RetainedReplicas(
+                                known.bytes(), known.missing(), stale, known.purgedEnds(), tracked)));
             }
         }
         return records;
-    }
-
-    private static boolean isStale(PartitionImage partition, int brokerId, DepartingReplicas returned) {
-        UUID assigned = partition.directory(brokerId);
-        UUID directory = returned.directory(partition, brokerId);
-        return returned.retainedData(brokerId, directory) == DepartingReplicas.RetainedData.OLDER
-                || (!assigned.equals(PartitionImage.UNASSIGNED) && !assigned.equals(directory));
     }
 }

@@ -2,6 +2,7 @@ package io.odradek.controller.state.replica;
 
 import io.odradek.common.id.KafkaUuid;
 import io.odradek.controller.image.BrokerImage;
+import io.odradek.controller.image.DeletedTopic;
 import io.odradek.controller.image.PartitionImage;
 import io.odradek.controller.image.TieringImage;
 import io.odradek.controller.state.context.CommandContext;
@@ -77,13 +78,14 @@ final class LogDirReconciliation implements DepartingReplicas {
         return id == registration.brokerId();
     }
 
-    /** A broker with one directory has all its replicas there, even unassigned ones. */
     @Override
     public UUID directory(PartitionImage partition, int id) {
-        UUID assigned = partition.directory(id);
-        if (id != registration.brokerId()) {
-            return assigned;
-        }
+        return id == registration.brokerId() ? directory(partition.directory(id)) : partition.directory(id);
+    }
+
+    /** The id under which a directory is tracked from now on. A broker with one directory has all its replicas there. */
+    UUID directory(UUID tracked) {
+        UUID assigned = tracked;
         if (assigned.equals(PartitionImage.UNASSIGNED)
                 && previous != null
                 && previous.servedOffsets().size() == 1) {
@@ -144,11 +146,20 @@ final class LogDirReconciliation implements DepartingReplicas {
         return served;
     }
 
-    /** The missing directories, each with its number of replicas. */
+    /** The missing directories, each with its number of replicas, including those of deleted topics. */
     SortedMap<UUID, Integer> missingDirs(CommandContext context) {
+        int broker = registration.brokerId();
+        List<UUID> directories = new ArrayList<>();
+        for (TopicPartition tp : context.index().of(broker)) {
+            directories.add(directory(BrokerStateChanges.partition(context, tp), broker));
+        }
+        for (DeletedTopic topic : context.image().deletedTopics().allRetained()) {
+            topic.partitions().stream()
+                    .filter(partition -> partition.isReplica(broker))
+                    .forEach(partition -> directories.add(directory(topic.directory(partition, broker))));
+        }
         SortedMap<UUID, Integer> missingDirs = new TreeMap<>();
-        for (TopicPartition tp : context.index().of(registration.brokerId())) {
-            UUID directory = directory(BrokerStateChanges.partition(context, tp), registration.brokerId());
+        for (UUID directory : directories) {
             if (!directory.equals(PartitionImage.UNASSIGNED)
                     && !directory.equals(PartitionImage.LOST)
                     && !registration.logDirs().contains(directory)) {

@@ -192,11 +192,12 @@ public final class RestoreTopic {
 
     /** Keeps the replicas, their directories and any reassignment. No last known leader marks it as never led since. */
     private PartitionImage restore(PartitionImage old, List<DeletedTopic> namesakes) {
+        boolean complete = !deleted.completeReplicas(old).isEmpty();
         return new PartitionImage(
                 old.partition(),
                 old.replicas(),
                 List.of(),
-                candidates(old),
+                complete ? deleted.eligibleReplicas(old) : remaining(old),
                 List.of(),
                 old.addingReplicas(),
                 old.removingReplicas(),
@@ -204,16 +205,22 @@ public final class RestoreTopic {
                 Math.max(old.leaderEpoch() + 1, DeletedTopicRetention.firstLeaderEpoch(namesakes, old.partition())),
                 old.partitionEpoch() + 1,
                 old.recovering(),
-                old.directories(),
+                old.replicas().stream()
+                        .map(broker -> directory(old, broker, complete))
+                        .toList(),
                 old.uncleanLeaderEpoch(),
                 old.unverifiedLeaderEpoch());
     }
 
-    private List<Integer> candidates(PartitionImage partition) {
-        List<Integer> complete = deleted.completeReplicas(partition);
-        if (!complete.isEmpty()) {
-            return complete;
-        }
+    /** An older copy can lead only if no complete replica is left. Otherwise the replica waits for its original disk. */
+    private UUID directory(PartitionImage partition, int broker, boolean anyComplete) {
+        DeletedTopic.RetainedReplicas replicas = deleted.replicasOf(broker);
+        return replicas.isLost() || (replicas.stale() && !anyComplete)
+                ? partition.directory(broker)
+                : deleted.directory(partition, broker);
+    }
+
+    private List<Integer> remaining(PartitionImage partition) {
         List<Integer> present = partition.replicas().stream()
                 .filter(broker -> deleted.isPresent(partition, broker))
                 .toList();

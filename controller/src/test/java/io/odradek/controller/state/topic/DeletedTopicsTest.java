@@ -37,6 +37,8 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The controller's rules for retaining, restoring and purging deleted topics. */
 final class DeletedTopicsTest {
@@ -186,17 +188,52 @@ final class DeletedTopicsTest {
         assertEquals(ErrorCode.NONE, restore(none, "none", Map.of(UndeleteProtocol.ACCEPT_DATA_LOSS, "true")));
     }
 
-    @Test
-    void aDiskThatReturnsAsAnOlderCopyIsNotEligible() {
+    /** The steps: Delete, Restore, an older Copy replaces the disk of broker 1, the Original disk returns. */
+    @ParameterizedTest
+    @ValueSource(strings = {"DCR", "CDR", "DCOR", "CDOR", "DCRO", "CDRO", "DCOCOR", "DCRDOR"})
+    void aReplicaIsEligibleOnlyWhileItsOriginalDiskIsInPlace(String steps) {
         UUID disk = new UUID(7, 7);
         harness.die(1);
         harness.join(1, List.of(disk), Map.of(disk, 0L));
-        DeletedTopicAddress topic = createAndDelete("t");
+        harness.createWith("t", Map.of("min.insync.replicas", "3"), 1, 2, 3);
+        var topic = new DeletedTopicAddress("t", harness.topic("t").id());
+        long original = 0;
+        for (int step : steps.chars().toArray()) {
+            switch (step) {
+                case 'D' -> delete("t");
+                case 'R' -> assertEquals(ErrorCode.NONE, restore(topic, "t", Map.of()));
+                default -> {
+                    original = step == 'C' ? harness.broker(1).servedOffsets().getOrDefault(disk, -1L) : original;
+                    harness.die(1);
+                    harness.join(1, List.of(disk), Map.of(disk, step == 'C' ? 1L : original));
+                }
+            }
+            var _ = retained();
+        }
+        PartitionImage partition = harness.partition("t");
+        assertTrue(
+                partition.eligibleLeaderReplicas().contains(1)
+                        || partition.isr().contains(1),
+                partition::toString);
+        assertEquals(
+                steps.lastIndexOf('O') > steps.lastIndexOf('C'),
+                harness.broker(1).hasOnline(partition.directory(1)));
+    }
+
+    @Test
+    void aRestoreFromAnOlderCopyAloneMustAcceptDataLoss() {
+        UUID disk = new UUID(7, 7);
+        harness.die(1);
+        harness.join(1, List.of(disk), Map.of(disk, 0L));
+        harness.create("t", 1);
+        var topic = new DeletedTopicAddress("t", harness.topic("t").id());
+        delete("t");
         harness.die(1);
         harness.join(1, List.of(disk), Map.of(disk, 1L));
 
-        assertEquals(ErrorCode.NONE, restore(topic, "t", Map.of()));
-        assertEquals(List.of(2, 3), harness.partition("t").eligibleLeaderReplicas());
+        assertEquals(ErrorCode.ELIGIBLE_LEADERS_NOT_AVAILABLE, restore(topic, "t", Map.of()));
+        assertEquals(ErrorCode.NONE, restore(topic, "t", Map.of(UndeleteProtocol.ACCEPT_DATA_LOSS, "true")));
+        assertEquals(disk, harness.partition("t").directory(1));
     }
 
     @Test

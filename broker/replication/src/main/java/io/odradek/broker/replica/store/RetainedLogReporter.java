@@ -104,7 +104,7 @@ final class RetainedLogReporter {
                 purgedEnds.put(log.key.partition(), log.endOffset);
             }
         }
-        var actual = new DeletedTopic.RetainedReplicas(bytes, missing, known.stale(), purgedEnds);
+        DeletedTopic.RetainedReplicas actual = known.reported(bytes, missing, purgedEnds);
         return actual.equals(topic.replicas().get(self))
                 ? Optional.empty()
                 : Optional.of(DeletedTopicReport.newBuilder()
