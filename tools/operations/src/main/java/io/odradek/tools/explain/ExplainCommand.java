@@ -1,6 +1,7 @@
 package io.odradek.tools.explain;
 
 import io.odradek.common.history.HistoryQuery;
+import io.odradek.common.text.TerminalText;
 import io.odradek.tools.cli.AdminConnection;
 import io.odradek.tools.cli.Launcher;
 import io.odradek.tools.cli.Tool;
@@ -274,24 +275,21 @@ public final class ExplainCommand extends Tool {
         private ExplanationFormatter() {}
 
         static List<String> lines(Explanation explanation) {
-            List<String> lines = new ArrayList<>(List.of(printable(explanation.question())));
+            List<String> lines = new ArrayList<>(List.of(TerminalText.printable(explanation.question())));
             if (explanation.severity() == Severity.OK) {
                 lines.addAll(List.of("", "Nothing wrong was found."));
             }
             for (Finding finding : explanation.findings()) {
                 lines.addAll(List.of("", finding.severity() + " " + finding.cause()));
-                LINE.matcher(printable(finding.text())).results().forEach(line -> lines.add("  " + line.group()));
+                LINE.matcher(TerminalText.printable(finding.text()))
+                        .results()
+                        .forEach(line -> lines.add("  " + line.group()));
                 if (!finding.next().isEmpty()) {
                     lines.add("  Next:");
                 }
-                finding.next().forEach(step -> lines.add("    " + printable(step)));
+                finding.next().forEach(step -> lines.add("    " + TerminalText.printable(step)));
             }
             return lines;
-        }
-
-        /** Clients choose their own ids, and must not be able to send control characters to the operator's terminal. */
-        private static String printable(String text) {
-            return text.replaceAll("\\p{Cc}", "?");
         }
     }
 }

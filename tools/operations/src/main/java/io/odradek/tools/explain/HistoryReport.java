@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import io.odradek.common.history.HistoryEvent;
 import io.odradek.common.history.HistoryQuery;
 import io.odradek.common.history.HistorySubject;
+import io.odradek.common.text.TerminalText;
 import io.odradek.tools.cli.Json;
 import io.odradek.tools.history.HistoryResult;
 import io.odradek.tools.history.HistoryText;
@@ -16,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /** The output of {@code --history}: the events, and a warning for each reason why they may be incomplete. Pure. */
 record HistoryReport(HistoryQuery query, HistoryResult result, ZoneId zone) {
     List<String> lines() {
-        List<String> lines = new ArrayList<>(List.of(HistoryText.printable(question()), ""));
+        List<String> lines = new ArrayList<>(List.of(TerminalText.printable(question()), ""));
         HistorySubject subject = query.subject();
         lines.addAll(HistoryText.lines(
                 result.events(), zone, subject == null || subject.type() != HistorySubject.Type.TOPIC));
@@ -28,7 +29,7 @@ record HistoryReport(HistoryQuery query, HistoryResult result, ZoneId zone) {
             lines.add("");
         }
         for (Finding warning : warnings) {
-            lines.add(HistoryText.printable(warning.severity() + " " + warning.cause() + ": " + warning.text()));
+            lines.add(TerminalText.printable(warning.severity() + " " + warning.cause() + ": " + warning.text()));
         }
         return lines;
     }

@@ -2,6 +2,7 @@ package io.odradek.tools.history;
 
 import io.odradek.common.history.HistoryEvent;
 import io.odradek.common.history.HistorySubject;
+import io.odradek.common.text.TerminalText;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
@@ -10,15 +11,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Formats events as plain text, one line each. Pure. */
 public final class HistoryText {
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss.SSS", Locale.ROOT);
-
-    /** Control characters, line separators, and format characters such as those that reverse the text direction. */
-    private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]");
 
     /** A summary shows this many of the like events of one metadata batch. */
     private static final int BULK_SHOWN = 10;
@@ -43,7 +40,7 @@ public final class HistoryText {
             if (number <= BULK_SHOWN) {
                 lines.add(time(event.timeMs(), zone) + "  " + describe(event));
             } else if (number == BULK_SHOWN + 1) {
-                lines.add(printable("%s  ... %d more %s [%s]; --topic or --json lists them"
+                lines.add(TerminalText.printable("%s  ... %d more %s [%s]; --topic or --json lists them"
                         .formatted(
                                 time(event.timeMs(), zone),
                                 sizes.getOrDefault(Bulk.of(event), 0L) - BULK_SHOWN,
@@ -81,7 +78,7 @@ public final class HistoryText {
         if (event.node() >= 0) {
             text.append(" (on node ").append(event.node()).append(')');
         }
-        return printable(text.toString());
+        return TerminalText.printable(text.toString());
     }
 
     private static String subject(HistoryEvent event) {
@@ -94,10 +91,5 @@ public final class HistoryText {
 
     public static String time(long timeMs, ZoneId zone) {
         return TIME.format(Instant.ofEpochMilli(timeMs).atZone(zone));
-    }
-
-    /** Clients choose their own ids, and must not be able to forge a line or control the operator's terminal. */
-    public static String printable(String text) {
-        return UNPRINTABLE.matcher(text).replaceAll("?");
     }
 }

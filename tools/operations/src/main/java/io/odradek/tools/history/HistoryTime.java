@@ -1,5 +1,6 @@
 package io.odradek.tools.history;
 
+import io.odradek.common.text.TerminalText;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
@@ -66,7 +67,7 @@ public final class HistoryTime {
         } catch (DateTimeException | ArithmeticException e) {
             throw new IllegalArgumentException(
                     "'%s' is not a time such as 02:00, 2026-03-01T02:00, 2026-03-01T02:00Z or 2h (two hours ago)"
-                            .formatted(HistoryText.printable(text.substring(0, Math.min(text.length(), CHARS_MAX)))),
+                            .formatted(TerminalText.printable(text.substring(0, Math.min(text.length(), CHARS_MAX)))),
                     e);
         }
     }

@@ -1,5 +1,6 @@
 package io.odradek.tools.recovery;
 
+import io.odradek.common.text.TerminalText;
 import io.odradek.tools.recovery.plan.RecoveryPlan;
 import io.odradek.tools.transfer.TransferReport;
 import io.odradek.wire.control.metadata.MetadataRecord;
@@ -46,8 +47,6 @@ record RecoveryReport(PrintWriter out, RecoveryPlan plan) {
 
     /** User names may contain any character. */
     private static List<String> printable(Collection<String> lines) {
-        return lines.stream()
-                .map(line -> line.replaceAll("[\\p{Cc}\\p{Zl}\\p{Zp}]", "?"))
-                .toList();
+        return lines.stream().map(TerminalText::printable).toList();
     }
 }

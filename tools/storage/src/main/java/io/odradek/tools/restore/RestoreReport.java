@@ -1,6 +1,7 @@
 package io.odradek.tools.restore;
 
 import io.odradek.common.objectstore.ObjectStoreException;
+import io.odradek.common.text.TerminalText;
 import io.odradek.log.remote.RemoteLogRestore;
 import io.odradek.tools.cli.TablePrinter;
 import io.odradek.wire.backup.BackupKey;
@@ -220,7 +221,7 @@ record RestoreReport(PrintWriter out, RestorePlan plan, RestoredGroups groups, b
     private void section(String heading, List<String> lines) {
         if (!lines.isEmpty()) {
             out.println(heading + ":");
-            lines.forEach(line -> out.println("  " + line.replaceAll("[\\p{Cc}\\p{Zl}\\p{Zp}]", "?")));
+            lines.forEach(line -> out.println("  " + TerminalText.printable(line)));
         }
     }
 }

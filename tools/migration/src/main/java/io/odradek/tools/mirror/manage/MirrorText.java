@@ -1,5 +1,6 @@
 package io.odradek.tools.mirror.manage;
 
+import io.odradek.common.text.TerminalText;
 import io.odradek.tools.cli.Json;
 import io.odradek.tools.cli.TablePrinter;
 import io.odradek.wire.api.MirrorState;
@@ -14,19 +15,12 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Prints mirrors, and the reports of stopped topics. */
 record MirrorText(PrintWriter out) {
-    private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]");
     private static final int OBSTACLES_MAX = 10;
-
-    /** The source chooses group ids and parts of messages, and must not be able to forge a line or control the terminal. */
-    static String printable(String text) {
-        return UNPRINTABLE.matcher(text).replaceAll("?");
-    }
 
     static boolean isStopped(DescribedTopic topic) {
         return topic.state().equals(MirrorState.STOPPED.name());
@@ -34,13 +28,7 @@ record MirrorText(PrintWriter out) {
 
     /** The fields of DescribeMirrors. */
     static String json(List<DescribedMirror> mirrors) {
-        // JSON itself escapes only the control characters below the space.
-        return UNPRINTABLE
-                .matcher(Json.write(Json.object("mirrors", mirrors)))
-                .replaceAll(found -> found.group()
-                        .chars()
-                        .mapToObj(unit -> "\\\\u%04x".formatted(unit))
-                        .collect(Collectors.joining()));
+        return TerminalText.printableJson(Json.write(Json.object("mirrors", mirrors)));
     }
 
     /** What a stop of these topics may be waiting for: the mirror's problems, and the first few partitions' messages. */
@@ -55,14 +43,14 @@ record MirrorText(PrintWriter out) {
     }
 
     void line(String text) {
-        out.println(printable(text));
+        out.println(TerminalText.printable(text));
     }
 
     private void table(List<String> headers, Stream<List<String>> rows) {
         TablePrinter.print(
                 out,
                 headers,
-                rows.map(row -> row.stream().map(MirrorText::printable).toList())
+                rows.map(row -> row.stream().map(TerminalText::printable).toList())
                         .toList());
     }
 

@@ -3,6 +3,7 @@ package io.odradek.tools.mirror.manage;
 import io.odradek.client.Call;
 import io.odradek.client.ClientLibrary;
 import io.odradek.client.KafkaConnections;
+import io.odradek.common.text.TerminalText;
 import io.odradek.tools.cli.CommandException;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.codec.Request;
@@ -74,7 +75,7 @@ final class MirrorsClient implements AutoCloseable {
     }
 
     static String reason(short code, @Nullable String message) {
-        return MirrorText.printable(Objects.requireNonNullElse(message, ErrorCode.forCode(code) + "."));
+        return TerminalText.printable(Objects.requireNonNullElse(message, ErrorCode.forCode(code) + "."));
     }
 
     private <R extends Response> R call(Node node, Request request, Class<R> type, Duration timeout) {
