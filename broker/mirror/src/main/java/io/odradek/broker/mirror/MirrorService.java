@@ -36,11 +36,12 @@ import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** Runs this broker's share of the cluster's mirrors, and serves their APIs. Without a mirror it does nothing. Thread-safe. */
+/**
+ * Runs this broker's share of the cluster's mirrors, and serves their APIs, whose futures fail with a {@link MirrorException}.
+ * Without a mirror it does nothing. Thread-safe.
+ */
 public final class MirrorService implements MetadataListener {
     private final MirrorHost host;
     private final UUID incarnationId;
@@ -136,44 +137,27 @@ public final class MirrorService implements MetadataListener {
     }
 
     public CompletableFuture<AlterMirrorsResponse> alter(RequestContext client, AlterMirrorsRequest request) {
-        return serve(
-                () -> admin.alter(client, request),
-                problem -> AlterMirrorsResponse.builder()
-                        .errorCode(problem.error().code())
-                        .errorMessage(problem.getMessage())
-                        .build());
+        return Async.start(host.loop(), () -> admin.alter(client, request));
     }
 
     public CompletableFuture<DescribeMirrorsResponse> describe(DescribeMirrorsRequest request) {
         var describer = new MirrorDescriber(host.image(), request);
-        return serve(
+        return Async.start(
+                host.loop(),
                 () -> request.local()
                         ? progress().thenCombine(problems(), describer::local)
-                        : describer.describe(cluster),
-                problem -> DescribeMirrorsResponse.builder()
-                        .errorCode(problem.error().code())
-                        .errorMessage(problem.getMessage())
-                        .build());
+                        : describer.describe(cluster));
     }
 
     public CompletableFuture<TakeCutResponse> takeCut(TakeCutRequest request) {
-        return serve(
-                () -> cuts.take(request.topics())
-                        .thenApply(cut -> TakeCutResponse.builder()
-                                .cut(ByteBuffer.wrap(cut.toByteArray()))
-                                .build()),
-                problem -> TakeCutResponse.builder()
-                        .errorCode(problem.error().code())
-                        .errorMessage(problem.getMessage())
+        return Async.start(host.loop(), () -> cuts.take(request.topics()))
+                .thenApply(cut -> TakeCutResponse.builder()
+                        .cut(ByteBuffer.wrap(cut.toByteArray()))
                         .build());
     }
 
     public CompletableFuture<SyncMirrorsResponse> sync(SyncMirrorsRequest request) {
         return new SyncRequestHandler(host).serve(request);
-    }
-
-    private <R> CompletableFuture<R> serve(Supplier<CompletableFuture<R>> work, Function<MirrorException, R> error) {
-        return Async.start(host.loop(), work).exceptionally(failure -> error.apply(MirrorException.of(failure)));
     }
 
     public void close() {

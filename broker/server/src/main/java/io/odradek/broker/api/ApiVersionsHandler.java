@@ -8,9 +8,6 @@ import io.odradek.broker.net.handler.Responder;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.FeatureLevels;
 import io.odradek.controller.image.GatedFeature;
-import io.odradek.controller.image.SchemaValidationLevel;
-import io.odradek.controller.image.TieringImage;
-import io.odradek.controller.image.mirror.MirrorImage;
 import io.odradek.wire.api.ApiKey;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.codec.Response;
@@ -140,17 +137,14 @@ public final class ApiVersionsHandler implements ApiHandler<ApiVersionsRequest> 
                         e.getValue().max()))
                 .toList();
 
-        /** Tiered storage is listed only if some broker has an object store, and schema validation and mirrors only while they are on. */
+        /** A gated feature is listed only while it is on; tiered storage also if some broker has an object store. */
         static List<Range> of(ClusterImage image) {
-            boolean tiering = FeatureLevels.hasTieredStorage(image)
-                    || !image.tiering().supportingBrokers().isEmpty();
-            boolean validation = SchemaValidationLevel.isEnabled(image);
-            return ALL.stream()
-                    .filter(range -> tiering || !range.name().equals(TieringImage.FEATURE))
-                    .filter(range -> validation || !range.name().equals(SchemaValidationLevel.FEATURE))
-                    .filter(range -> GatedFeature.MIRRORING.isEnabled(image)
-                            || !range.name().equals(MirrorImage.FEATURE))
+            boolean hasStore = !image.tiering().supportingBrokers().isEmpty();
+            List<String> hidden = Stream.of(GatedFeature.values())
+                    .filter(gated -> !gated.isEnabled(image) && !(gated == GatedFeature.TIERED_STORAGE && hasStore))
+                    .map(GatedFeature::feature)
                     .toList();
+            return ALL.stream().filter(range -> !hidden.contains(range.name())).toList();
         }
     }
 }

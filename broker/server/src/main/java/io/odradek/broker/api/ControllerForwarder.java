@@ -16,8 +16,10 @@ import io.odradek.wire.control.ForwardRequest;
 import io.odradek.wire.control.ForwardResponse;
 import io.odradek.wire.frame.Frames;
 import io.odradek.wire.message.CreateTopicsRequest;
+import io.odradek.wire.message.ListPartitionReassignmentsRequest;
 import io.odradek.wire.plugin.PluginPrincipal;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
@@ -28,6 +30,8 @@ import java.util.function.Consumer;
 public final class ControllerForwarder {
     /** If the change is not visible locally within this time, the broker responds anyway. */
     private static final long VISIBILITY_TIMEOUT_MS = 5_000;
+
+    private static final int OFFSET_TIMEOUT_MS = 2_000;
 
     private final Target transport;
     private final MetadataOffsetWaiters waits;
@@ -105,6 +109,23 @@ public final class ControllerForwarder {
             } else {
                 whenVisible(response, decode(key, (short) forward.getApiVersion(), response), callback);
             }
+        });
+    }
+
+    /** The active controller's metadata offset, which it returns with any response; this request has no other effect. */
+    public CompletableFuture<Long> controllerOffset(RequestContext own) {
+        ForwardRequest request = envelope(
+                        new ListPartitionReassignmentsRequest(OFFSET_TIMEOUT_MS, List.of()), (short) 0)
+                .setPrincipal(own.principal())
+                .setClientId(own.clientId())
+                .setInternal(true)
+                .build();
+        return transport.forward(request, OFFSET_TIMEOUT_MS).thenApply(response -> {
+            if (response.getErrorCode() != 0) {
+                throw new IllegalStateException(
+                        "The controller returned " + ErrorCode.forCode(response.getErrorCode()));
+            }
+            return response.getMetadataOffset();
         });
     }
 

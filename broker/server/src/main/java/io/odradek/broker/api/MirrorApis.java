@@ -1,7 +1,11 @@
 package io.odradek.broker.api;
 
 import io.odradek.broker.mirror.MirrorService;
+import io.odradek.broker.mirror.host.MirrorException;
+import io.odradek.broker.net.handler.RequestContext;
 import io.odradek.wire.api.ApiKey;
+import io.odradek.wire.codec.Request;
+import io.odradek.wire.codec.Response;
 import io.odradek.wire.message.AlterMirrorsRequest;
 import io.odradek.wire.message.AlterMirrorsResponse;
 import io.odradek.wire.message.DescribeMirrorsRequest;
@@ -11,6 +15,8 @@ import io.odradek.wire.message.SyncMirrorsResponse;
 import io.odradek.wire.message.TakeCutRequest;
 import io.odradek.wire.message.TakeCutResponse;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
 
 /** The handlers of cluster mirrors. */
 public final class MirrorApis {
@@ -18,33 +24,49 @@ public final class MirrorApis {
 
     public static List<OwnApi<?>> of(MirrorService mirrors) {
         return List.of(
-                new OwnApi<AlterMirrorsRequest>(
+                MirrorApis.<AlterMirrorsRequest>api(
                         ApiKey.ALTER_MIRRORS,
                         mirrors::alter,
                         (code, message) -> AlterMirrorsResponse.builder()
                                 .errorCode(code)
                                 .errorMessage(message)
                                 .build()),
-                new OwnApi<DescribeMirrorsRequest>(
+                MirrorApis.<DescribeMirrorsRequest>api(
                         ApiKey.DESCRIBE_MIRRORS,
                         (_, request) -> mirrors.describe(request),
                         (code, message) -> DescribeMirrorsResponse.builder()
                                 .errorCode(code)
                                 .errorMessage(message)
                                 .build()),
-                new OwnApi<TakeCutRequest>(
+                MirrorApis.<TakeCutRequest>api(
                         ApiKey.TAKE_CUT,
                         (_, request) -> mirrors.takeCut(request),
                         (code, message) -> TakeCutResponse.builder()
                                 .errorCode(code)
                                 .errorMessage(message)
                                 .build()),
-                new OwnApi<SyncMirrorsRequest>(
+                MirrorApis.<SyncMirrorsRequest>api(
                         ApiKey.SYNC_MIRRORS,
                         (_, request) -> mirrors.sync(request),
                         (code, message) -> SyncMirrorsResponse.builder()
                                 .errorCode(code)
                                 .errorMessage(message)
                                 .build()));
+    }
+
+    private static <Q extends Request> OwnApi<Q> api(
+            ApiKey key,
+            BiFunction<RequestContext, Q, CompletableFuture<? extends Response>> serve,
+            BiFunction<Short, String, Response> error) {
+        return new OwnApi<>(
+                key,
+                (context, request) -> serve.apply(context, request).handle((response, failure) -> {
+                    if (failure == null) {
+                        return response;
+                    }
+                    MirrorException problem = MirrorException.of(failure);
+                    return error.apply(problem.error().code(), problem.getMessage());
+                }),
+                error);
     }
 }

@@ -15,21 +15,15 @@ import io.odradek.wire.message.UpdateMirrorsRequest;
 import io.odradek.wire.message.UpdateMirrorsResponse;
 import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Sends the commands of cluster mirrors to the active controller. Thread-safe.
  *
  * @param own the broker's own request context
- * @param controllerOffset asks the active controller for its metadata offset
  */
 public record MirrorForwarder(
-        RequestContext own,
-        ControllerForwarder forwarder,
-        MetadataView view,
-        MetadataOffsetWaiters waits,
-        Supplier<CompletableFuture<Long>> controllerOffset)
+        RequestContext own, ControllerForwarder forwarder, MetadataView view, MetadataOffsetWaiters waits)
         implements MirrorController {
     private static final long TIMEOUT_MS = 10_000;
     private static final long VISIBILITY_TIMEOUT_MS = 2_000;
@@ -61,7 +55,7 @@ public record MirrorForwarder(
     @Override
     public CompletableFuture<ClusterImage> latestImage() {
         var result = new CompletableFuture<ClusterImage>();
-        var _ = controllerOffset.get().whenComplete((offset, failure) -> {
+        var _ = forwarder.controllerOffset(own).whenComplete((offset, failure) -> {
             if (failure != null) {
                 result.completeExceptionally(MirrorException.retriable("The active controller did not respond."));
                 return;

@@ -363,11 +363,7 @@ public final class BrokerCore {
     /** Opens {@code _schemas} for a schema registry or a backup. Does not block; any thread may call it, also before {@link #start}. */
     public TopicSchemaLog openSchemaLog() {
         var creator = new SchemasTopicCreator(
-                internalContext(),
-                view,
-                controllers.internalTopicCreator(),
-                ApiHandlerFactory.schemas(config),
-                env.transport()::forward);
+                internalContext(), view, controllers.internalTopicCreator(), ApiHandlerFactory.schemas(config));
         return TopicSchemaLog.open(new TopicSchemaLog.Context(
                 env.shards().getLast(),
                 env.io(),
@@ -378,7 +374,7 @@ public final class BrokerCore {
                 config.suspectTimeoutMs(),
                 env.limits().heapBytes(),
                 creator::create,
-                creator::controllerOffset,
+                () -> controllers.forwarder().controllerOffset(internalContext()),
                 () -> session != null && isInService()));
     }
 
@@ -395,12 +391,7 @@ public final class BrokerCore {
 
     private MirrorService openMirrors() {
         RequestContext own = internalContext();
-        var controller = new MirrorForwarder(
-                own,
-                controllers.forwarder(),
-                view,
-                controllers.waits(),
-                () -> SchemasTopicCreator.controllerOffset(own, env.transport()::forward));
+        var controller = new MirrorForwarder(own, controllers.forwarder(), view, controllers.waits());
         var coordinators = new CoordinatorMirrorAccess(
                 transactions,
                 groups,
