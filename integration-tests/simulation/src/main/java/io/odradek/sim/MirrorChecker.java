@@ -47,7 +47,8 @@ final class MirrorChecker {
      */
     static void stoppedCopyMatches(MirrorSite copy, MirrorSite source, boolean complete) {
         forEachPartition(copy, (topic, partition) -> {
-            long end = copy.describe(topic).partitions().get(partition).offset();
+            var described = copy.describe(topic).partitions().get(partition);
+            long end = described.offset();
             List<MirrorSite.Batch> original = source.read(topic, partition);
             List<MirrorSite.Batch> copied = copy.read(topic, partition);
             require(
@@ -72,7 +73,11 @@ final class MirrorChecker {
                         lastValues(original));
                 return;
             }
-            long start = source.offset(topic, partition, -2);
+            // A failback does not copy again what the old primary has deleted of the shared records.
+            long deletedHere = Math.min(
+                    copy.deletedBefore.getOrDefault(new SimPartition(topic, partition), 0L),
+                    described.discardedTo() > 0 ? described.discardedFrom() : Long.MAX_VALUE);
+            long start = Math.max(deletedHere, source.offset(topic, partition, -2));
             require(
                     copy.offset(topic, partition, -2) <= start,
                     "%s-%d starts after the source's %d",

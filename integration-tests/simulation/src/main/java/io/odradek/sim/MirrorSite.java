@@ -12,6 +12,7 @@ import io.odradek.log.batch.RecordIterator;
 import io.odradek.sim.check.ClusterChecker;
 import io.odradek.sim.client.ClientHistory;
 import io.odradek.sim.client.SimClient;
+import io.odradek.sim.client.SimPartition;
 import io.odradek.sim.client.TopicAdmin;
 import io.odradek.sim.node.HostPlan;
 import io.odradek.sim.node.SimEnvironment;
@@ -73,6 +74,10 @@ final class MirrorSite {
 
     final String name;
     final List<SimHost> hosts = new ArrayList<>();
+
+    /** The highest offset that the operator has given to DeleteRecords. */
+    final Map<SimPartition, Long> deletedBefore = new HashMap<>();
+
     private final SimEnvironment world;
     private final SplittableRandom random;
     private final List<Integer> ids;
@@ -167,12 +172,17 @@ final class MirrorSite {
         return image().topic(topic).map(found -> found.partitions().size()).orElse(0);
     }
 
-    private int leader(String topic, int partition) {
+    int leader(String topic, int partition) {
         return image().topic(topic)
                 .map(found -> found.partition(partition))
                 .map(PartitionImage::leader)
                 .filter(id -> id >= 0)
                 .orElseGet(operator::anyBroker);
+    }
+
+    /** The leader of the topic's first partition. */
+    SimHost leaderHost(String topic) {
+        return hosts.get(ids.indexOf(leader(topic, 0)));
     }
 
     /** Repeats a request until {@code problem} is empty for its response. */
@@ -263,6 +273,7 @@ final class MirrorSite {
                 2000);
         Function<DeleteRecordsResponse, Short> error =
                 response -> response.topics().getFirst().partitions().getFirst().errorCode();
+        deletedBefore.merge(new SimPartition(topic, partition), before, Math::max);
         return ErrorCode.forCode(error.apply(call(
                 () -> leader(topic, partition),
                 request,
@@ -378,7 +389,7 @@ final class MirrorSite {
         return next;
     }
 
-    private int coordinator(String group) {
+    int coordinator(String group) {
         var request = FindCoordinatorRequest.builder().key(group).build();
         return call(request, 3, FindCoordinatorResponse.class, response -> unless(response.errorCode()))
                 .nodeId();

@@ -40,6 +40,7 @@ final class MirrorWorkload {
     private final MirrorSite site;
     private final SplittableRandom random;
     private final IdempotentProducer producer;
+    private long purgedEnd;
 
     /** @param era distinguishes its groups and transactional ids from those of the other workloads */
     MirrorWorkload(MirrorSite site, SplittableRandom random, int era) {
@@ -105,7 +106,14 @@ final class MirrorWorkload {
                                     random.nextInt(5) == 0 ? null : "value" + random.nextInt()));
                 }
                 case 2 -> {
-                    var _ = site.produce(PURGED, 0, site.batch(1 + random.nextInt(4), null, "value"));
+                    int count = 1 + random.nextInt(4);
+                    long offset = site.produce(PURGED, 0, site.batch(count, null, "value"))
+                            .baseOffset();
+                    if (offset < purgedEnd) {
+                        throw new ClusterChecker.Violation(
+                                MirrorWorkload.class, "offset " + offset + " was assigned twice");
+                    }
+                    purgedEnd = offset + count;
                 }
                 case 3 -> {
                     long start = Math.max(0, site.offset(PURGED, 0, -1) - random.nextInt(3));

@@ -25,6 +25,8 @@ import io.odradek.wire.message.CreateAclsRequest;
 import io.odradek.wire.message.CreateAclsResponse;
 import io.odradek.wire.message.DeleteAclsRequest;
 import io.odradek.wire.message.DeleteAclsResponse;
+import io.odradek.wire.message.DeleteGroupsRequest;
+import io.odradek.wire.message.DeleteGroupsResponse;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -43,6 +45,7 @@ final class MirrorScenariosTest {
     private static final String TOPIC = "orders";
     private static final String GROUP = "billing";
     private static final byte ACL_TOPIC = 2;
+    private static final byte ACL_GROUP = 3;
     private static final byte ACL_CLUSTER = 4;
 
     private final SplittableRandom random = new SplittableRandom(1);
@@ -127,15 +130,10 @@ final class MirrorScenariosTest {
         assertTrue(actual.contains(expected), actual);
     }
 
-    private void restartLeader() {
-        int leader =
-                copy.image().topic(TOPIC).orElseThrow().partitions().getFirst().leader();
-        SimHost host = copy.hosts.stream()
-                .filter(each -> each.id() == leader)
-                .findFirst()
-                .orElseThrow();
+    private void restart(SimHost host, Runnable meanwhile) {
         host.kill();
         copy.run(1_000);
+        meanwhile.run();
         host.start();
         copy.awaitInSync();
     }
@@ -189,7 +187,7 @@ final class MirrorScenariosTest {
         copy.configure(TOPIC, "retention.ms", "1");
         var _ = source.deleteRecords(TOPIC, 0, 15);
         await(15, () -> copy.offset(TOPIC, 0, -2));
-        restartLeader();
+        restart(copy.leaderHost(TOPIC), () -> {});
         copy.run(35_000);
         assertEquals(15, copy.offset(TOPIC, 0, -2));
     }
@@ -304,6 +302,24 @@ final class MirrorScenariosTest {
     }
 
     @Test
+    void aFailoverLeavesNoMirroredOffsetThatItsCutLacks() {
+        write(1);
+        start();
+        List.of(GROUP, "gone").forEach(group -> source.commit(group, TOPIC, 0, 5));
+        await(5, () -> copy.committed("gone", TOPIC, 0));
+        var _ = source.call(
+                () -> source.coordinator("gone"),
+                new DeleteGroupsRequest(List.of("gone")),
+                2,
+                DeleteGroupsResponse.class,
+                response -> MirrorSite.unless(response.results().getFirst().errorCode()));
+        copy.run(2_000);
+        stop(true);
+        assertEquals(-1, copy.committed("gone", TOPIC, 0));
+        assertEquals(5, copy.committed(GROUP, TOPIC, 0));
+    }
+
+    @Test
     void aFailbackLowersTheOffsetsThatPointIntoDiscardedRecords() {
         write(1);
         start();
@@ -326,6 +342,37 @@ final class MirrorScenariosTest {
         assertEquals(0, copy.produce(TOPIC, 0, copy.batch(1, null, "own")).baseOffset());
     }
 
+    /** A replica that starts again at the leader's log start has no leader epoch that dates its log. */
+    @Test
+    void anEmptiedReplicaLeadsAStoppedTopicWithoutGoingBack() {
+        write(1);
+        start();
+        stop(false);
+        SimHost emptied = copy.leaderHost(TOPIC);
+        restart(emptied, () -> {
+            var _ = copy.produce(TOPIC, 0, copy.batch(5, null, "own"));
+            var _ = copy.deleteRecords(TOPIC, 0, 16);
+        });
+        restart(copy.leaderHost(TOPIC), () -> {});
+        assertEquals(emptied, copy.leaderHost(TOPIC));
+        assertEquals(16, copy.produce(TOPIC, 0, copy.batch(1, null, "own")).baseOffset());
+    }
+
+    /** The throttle keeps the partition from noticing first. */
+    @Test
+    void aPlannedSwitchDoesNotFinishFromASourceThatHasLostRecords() {
+        sourceHasOwnApis = false;
+        copy.configureMirror(MirrorAction.ALTER, Map.of("throttle.bytes.per.second", "10"));
+        write(2);
+        start();
+        var _ = source.deleteTopic(TOPIC);
+        source.createTopic(TOPIC, 1, Map.of());
+        copy.alter(MirrorAction.STOP, ".*", false);
+        copy.run(5_000);
+        assertContains(
+                "has more records than the source", copy.describe().problems().toString());
+    }
+
     @Test
     void aPlannedSwitchWaitsForTheSourceAndSaysWhy() {
         start();
@@ -337,6 +384,21 @@ final class MirrorScenariosTest {
         assertContains("still receives records", copy.describe().problems().toString());
         copy.awaitState(TOPIC, MirrorState.STOPPED);
         assertEquals(200, copy.describe(TOPIC).partitions().getFirst().offset());
+    }
+
+    @Test
+    void aPlannedSwitchOfAThousandPartitionsTakesSeconds() {
+        source.createTopic("wide", 999, Map.of());
+        for (int partition = 0; partition < 999; partition += 10) {
+            var _ = source.produce("wide", partition, source.batch(1, null, "value"));
+        }
+        start();
+        long began = world.scheduler().nowNanos();
+        stop(false);
+        long ms = (world.scheduler().nowNanos() - began) / 1_000_000;
+        System.out.println("The switch took " + ms + " ms of simulated time.");
+        assertTrue(ms < 5_000, ms + " ms");
+        assertEquals(2, copy.offset("wide", 990, -1));
     }
 
     @Test
@@ -367,6 +429,36 @@ final class MirrorScenariosTest {
         assertEquals(5, copy.offset(SchemasTopic.NAME, 0, -1));
         assertTrue(world.scheduler().nowNanos() - began > 3_000_000_000L, "the throttle had no effect");
         copy.awaitCopy(source, TOPIC);
+    }
+
+    @Test
+    void schemasStartAndStopWithTheOtherTopics() {
+        source.createTopic(SchemasTopic.NAME, 1, Map.of("cleanup.policy", "compact"));
+        List.of(source, copy).forEach(site -> site.createTopic("both", 1, Map.of()));
+        var _ = copy.produce("both", 0, copy.batch(1, null, "own"));
+        assertContains("records of its own", copy.attempt(MirrorAction.START, "both", false));
+        copy.run(3_000);
+        assertEquals(List.of(), copy.describe().topics());
+
+        source.createTopic("second", 1, Map.of());
+        List.of(TOPIC, "second").forEach(topic -> copy.alter(MirrorAction.START, topic, false));
+        copy.alter(MirrorAction.STOP, TOPIC, false);
+        copy.awaitState(TOPIC, MirrorState.STOPPED);
+        assertEquals("MIRRORING", copy.describe(SchemasTopic.NAME).state());
+        copy.alter(MirrorAction.STOP, "second", false);
+        copy.awaitState(".*", MirrorState.STOPPED);
+    }
+
+    @Test
+    void aGroupThatTheMirrorMayNotDescribeIsReported() {
+        copy.configureMirror(MirrorAction.ALTER, Map.of("cuts.enable", "false"));
+        source.commit(GROUP, TOPIC, 0, 0);
+        allow(source, ACL_GROUP, GROUP, "User:other");
+        start();
+        copy.run(1_000);
+        assertContains(
+                "'billing': the mirror's user may not describe it",
+                copy.describe().problems().toString());
     }
 
     @Test

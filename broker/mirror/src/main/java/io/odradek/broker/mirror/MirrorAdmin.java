@@ -14,8 +14,10 @@ import io.odradek.broker.net.handler.RequestContext;
 import io.odradek.config.MirrorKeys;
 import io.odradek.config.key.ResourceKey;
 import io.odradek.controller.image.ClusterImage;
+import io.odradek.controller.image.SchemasTopic;
 import io.odradek.controller.image.TopicImage;
 import io.odradek.controller.image.Uuids;
+import io.odradek.controller.image.mirror.MirrorTopic;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.api.MirrorAction;
 import io.odradek.wire.control.mirror.ChangePhase;
@@ -142,14 +144,16 @@ final class MirrorAdmin {
 
     private CompletableFuture<List<TopicError>> change(
             RequestContext client, AlterMirrorsRequest request, ChangePhase.Action action, ClusterImage image) {
-        String mirror = MirrorSettings.of(image, request.mirror()).name();
+        MirrorSettings settings = MirrorSettings.of(image, request.mirror());
+        String mirror = settings.name();
         Pattern pattern = MirrorSettings.compile(request.topics());
+        boolean stops = action == ChangePhase.Action.STOP || action == ChangePhase.Action.FAIL_OVER;
+        boolean withSchemas = stops && endsAllTopics(settings, request.topics(), pattern, image);
         List<TopicImage> topics = image.mirrors().topicsOf(mirror).stream()
-                .filter(topic -> topic.isRunning()
-                        || action == ChangePhase.Action.STOP
-                        || action == ChangePhase.Action.FAIL_OVER)
+                .filter(topic -> topic.isRunning() || stops)
                 .flatMap(topic -> image.topic(topic.id()).stream())
-                .filter(topic -> pattern.matches(topic.name()))
+                .filter(topic -> pattern.matches(topic.name())
+                        || (withSchemas && topic.name().equals(SchemasTopic.NAME)))
                 .sorted(Comparator.comparing(TopicImage::name))
                 .toList();
         ChangePhase.Builder change = ChangePhase.newBuilder()
@@ -163,5 +167,16 @@ final class MirrorAdmin {
                 request,
                 MirrorCommand.newBuilder().setChangePhase(change),
                 topics.stream().map(TopicImage::name).toList());
+    }
+
+    /** Whether a stop leaves no topic, running or yet to be created, that needs {@code _schemas} to be copied. */
+    private static boolean endsAllTopics(MirrorSettings settings, String regex, Pattern stopped, ClusterImage image) {
+        return settings.record().getRulesList().stream()
+                        .allMatch(rule -> !rule.getInclude() || rule.getRegex().equals(regex))
+                && image.mirrors().topicsOf(settings.name()).stream()
+                        .filter(MirrorTopic::isRunning)
+                        .flatMap(topic -> image.topic(topic.id()).stream())
+                        .allMatch(topic ->
+                                stopped.matches(topic.name()) || topic.name().equals(SchemasTopic.NAME));
     }
 }

@@ -12,6 +12,7 @@ import io.odradek.log.partition.LogException;
 import io.odradek.log.partition.PartitionLog;
 import io.odradek.log.shard.Shard;
 import io.odradek.wire.control.mirror.LogBound;
+import io.odradek.wire.control.mirror.MirrorPartitionRecord;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,11 +31,10 @@ record LeaderRewinder(ShardContext context, SuspendableReplicas replicas, Suspen
         PartitionKey key = hosted.key();
         MirrorImage mirrors = context.brokers().image().mirrors();
         @Nullable MirrorTopic topic = mirrors.topic(key.topicId());
-        @Nullable
-        LogBound bound = topic == null || !topic.partition(key.partition()).hasBound()
-                ? null
-                : topic.partition(key.partition()).getBound();
-        if (bound == null || !exceeds(hosted.log(), bound)) {
+        MirrorPartitionRecord state =
+                topic == null ? MirrorPartitionRecord.getDefaultInstance() : topic.partition(key.partition());
+        LogBound bound = state.getBound();
+        if (!state.hasBound() || !exceeds(hosted.log(), state, assigned.image.recovering())) {
             hosted.setSettledOffset(mirrors.settledOffset(key.topicId(), key.partition()));
             return;
         }
@@ -49,8 +49,15 @@ record LeaderRewinder(ShardContext context, SuspendableReplicas replicas, Suspen
         }
     }
 
-    private static boolean exceeds(PartitionLog log, LogBound bound) {
-        return log.logEndOffset() > bound.getOffset() && log.latestEpoch() < bound.getLeaderEpoch();
+    /**
+     * An emptied log has no epoch, but its end was once committed. Only a rewind gives up committed offsets, and it is over
+     * once the partition has recovered or its copy has ended.
+     */
+    private static boolean exceeds(PartitionLog log, MirrorPartitionRecord state, boolean recovering) {
+        return log.logEndOffset() > state.getBound().getOffset()
+                && (log.latestEpoch() < 0
+                        ? recovering && !state.hasParting() && log.logEndOffset() <= state.getDiscardedTo()
+                        : log.latestEpoch() < state.getBound().getLeaderEpoch());
     }
 
     private void quarantine(AssignedPartition assigned, HostedPartition hosted, int epoch, long offset) {

@@ -1,10 +1,7 @@
 package io.odradek.broker.app;
 
 import io.odradek.broker.coordinator.group.GroupCoordinator;
-import io.odradek.broker.coordinator.runtime.CoordinatorStateMachine;
-import io.odradek.broker.coordinator.runtime.CoordinatorStep;
 import io.odradek.broker.coordinator.runtime.HostedCoordinators;
-import io.odradek.broker.coordinator.runtime.ReplyTo;
 import io.odradek.broker.coordinator.share.ShareCoordinator;
 import io.odradek.broker.coordinator.txn.TransactionCoordinator;
 import io.odradek.broker.replica.ReplicaManager;
@@ -14,7 +11,6 @@ import io.odradek.broker.tiering.backup.BackupSources;
 import io.odradek.common.schemas.SchemaLog;
 import io.odradek.controller.image.CoordinatorTopics;
 import io.odradek.wire.coordinator.CoordinatorRecord;
-import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -30,23 +26,20 @@ record CoordinatorBackupSources(
         implements BackupSources {
     @Override
     public CompletableFuture<Boolean> holdMarkers(PartitionKey key, int leaderEpoch, long backupId, int leaseMs) {
-        return read(
-                transactions,
-                key,
-                leaderEpoch,
-                (state, to, now, out) -> state.holdMarkers(backupId, leaseMs, to, now, out));
+        return transactions.read(
+                key, leaderEpoch, (state, to, now, out) -> state.holdMarkers(backupId, leaseMs, to, now, out));
     }
 
     @Override
     public CompletableFuture<Boolean> releaseMarkers(PartitionKey key, long backupId) {
-        return read(transactions, key, 0, (state, to, _, out) -> out.reply(to, state.releaseMarkers(backupId, out)));
+        return transactions.read(key, 0, (state, to, _, out) -> out.reply(to, state.releaseMarkers(backupId, out)));
     }
 
     @Override
     public CompletableFuture<List<CoordinatorRecord>> snapshot(String topic, PartitionKey key, int leaderEpoch) {
         return topic.equals(CoordinatorTopics.GROUPS)
-                ? read(groups, key, leaderEpoch, (state, to, _, out) -> out.reply(to, state.snapshot()))
-                : read(shares, key, leaderEpoch, (state, to, now, out) -> out.reply(to, state.snapshot(now.wallMs())));
+                ? groups.read(key, leaderEpoch, (state, to, _, out) -> out.reply(to, state.snapshot()))
+                : shares.read(key, leaderEpoch, (state, to, now, out) -> out.reply(to, state.snapshot(now.wallMs())));
     }
 
     @Override
@@ -54,18 +47,6 @@ record CoordinatorBackupSources(
         TopicSchemaLog log = schemaLog.get();
         CompletableFuture<R> result = reader.apply(log);
         var _ = result.whenComplete((_, _) -> log.close());
-        return result;
-    }
-
-    static <S extends CoordinatorStateMachine, R> CompletableFuture<R> read(
-            HostedCoordinators<S> coordinators, PartitionKey key, int leaderEpoch, CoordinatorStep<S, R> step) {
-        var result = new CompletableFuture<R>();
-        coordinators.read(
-                key,
-                leaderEpoch,
-                step,
-                ReplyTo.<R>of(
-                        result::complete, error -> result.completeExceptionally(new IOException(error.toString()))));
         return result;
     }
 }

@@ -11,6 +11,7 @@ import io.odradek.broker.mirror.host.MirrorException;
 import io.odradek.broker.replica.rules.PartitionKey;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.Uuids;
+import io.odradek.controller.image.mirror.MirrorTopic;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.control.mirror.CommitOffsets;
 import io.odradek.wire.control.mirror.GroupOffsets;
@@ -19,8 +20,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiPredicate;
+import java.util.stream.Collectors;
 
 /**
  * Connects cluster mirrors to a broker's coordinators. Thread-safe.
@@ -34,7 +38,7 @@ record CoordinatorMirrorAccess(
         implements MirrorCoordinators {
     @Override
     public CompletableFuture<Boolean> holdMarkers(PartitionKey key, int leaderEpoch, long id, int leaseMs) {
-        return CoordinatorBackupSources.read(transactions, key, leaderEpoch, (state, to, now, out) -> {
+        return transactions.read(key, leaderEpoch, (state, to, now, out) -> {
             if (state.isHoldingMarkers()) {
                 out.reply(to, false);
             } else {
@@ -45,14 +49,13 @@ record CoordinatorMirrorAccess(
 
     @Override
     public CompletableFuture<Boolean> releaseMarkers(PartitionKey key, long id) {
-        return CoordinatorBackupSources.read(
-                transactions, key, 0, (state, to, _, out) -> out.reply(to, state.releaseMarkers(id, out)));
+        return transactions.read(key, 0, (state, to, _, out) -> out.reply(to, state.releaseMarkers(id, out)));
     }
 
     @Override
     public CompletableFuture<List<GroupOffsets>> readOffsets(
             PartitionKey key, int leaderEpoch, Map<String, UUID> topics) {
-        return CoordinatorBackupSources.read(groups, key, leaderEpoch, (state, to, _, out) -> {
+        return groups.read(key, leaderEpoch, (state, to, _, out) -> {
             List<GroupOffsets> found = new ArrayList<>();
             state.forEachOffsets(topics.keySet(), (group, topic, partitions) -> {
                 UUID id = Objects.requireNonNull(topics.get(topic));
@@ -93,13 +96,19 @@ record CoordinatorMirrorAccess(
 
     @Override
     public CompletableFuture<?> lower(UUID topicId, CommitOffsets request, ClusterImage image) {
-        List<Long> limits =
-                Objects.requireNonNull(image.mirrors().topic(topicId)).record().getReplacedFromList();
+        MirrorTopic mirrored = Objects.requireNonNull(image.mirrors().topic(topicId));
+        List<Long> limits = mirrored.record().getReplacedFromList();
+        Set<Map.Entry<String, Integer>> inCut = mirrored.checkpoint().getGroupsList().stream()
+                .flatMap(group -> group.getOffsetsList().stream()
+                        .map(offset -> Map.entry(group.getGroup(), offset.getPartition())))
+                .collect(Collectors.toSet());
+        BiPredicate<String, Integer> kept =
+                (group, partition) -> !mirrored.failsOverToCut() || inCut.contains(Map.entry(group, partition));
         var result = new CompletableFuture<Boolean>();
         groups.<Boolean>submitToAll(
                 CoordinatorAccess.WRITE,
                 (state, to, now, out) -> {
-                    state.lowerMirrored(topic(topicId, image), limits, rules(request), now, out);
+                    state.lowerMirrored(topic(topicId, image), limits, kept, rules(request), now, out);
                     out.reply(to, true);
                 },
                 all -> {

@@ -116,6 +116,7 @@ record PartitionReportRules(MirrorDraft draft, int brokerId) {
                 .build()));
         Rewind rewind = report.getRewind();
         state.setBound(bound(rewind.getOffset(), partition.leaderEpoch() + 1))
+                .setRewindEpoch(partition.leaderEpoch() + 1)
                 .setDiscardedFrom(rewind.getOffset())
                 .setDiscardedTo(rewind.getLogEndOffset());
         return true;

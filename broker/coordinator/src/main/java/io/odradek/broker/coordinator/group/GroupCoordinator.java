@@ -64,6 +64,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
@@ -412,10 +413,11 @@ public final class GroupCoordinator implements CoordinatorStateMachine, GroupReq
     public void lowerMirrored(
             MirroredOffsets.Topic topic,
             List<Long> replacedFrom,
+            BiPredicate<String, Integer> kept,
             MirroredOffsets rules,
             StepTime now,
             CoordinatorEffects out) {
-        rules.lower(offsets, topic, replacedFrom, now, replaying(out));
+        rules.lower(offsets, topic, replacedFrom, kept, now, replaying(out));
     }
 
     /** Passes on the committed offsets for these topics, by group. */

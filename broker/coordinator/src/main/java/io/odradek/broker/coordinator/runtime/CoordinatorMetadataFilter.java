@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Selects the metadata changes that may affect a coordinator: created, deleted and purged topics, added or reassigned
- * partitions, racks, and group and broker configs. Leader and ISR changes are ignored.
+ * partitions, racks, and group and broker configs. Leader and ISR changes are ignored, except while a topic belongs to
+ * a mirror: a new leader epoch may then rewind its log.
  */
 final class CoordinatorMetadataFilter {
     private CoordinatorMetadataFilter() {}
@@ -21,6 +22,10 @@ final class CoordinatorMetadataFilter {
         return delta.configs().stream()
                         .anyMatch(r -> r.type() == ConfigResource.Type.GROUP || r.type() == ConfigResource.Type.BROKER)
                 || delta.topics().values().stream().anyMatch(CoordinatorMetadataFilter::affectsCoordinators)
+                || delta.topics().keySet().stream()
+                        .anyMatch(id -> delta.after().mirrors().topic(id) != null)
+                || delta.mirrorTopics().stream()
+                        .anyMatch(id -> delta.after().mirrors().topic(id) == null)
                 || delta.endsRetention()
                 || !delta.before()
                         .deletedTopics()

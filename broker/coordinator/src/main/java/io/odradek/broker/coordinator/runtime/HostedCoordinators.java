@@ -12,6 +12,7 @@ import io.odradek.controller.image.ImageDelta;
 import io.odradek.controller.image.TopicImage;
 import io.odradek.log.shard.Shard;
 import io.odradek.wire.api.ErrorCode;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -65,9 +66,13 @@ public final class HostedCoordinators<S extends CoordinatorStateMachine> impleme
     }
 
     /** Runs a step that appends nothing on one partition's coordinator, unless that is older than {@code leaderEpoch}. */
-    public <R> void read(PartitionKey key, int leaderEpoch, CoordinatorStep<? super S, R> step, ReplyTo<R> to) {
+    public <R> CompletableFuture<R> read(PartitionKey key, int leaderEpoch, CoordinatorStep<? super S, R> step) {
+        var result = new CompletableFuture<R>();
+        ReplyTo<R> to =
+                ReplyTo.of(result::complete, error -> result.completeExceptionally(new IOException(error.toString())));
         int owner = shards.indexOf(key.topicId(), key.partition());
         run(owner, () -> parts.get(owner).read(key, leaderEpoch, step, to));
+        return result;
     }
 
     private void find(String id, ReplyTo<?> to, BiConsumer<ShardCoordinators<S>, PartitionKey> then) {

@@ -7,7 +7,9 @@ import io.odradek.broker.limit.AllocationKind;
 import io.odradek.broker.limit.CoordinatorBudget;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.ImageDelta;
+import io.odradek.controller.image.mirror.MirrorTopic;
 import io.odradek.wire.api.ErrorCode;
+import io.odradek.wire.control.mirror.MirrorPartitionRecord;
 import io.odradek.wire.coordinator.CoordinatorRecord;
 import io.odradek.wire.coordinator.ShareSnapshotKey;
 import io.odradek.wire.coordinator.ShareSnapshotValue;
@@ -181,9 +183,39 @@ public final class ShareCoordinator implements CoordinatorStateMachine {
                     now,
                     out);
         }
+        if (!followRewind(key, leaderEpoch, now, out)) {
+            return Outcome.failed(ErrorCode.COORDINATOR_LOAD_IN_PROGRESS);
+        }
         int stateEpoch = Objects.requireNonNull(states.get(key)).stateEpoch();
         Outcome fenced = write(key, new ShareState(stateEpoch, leaderEpoch, ShareState.UNINITIALIZED, List.of()), out);
         return fenced.error() == ErrorCode.NONE ? since(key, knownVersion) : fenced;
+    }
+
+    /**
+     * Forgets the deliveries at offsets that a mirror has given to other records since the last leader's read. Returns false
+     * while this broker's metadata is too old to tell.
+     */
+    private boolean followRewind(SharePartitionKey key, int leaderEpoch, StepTime now, CoordinatorEffects out) {
+        StoredShareState stored = Objects.requireNonNull(states.get(key));
+        MirrorPartitionRecord mirrored = mirrored(key);
+        if (stored.leaderEpoch() < mirrored.getRewindEpoch()) {
+            long from = mirrored.getDiscardedFrom();
+            ShareState old = stored.state();
+            var kept = old.records().stream().filter(span -> span.last() < from).toList();
+            createState(
+                    key,
+                    new ShareState(
+                            highestStateEpoch + 1, mirrored.getRewindEpoch(), Math.min(old.startOffset(), from), kept),
+                    now,
+                    out);
+        }
+        return image.mirrors().topic(key.topicId()) == null
+                || image.partition(key.topicId(), key.partition()).orElseThrow().leaderEpoch() >= leaderEpoch;
+    }
+
+    private MirrorPartitionRecord mirrored(SharePartitionKey key) {
+        @Nullable MirrorTopic topic = image.mirrors().topic(key.topicId());
+        return topic == null ? MirrorPartitionRecord.getDefaultInstance() : topic.partition(key.partition());
     }
 
     public Outcome write(SharePartitionKey key, ShareState change, CoordinatorEffects out) {
@@ -223,7 +255,9 @@ public final class ShareCoordinator implements CoordinatorStateMachine {
         }
         int epoch = stateEpoch == -1 || stateEpoch == IF_ABSENT ? highestStateEpoch + 1 : stateEpoch;
         long start = Math.max(ShareState.UNINITIALIZED, startOffset);
-        createState(key, new ShareState(epoch, stored == null ? 0 : stored.leaderEpoch(), start, List.of()), now, out);
+        int leaderEpoch = Math.max(
+                stored == null ? 0 : stored.leaderEpoch(), mirrored(key).getRewindEpoch());
+        createState(key, new ShareState(epoch, leaderEpoch, start, List.of()), now, out);
         return OK;
     }
 

@@ -43,14 +43,8 @@ public record SyncRequestHandler(MirrorHost host) {
 
     public CompletableFuture<SyncMirrorsResponse> serve(SyncMirrorsRequest request) {
         return Async.start(host.loop(), () -> serve(parse(request.body()), host.image()))
-                .handle((response, failure) -> {
-                    if (failure == null) {
-                        return new SyncMirrorsResponse((short) 0, null, ByteBuffer.wrap(response.toByteArray()));
-                    }
-                    MirrorException problem = MirrorException.of(failure);
-                    return new SyncMirrorsResponse(
-                            problem.error().code(), problem.getMessage(), ByteBuffer.allocate(0));
-                });
+                .thenApply(
+                        response -> new SyncMirrorsResponse((short) 0, null, ByteBuffer.wrap(response.toByteArray())));
     }
 
     private static SyncRequest parse(ByteBuffer body) {
@@ -172,6 +166,7 @@ public record SyncRequestHandler(MirrorHost host) {
         }
         Predicate<Uuid> accepts = id -> Optional.ofNullable(image.mirrors().readOnly(Uuids.fromProto(id)))
                 .filter(topic -> topic.record().getGeneration() <= request.getMetadataOffset())
+                .filter(topic -> topic.isRunning() || request.getFinal())
                 .isPresent();
         List<CompletableFuture<SyncResponse>> parts = new ArrayList<>();
         request.getRewoundTopicIdsList().stream()

@@ -8,6 +8,7 @@ import io.odradek.broker.replica.request.DeleteRecordsSink;
 import io.odradek.controller.image.event.Cause;
 import io.odradek.controller.image.event.CauseCode;
 import io.odradek.log.batch.BatchCursor;
+import io.odradek.log.batch.BatchIdentity;
 import io.odradek.log.batch.ProducerReset;
 import io.odradek.log.batch.RecordBatchView;
 import io.odradek.log.batch.TransactionMarker;

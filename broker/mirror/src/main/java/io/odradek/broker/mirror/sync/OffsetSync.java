@@ -167,6 +167,7 @@ final class OffsetSync {
                             .ifPresent(here -> offsets.addAll(
                                     Samples.within(groups.of(name), topic.id(), here.getEndOffsetsList()))));
                     return store(image, offsets, copying.values())
+                            .thenApply(_ -> skip(groups.skipped()))
                             .thenApply(_ -> result(
                                     context.settings().get(MirrorKeys.SYNC_MS),
                                     groups.complete()
@@ -305,21 +306,21 @@ final class OffsetSync {
                 .addAllRewoundTopicIds(all ? rewound(topics) : List.of());
         return context.cluster().commit(request.build()).thenApply(refused -> {
             stored = Set.copyOf(offsets);
-            skipped = all
-                    ? refused
-                    : Stream.concat(skipped.stream(), refused.stream())
-                            .distinct()
-                            .sorted()
-                            .toList();
+            skipped = all ? List.of() : skipped;
             storedAllNanos = all ? began : storedAllNanos;
-            return true;
+            return skip(refused.stream());
         });
     }
 
-    /** The topics that had records of their own, into which the offsets of this cluster's groups may point. */
+    private boolean skip(Stream<String> groups) {
+        skipped = Stream.concat(skipped.stream(), groups).distinct().sorted().toList();
+        return true;
+    }
+
+    /** The topics that go back, after a failback or to their cut, so that any group's offsets may point too far. */
     static List<Uuid> rewound(Collection<MirrorTopic> topics) {
         return topics.stream()
-                .filter(topic -> topic.record().getReplacedFromCount() > 0
+                .filter(topic -> (topic.record().getReplacedFromCount() > 0 || topic.failsOverToCut())
                         && topic.partitions().values().stream().noneMatch(MirrorPartitionRecord::hasRejoin))
                 .map(topic -> topic.ref().getTopicId())
                 .toList();

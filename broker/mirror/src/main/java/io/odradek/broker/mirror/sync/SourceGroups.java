@@ -19,35 +19,39 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 
 /**
  * The committed offsets of a source's groups, as Kafka's APIs report them.
  *
  * @param byTopic their topic ids are not set
+ * @param hidden the groups that the source lists, but does not let the mirror describe
  * @param complete whether every coordinator has responded
  */
-record SourceGroups(Map<String, List<GroupOffsets>> byTopic, boolean complete) {
+record SourceGroups(Map<String, List<GroupOffsets>> byTopic, Set<String> hidden, boolean complete) {
     private static final int GROUPS_IN_FLIGHT = 100;
     private static final int STABLE_VERSION = 7;
 
     /** @param stable whether an offset that a transaction is about to replace makes the result incomplete */
     static CompletableFuture<SourceGroups> read(SyncContext context, SourceMetadata source, boolean stable) {
-        Map<String, List<GroupOffsets>> byTopic = new HashMap<>();
+        var found = new SourceGroups(new HashMap<>(), new TreeSet<>(), false);
         List<CompletableFuture<Boolean>> brokers = new ArrayList<>();
         if (!context.settings().get(MirrorKeys.GROUPS).isEmpty()) {
             source.brokers()
                     .keySet()
                     .forEach(id -> brokers.add(context.source()
                             .broker(id)
-                            .thenCompose(broker -> read(context.settings(), broker, stable, byTopic))
+                            .thenCompose(broker -> found.read(context.settings(), broker, stable))
                             .exceptionally(_ -> false)));
         }
-        return Futures.all(brokers).thenApply(results -> new SourceGroups(byTopic, !results.contains(false)));
+        return Futures.all(brokers)
+                .thenApply(results -> new SourceGroups(found.byTopic, found.hidden, !results.contains(false)));
     }
 
-    private static CompletableFuture<Boolean> read(
-            MirrorSettings settings, SourceConnection broker, boolean stable, Map<String, List<GroupOffsets>> byTopic) {
+    private CompletableFuture<Boolean> read(MirrorSettings settings, SourceConnection broker, boolean stable) {
         return SourceClient.call(broker.ready(), ListGroupsRequest.builder().build(), 0, 4, ListGroupsResponse.class)
                 .thenCompose(listed -> {
                     List<String> groups = listed.groups().stream()
@@ -60,26 +64,28 @@ record SourceGroups(Map<String, List<GroupOffsets>> byTopic, boolean complete) {
                                     _ -> 1,
                                     GROUPS_IN_FLIGHT,
                                     chunk -> Futures.all(chunk.stream()
-                                            .map(group -> fetch(broker, group, stable, byTopic))
+                                            .map(group -> fetch(broker, group, stable))
                                             .toList()))
                             .thenApply(results -> listed.errorCode() == 0 && !results.contains(false));
                 });
     }
 
-    private static CompletableFuture<Boolean> fetch(
-            SourceConnection broker, String group, boolean stable, Map<String, List<GroupOffsets>> byTopic) {
+    private CompletableFuture<Boolean> fetch(SourceConnection broker, String group, boolean stable) {
         int version = broker.version(ApiKey.OFFSET_FETCH, 2, STABLE_VERSION);
         var request = new OffsetFetchRequest(group, null, List.of(), stable && version == STABLE_VERSION);
         return broker.send(request, version, SourceConnection.TIMEOUT_MS, OffsetFetchResponse.class)
                 .thenApply(response -> {
                     // A user who may describe the cluster sees every group listed, also those that it may not describe.
-                    boolean complete = response.errorCode() == 0
-                            || response.errorCode() == ErrorCode.GROUP_ID_NOT_FOUND.code()
-                            || response.errorCode() == ErrorCode.GROUP_AUTHORIZATION_FAILED.code();
+                    if (response.errorCode() == ErrorCode.GROUP_AUTHORIZATION_FAILED.code()) {
+                        hidden.add(group);
+                        return true;
+                    }
+                    boolean answered =
+                            response.errorCode() == 0 || response.errorCode() == ErrorCode.GROUP_ID_NOT_FOUND.code();
                     for (OffsetFetchResponse.OffsetFetchResponseTopic topic : response.topics()) {
                         GroupOffsets.Builder offsets = GroupOffsets.newBuilder().setGroup(group);
                         for (OffsetFetchResponse.OffsetFetchResponsePartition partition : topic.partitions()) {
-                            complete &= partition.errorCode() == 0;
+                            answered &= partition.errorCode() == 0;
                             offsets.addOffsetsBuilder()
                                     .setPartition(partition.partitionIndex())
                                     .setOffset(partition.committedOffset())
@@ -88,11 +94,16 @@ record SourceGroups(Map<String, List<GroupOffsets>> byTopic, boolean complete) {
                         byTopic.computeIfAbsent(topic.name(), _ -> new ArrayList<>())
                                 .add(offsets.build());
                     }
-                    return complete;
+                    return answered;
                 });
     }
 
     List<GroupOffsets> of(String topic) {
         return byTopic.getOrDefault(topic, List.of());
+    }
+
+    /** The hidden groups, each with the reason why it is skipped. */
+    Stream<String> skipped() {
+        return hidden.stream().map("'%s': the mirror's user may not describe it"::formatted);
     }
 }

@@ -124,7 +124,12 @@ final class SwitchSync {
         if (!before.equals(now)) {
             return Optional.of("still has consumers that commit offsets at the source");
         }
-        return Samples.reaches(here, now.getEndOffsetsList()) ? Optional.empty() : Optional.of("is still behind");
+        if (here == null || !Samples.reaches(here, now.getEndOffsetsList())) {
+            return Optional.of("is still behind");
+        }
+        return here.getEndOffsetsList().equals(now.getEndOffsetsList())
+                ? Optional.empty()
+                : Optional.of("has more records than the source");
     }
 
     /** The configs and ACLs get their last changes. One that is refused has been reported all along, and holds nothing up. */

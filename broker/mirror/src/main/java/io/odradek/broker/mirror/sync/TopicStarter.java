@@ -30,6 +30,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -66,12 +67,20 @@ public final class TopicStarter {
                     .filter(name -> !running.contains(name) && !name.equals(SchemasTopic.NAME))
                     .toList();
             boolean schemas = chosen.contains(SchemasTopic.NAME);
-            return (schemas
-                            ? starter.startSchemas(source, running.contains(SchemasTopic.NAME))
-                            : CompletableFuture.completedFuture(true))
-                    .thenCompose(_ -> starter.add(source, others))
-                    .thenCompose(_ -> starter.submit(source, List.of(), regex))
-                    .thenApply(_ -> starter.results(chosen));
+            // A trial run, so that a start of which every topic is refused changes nothing.
+            var trial = new TopicStarter(context, starter.order);
+            return trial.inChunks(source, others, chunk -> trial.plan(source, chunk))
+                    .thenCompose(possible -> {
+                        if (possible.isEmpty() && !others.isEmpty()) {
+                            return CompletableFuture.completedFuture(trial.results(others));
+                        }
+                        return (schemas
+                                        ? starter.startSchemas(source, running.contains(SchemasTopic.NAME))
+                                        : CompletableFuture.completedFuture(true))
+                                .thenCompose(_ -> starter.add(source, others))
+                                .thenCompose(_ -> starter.submit(source, List.of(), regex))
+                                .thenApply(_ -> starter.results(chosen));
+                    });
         });
     }
 
@@ -126,14 +135,20 @@ public final class TopicStarter {
                                 .thenCompose(_ -> awaitSchemas(ends, polls - 1)));
     }
 
-    private CompletableFuture<?> add(SourceMetadata source, List<String> names) {
+    private <R> CompletableFuture<List<R>> inChunks(
+            SourceMetadata source,
+            List<String> names,
+            Function<List<SourceMetadata.Topic>, CompletableFuture<List<R>>> work) {
         List<SourceMetadata.Topic> topics = names.stream()
                 .map(name -> Objects.requireNonNull(source.topics().get(name)))
                 .toList();
-        return Async.inChunks(
-                topics,
-                topic -> topic.partitions().size(),
-                PARTITIONS_PER_COMMAND,
+        return Async.inChunks(topics, topic -> topic.partitions().size(), PARTITIONS_PER_COMMAND, work);
+    }
+
+    private CompletableFuture<?> add(SourceMetadata source, List<String> names) {
+        return inChunks(
+                source,
+                names,
                 chunk -> plan(source, chunk)
                         .thenCompose(planned -> planned.isEmpty()
                                 ? CompletableFuture.completedFuture(List.<TopicError>of())

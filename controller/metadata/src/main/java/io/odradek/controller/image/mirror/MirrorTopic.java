@@ -65,4 +65,8 @@ public record MirrorTopic(
     public static long at(List<Long> offsets, int partition) {
         return partition < offsets.size() ? offsets.get(partition) : 0;
     }
+
+    public boolean failsOverToCut() {
+        return record.getForced() && record.getEndsAtCheckpoint();
+    }
 }

@@ -2,6 +2,7 @@ package io.odradek.broker.coordinator.group.offsets;
 
 import io.odradek.broker.coordinator.runtime.CoordinatorEffects;
 import io.odradek.broker.coordinator.runtime.StepTime;
+import io.odradek.wire.coordinator.CoordinatorRecord;
 import io.odradek.wire.coordinator.OffsetCommitKey;
 import io.odradek.wire.message.OffsetCommitRequest;
 import java.util.ArrayList;
@@ -11,6 +12,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -83,12 +85,24 @@ public record MirroredOffsets(long mirroredAt, boolean always) {
         }
     }
 
-    /** After a failback: lowers the offsets that point into records that were replaced. */
-    public void lower(OffsetTable table, Topic topic, List<Long> replacedFrom, StepTime now, CoordinatorEffects out) {
+    /**
+     * Lowers the offsets that point into records that a failback has replaced.
+     *
+     * @param kept by group and partition, which of the mirror's own offsets stay
+     */
+    public void lower(
+            OffsetTable table,
+            Topic topic,
+            List<Long> replacedFrom,
+            BiPredicate<String, Integer> kept,
+            StepTime now,
+            CoordinatorEffects out) {
         for (String group : new TreeSet<>(table.groupIds())) {
             List<Offset> lowered = new ArrayList<>();
             new TreeMap<>(table.of(group).getOrDefault(topic.name, Map.of())).forEach((partition, stored) -> {
-                if (partition < replacedFrom.size()
+                if (stored.mirroredAt() >= topic.generation && !kept.test(group, partition)) {
+                    out.append(CoordinatorRecord.tombstone(new OffsetCommitKey(group, topic.name, partition)));
+                } else if (partition < replacedFrom.size()
                         && stored.offset() > replacedFrom.get(partition)
                         && stored.commitTimestampMs() < topic.startedMs
                         && stored.mirroredAt() < topic.generation) {

@@ -1,13 +1,11 @@
-package io.odradek.broker.mirror.fetch;
-
-import io.odradek.log.batch.RecordBatchView;
+package io.odradek.log.batch;
 
 /**
  * What tells a batch from another at the same offsets. Immutable.
  *
  * @param rewritten whether compaction has changed it, in a way that can differ from one log to another
  */
-record BatchIdentity(
+public record BatchIdentity(
         long baseOffset,
         long lastOffset,
         long producerId,
@@ -16,7 +14,7 @@ record BatchIdentity(
         int crc,
         boolean transactional,
         boolean rewritten) {
-    static BatchIdentity of(RecordBatchView batch) {
+    public static BatchIdentity of(RecordBatchView batch) {
         return new BatchIdentity(
                 batch.baseOffset(),
                 batch.lastOffset(),
@@ -29,7 +27,7 @@ record BatchIdentity(
     }
 
     /** Compaction may also clear the transactional flag of a committed batch. */
-    boolean isSameAs(BatchIdentity other) {
+    public boolean isSameAs(BatchIdentity other) {
         return baseOffset == other.baseOffset
                 && lastOffset == other.lastOffset
                 && producerId == other.producerId

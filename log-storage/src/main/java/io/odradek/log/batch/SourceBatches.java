@@ -1,17 +1,14 @@
-package io.odradek.broker.mirror.fetch;
+package io.odradek.log.batch;
 
-import io.odradek.log.batch.BatchCursor;
-import io.odradek.log.batch.BatchFormat;
-import io.odradek.log.batch.MalformedRecordException;
-import io.odradek.log.batch.RecordBatchView;
-import io.odradek.log.batch.UpConversion;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 
-/** Prepares the records of a fetch response for the log. Pure. */
-final class SourceBatches {
+/** Prepares the records of another cluster's fetch response for a log. Pure. */
+public final class SourceBatches {
+    private static final int CONVERTED_BYTES_MAX = 8 << 20;
+
     private SourceBatches() {}
 
     /**
@@ -20,7 +17,7 @@ final class SourceBatches {
      *
      * @throws MalformedRecordException if they cannot be parsed
      */
-    static ByteBuffer from(ByteBuffer records, long offset) {
+    public static ByteBuffer from(ByteBuffer records, long offset) {
         if (UpConversion.isNeeded(records)) {
             return converted(records, offset);
         }
@@ -58,7 +55,7 @@ final class SourceBatches {
         int position = records.position();
         long bytes = 0;
         for (int size = entrySize(records, position);
-                size > 0 && bytes < SourceBroker.BYTES_MAX;
+                size > 0 && bytes < CONVERTED_BYTES_MAX;
                 size = entrySize(records, position)) {
             ByteBuffer entry = records.slice(position, size);
             if (!UpConversion.isNeeded(entry)) {
@@ -80,7 +77,7 @@ final class SourceBatches {
      *
      * @return the timestamp of the batch before it, or -1 if it precedes the batches; empty if there is no such offset
      */
-    static OptionalLong timestampBeforeHole(ByteBuffer batches, long from, long accepted) {
+    public static OptionalLong timestampBeforeHole(ByteBuffer batches, long from, long accepted) {
         long timestamp = -1;
         long next = from;
         for (var cursor = new BatchCursor(batches);
