@@ -29,6 +29,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.RecordsToDelete;
@@ -59,6 +60,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class ClusterMirrorIT {
     private static final Duration DEADLINE = Duration.ofMinutes(1);
     private static final String ORDERS = "orders";
+    private static final String PLAIN_MODULE = "org.apache.kafka.common.security.plain.PlainLoginModule required ";
     private static final TopicPartition PARTITION = new TopicPartition(ORDERS, 0);
     private static final AclBinding SHOP_WRITES =
             MigrationIT.acl(ResourceType.TOPIC, ORDERS, PatternType.LITERAL, AclOperation.WRITE);
@@ -76,12 +78,15 @@ final class ClusterMirrorIT {
         for (var setting : secure.settings().entrySet()) {
             spec = spec.with(setting.getKey(), setting.getValue());
         }
+        spec = spec.with("listener.name.sealed.ssl.client.auth", "required")
+                .with("listener.name.named.sasl.enabled.mechanisms", "PLAIN")
+                .with("listener.name.named.plain.sasl.jaas.config", PLAIN_MODULE + "user_admin=\"plain-secret\";");
         try (var source = ApacheKafka.start(spec);
                 var target = ProcessCluster.start(MigrationIT.withAuthorizer("mirror-of-apache", 1))) {
             createMirrorUser(source, secure.password());
             MigrationDataSet.SMALL.populate(source);
             writeOrders(source);
-            String login = Files.readString(secure.client());
+            String login = Files.readString(secure.client()) + keystore(secure);
             String servers = SecureListeners.bootstrap(source);
 
             mirrors(target, "--create", config(servers, login.replace(secure.password(), "mistyped")))
@@ -96,6 +101,7 @@ final class ClusterMirrorIT {
             write(source, 40, 50, Map.of("compression.type", "lz4"));
             assertFalse(mirrors(target, "--describe").ok().contains(secure.password()));
             awaitEqual(source, target);
+            logInWithPlain(source, target, login);
             addHiddenGroup(source);
 
             try (var open = MigrationDataSet.producer(source.bootstrap(), Map.of("transactional.id", "late"))) {
@@ -191,6 +197,28 @@ final class ClusterMirrorIT {
         }
     }
 
+    private static String keystore(SecureListeners secure) {
+        return secure.settings().entrySet().stream()
+                .filter(setting -> setting.getKey().startsWith("ssl.keystore."))
+                .map(setting -> "\n" + setting)
+                .collect(Collectors.joining());
+    }
+
+    /** Replaces TLS and SCRAM. */
+    private void logInWithPlain(ProcessCluster source, ProcessCluster target, String login) throws IOException {
+        String tls = login.lines()
+                .filter(line -> line.startsWith("ssl."))
+                .map(line -> line.substring(0, line.indexOf('=')))
+                .collect(Collectors.joining(","));
+        String plain = """
+                security.protocol=SASL_PLAINTEXT
+                sasl.mechanism=PLAIN
+                sasl.jaas.config=%susername="admin" password="plain-secret";
+                """.formatted(PLAIN_MODULE);
+        mirrors(target, "--alter", config(SecureListeners.plaintextBootstrap(source), plain), "--delete-config=" + tls)
+                .ok();
+    }
+
     /** With only the permissions that the manual lists. */
     private static void createMirrorUser(ProcessCluster source, String password) throws Exception {
         var scram = new ScramCredentialInfo(ScramMechanism.SCRAM_SHA_512, 4096);
@@ -233,7 +261,7 @@ final class ClusterMirrorIT {
         return "--mirror-config=" + Files.writeString(directory.resolve("mirror.properties"), text);
     }
 
-    private static Command.Result mirrors(ProcessCluster cluster, String... args) {
+    static Command.Result mirrors(ProcessCluster cluster, String... args) {
         String[] line = Stream.concat(Stream.of("--mirror=m"), Stream.of(args)).toArray(String[]::new);
         Command.Result result =
                 Tools.of(cluster).command("kafka-cluster-mirrors.sh", line).run();
@@ -242,9 +270,9 @@ final class ClusterMirrorIT {
     }
 
     /** The comparison waits for records, but not for group offsets. */
-    private static void awaitEqual(ProcessCluster source, ProcessCluster target) {
+    static void awaitEqual(ProcessCluster source, ProcessCluster target) {
         String[] line = {
-            "--same-offsets",
+            "--same-batches",
             "--skip=acls",
             "--source-bootstrap-server",
             source.bootstrap(),

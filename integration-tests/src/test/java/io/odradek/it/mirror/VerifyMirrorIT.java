@@ -80,6 +80,22 @@ class VerifyMirrorIT {
     }
 
     @Test
+    void equalRecordsInOtherBatchesDifferOnlyForSameBatches() throws Exception {
+        for (var side : Map.of("none", source, "gzip", target).entrySet()) {
+            side.getValue().createTopic("packed", 1, 1, Map.of());
+            var settings = Map.of("compression.type", side.getKey(), "enable.idempotence", "false");
+            try (var producer = MigrationDataSet.producer(side.getValue().bootstrap(), settings)) {
+                producer.send(record("packed", 0, "value")).get();
+            }
+        }
+        mirror.verify("--topic", "packed", "--same-offsets").ok();
+        assertOutput(
+                2,
+                mirror.verify("--topic", "packed", "--same-batches"),
+                "[batches] packed-0: 1 batch with other bytes");
+    }
+
+    @Test
     void incompleteComparisonIsNotASuccess() throws Exception {
         write("open", 3, _ -> {});
         try (var producer = MigrationDataSet.producer(source.bootstrap(), Map.of("transactional.id", "open"))) {

@@ -27,7 +27,7 @@ final class VerificationReportJson {
                 side(source),
                 side(target),
                 report.scope().isolation(),
-                report.scope().depth() == ComparisonScope.Depth.OFFSETS,
+                report.scope().sameOffsets(),
                 outcome.findings().stream()
                         .map(finding -> finding(finding, report.scope()))
                         .toList(),

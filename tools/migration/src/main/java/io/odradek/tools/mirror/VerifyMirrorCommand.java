@@ -25,6 +25,12 @@ public final class VerifyMirrorCommand extends Tool {
     private boolean sameOffsets;
 
     @Option(
+            names = "--same-batches",
+            description =
+                    "Like --same-offsets, and batches and markers must have the same bytes, as after kafka-cluster-mirrors.sh.")
+    private boolean sameBatches;
+
+    @Option(
             names = "--json",
             description = "Print one JSON object, with every partition and finding, instead of the table.")
     private boolean json;
@@ -35,8 +41,8 @@ public final class VerifyMirrorCommand extends Tool {
 
     @Override
     public Integer call() throws Exception {
-        ComparisonScope scope =
-                clusters.scope(sameOffsets ? ComparisonScope.Depth.OFFSETS : ComparisonScope.Depth.WHOLE);
+        var depth = sameOffsets ? ComparisonScope.Depth.OFFSETS : ComparisonScope.Depth.WHOLE;
+        ComparisonScope scope = clusters.scope(sameBatches ? ComparisonScope.Depth.BATCHES : depth);
         return clusters.run(getClass(), arguments(), (source, target) -> {
             var report = new VerificationReport(ClusterComparison.of(source, target, scope), scope);
             if (json) {

@@ -10,6 +10,7 @@ public enum FindingKind {
     REORDERED(Category.DIFFERENCE, "in another order on the target"),
     EXTRA(Category.DIFFERENCE, "only on the target"),
     OFFSETS(Category.DIFFERENCE, "at other offsets on the target"),
+    BATCHES(Category.DIFFERENCE, ""),
     TOPIC(Category.DIFFERENCE, ""),
     SETTING(Category.DIFFERENCE, ""),
     POSITION(Category.DIFFERENCE, ""),

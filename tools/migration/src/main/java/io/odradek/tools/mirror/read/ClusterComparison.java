@@ -92,9 +92,7 @@ public final class ClusterComparison {
             for (int p = 0; p < Math.min(from.partitions(name), to.partitions(targetName(name))); p++) {
                 var sourceState = from.partitionState(name, p);
                 var criteria = ComparisonCriteria.of(
-                        requireNonNull(from.settings.get(name)),
-                        sourceState.end(),
-                        scope.depth() == ComparisonScope.Depth.OFFSETS);
+                        requireNonNull(from.settings.get(name)), sourceState.end(), scope.sameOffsets());
                 pairs.add(new PartitionPair(sourceState, to.partitionState(targetName(name), p), criteria));
             }
         }

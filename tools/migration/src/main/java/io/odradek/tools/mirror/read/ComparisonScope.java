@@ -41,6 +41,8 @@ public record ComparisonScope(
     }
 
     public enum Depth {
+        /** Like OFFSETS, and the batches must have the same bytes. */
+        BATCHES,
         /** Whole logs, whose records must be at the same offsets. */
         OFFSETS,
         WHOLE,
@@ -49,5 +51,9 @@ public record ComparisonScope(
          * alignment.
          */
         ENDS
+    }
+
+    public boolean sameOffsets() {
+        return depth == Depth.OFFSETS || depth == Depth.BATCHES;
     }
 }

@@ -7,6 +7,7 @@ import io.odradek.tools.state.ConfigView;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
@@ -18,7 +19,9 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclBindingFilter;
 import org.apache.kafka.common.config.ConfigResource;
@@ -57,6 +60,12 @@ public final class MirrorCluster implements AutoCloseable {
         return copy;
     }
 
+    /** How long a read may make no progress. */
+    Duration timeout() {
+        return Duration.ofMillis(Long.parseLong(
+                properties.getProperty("default.api.timeout.ms", "60000").strip()));
+    }
+
     public String address() {
         return properties.getProperty("bootstrap.servers", "");
     }
@@ -82,6 +91,16 @@ public final class MirrorCluster implements AutoCloseable {
 
     public Map<String, TopicDescription> describe(Collection<String> topics) {
         return await("describe topics", admin.describeTopics(topics).allTopicNames());
+    }
+
+    Optional<Node> leader(TopicPartition partition) {
+        return describe(List.of(partition.topic())).values().stream()
+                .flatMap(topic -> topic.partitions().stream())
+                .filter(found -> found.partition() == partition.partition()
+                        && found.leader() != null
+                        && !found.leader().isEmpty())
+                .map(TopicPartitionInfo::leader)
+                .findFirst();
     }
 
     public Map<String, MirroredTopicConfig> settings(Collection<String> topics) {

@@ -47,8 +47,7 @@ final class PartitionDigestReader implements AutoCloseable {
         settings.putIfAbsent("retry.backoff.ms", "10");
         settings.putIfAbsent("receive.buffer.bytes", "-1");
         this.consumer = new KafkaConsumer<>(settings, new ByteArrayDeserializer(), new ByteArrayDeserializer());
-        this.timeout = Duration.ofMillis(Long.parseLong(
-                settings.getProperty("default.api.timeout.ms", "60000").strip()));
+        this.timeout = side.timeout();
     }
 
     /** Switches to a partition; returns its log start offset. */

@@ -2,12 +2,15 @@ package io.odradek.tools.mirror.read;
 
 import io.odradek.tools.cli.CommandException;
 import io.odradek.tools.cli.Launcher;
+import io.odradek.tools.mirror.compare.BatchComparison;
 import io.odradek.tools.mirror.compare.FindingKind;
+import io.odradek.tools.mirror.compare.MirrorFinding;
 import io.odradek.tools.mirror.compare.PartitionComparison;
 import io.odradek.tools.mirror.compare.RecordAlignment;
 import io.odradek.tools.mirror.compare.RecordDigests;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
@@ -26,12 +29,16 @@ final class PartitionPairReader implements AutoCloseable {
     private final Instant deadline;
     private final PartitionDigestReader sourceLog;
     private final PartitionDigestReader targetLog;
+    private final BatchReader sourceBatches;
+    private final BatchReader targetBatches;
 
     PartitionPairReader(MirrorCluster source, MirrorCluster target, ComparisonScope scope, Instant deadline) {
         this.scope = scope;
         this.deadline = deadline;
         this.sourceLog = new PartitionDigestReader(source, scope.isolation());
         this.targetLog = new PartitionDigestReader(target, scope.isolation());
+        this.sourceBatches = new BatchReader(source);
+        this.targetBatches = new BatchReader(target);
     }
 
     PartitionResult compare(PartitionPair pair) throws InterruptedException {
@@ -88,7 +95,8 @@ final class PartitionPairReader implements AutoCloseable {
                             || (source.end() >= end
                                     && target.end() >= pair.target().end()
                                     && !lags(comparison))) {
-                        return Optional.of(new PartitionResultBuilder(pair, source, target, comparison).build(scope));
+                        return Optional.of(new PartitionResultBuilder(pair, source, target, comparison)
+                                .build(scope, compareBatches(pair, source, target)));
                     }
                 }
                 if (Instant.now().isBefore(deadline)) {
@@ -96,6 +104,20 @@ final class PartitionPairReader implements AutoCloseable {
                 }
             }
         }
+    }
+
+    /** Covers the offsets that both sides have; the comparison of the records reports the others. */
+    private List<MirrorFinding> compareBatches(PartitionPair pair, RecordDigests source, RecordDigests target) {
+        if (scope.depth() != ComparisonScope.Depth.BATCHES) {
+            return List.of();
+        }
+        long from = Math.max(source.start(), target.start());
+        long to = Math.min(source.end(), target.end());
+        return BatchComparison.findings(
+                pair.source().partition().toString(),
+                sourceBatches.read(pair.source().partition(), from, to),
+                targetBatches.read(pair.target().partition(), from, to),
+                pair.criteria().compacted());
     }
 
     private boolean lags(PartitionComparison comparison) {
@@ -107,9 +129,7 @@ final class PartitionPairReader implements AutoCloseable {
     private RecordAlignment align(RecordDigests source, RecordDigests target, SpillingPageAllocator tables) {
         var timed = new RecordAlignment(source, target, true, tables);
         boolean restamped = targetLog.sawLogAppendTime() || targetLog.sawNoTimestamp() || sourceLog.sawNoTimestamp();
-        if (!restamped
-                || scope.depth() == ComparisonScope.Depth.OFFSETS
-                || timed.pairs() == Math.min(source.size(), target.size())) {
+        if (!restamped || scope.sameOffsets() || timed.pairs() == Math.min(source.size(), target.size())) {
             return timed;
         }
         var untimed = new RecordAlignment(source, target, false, tables);
@@ -120,5 +140,7 @@ final class PartitionPairReader implements AutoCloseable {
     public void close() {
         sourceLog.close();
         targetLog.close();
+        sourceBatches.close();
+        targetBatches.close();
     }
 }

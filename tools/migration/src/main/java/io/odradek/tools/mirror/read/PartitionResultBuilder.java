@@ -6,6 +6,7 @@ import io.odradek.tools.mirror.compare.OffsetTranslator;
 import io.odradek.tools.mirror.compare.PartitionComparison;
 import io.odradek.tools.mirror.compare.RecordDigests;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -15,9 +16,10 @@ import org.jspecify.annotations.Nullable;
 /** Extracts from a partition's comparison everything that is needed after its record hashes are released. */
 record PartitionResultBuilder(
         PartitionPair pair, RecordDigests source, RecordDigests target, PartitionComparison comparison) {
-    PartitionResult build(ComparisonScope scope) {
+    PartitionResult build(ComparisonScope scope, List<MirrorFinding> ofBatches) {
         String subject = pair.source().partition().toString();
         var findings = new ArrayList<>(comparison.findings(subject));
+        findings.addAll(ofBatches);
         unread("source", source, pair.source())
                 .ifPresent(text -> findings.add(new MirrorFinding(FindingKind.UNREAD, subject, text)));
         unread("target", target, pair.target())
