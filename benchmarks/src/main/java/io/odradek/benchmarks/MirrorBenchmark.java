@@ -23,24 +23,19 @@ import org.apache.kafka.common.TopicPartition;
  * fast the copy is verified.
  */
 record MirrorBenchmark(int seconds) implements Benchmark {
-    private static final String TOPIC = "mirrored";
-    private static final int PARTITIONS = 6;
-    private static final int RECORD_BYTES = 1_000;
+    static final String TOPIC = "mirrored";
+    static final int PARTITIONS = 6;
+    static final int RECORD_BYTES = 1_000;
     private static final int RECORDS_PER_SECOND = 100_000;
 
     /** MirrorMaker is restarted for every trial, so this fraction of the copy counts as warm-up. */
-    private static final double UNMEASURED = 0.2;
+    static final double UNMEASURED = 0.2;
 
     private record Rates(double copiedMb, double cpuSecondsPerGb, double verifiedMb) {}
 
     @Override
     public void run(Trial trial) throws Exception {
-        ProcessCluster source = trial.clusters().source(cluster -> {
-            cluster.createTopic(TOPIC, PARTITIONS, 1, Map.of());
-            new ApacheTools(cluster)
-                    .produce(
-                            new ApacheTools.ProducerLoad(TOPIC, RECORD_BYTES, List.of("batch.size=131072")), records());
-        });
+        ProcessCluster source = trial.clusters().source(this::fill);
         ProcessCluster target = trial.warm(
                 Map.of("min.insync.replicas", "2", "group.initial.rebalance.delay.ms", "0"),
                 cluster -> copy(source, cluster, 0));
@@ -48,6 +43,15 @@ record MirrorBenchmark(int seconds) implements Benchmark {
         trial.add("from Apache Kafka", Unit.MB_PER_SECOND, rates.copiedMb);
         trial.add("from Apache Kafka: the target's nodes", Unit.CPU_SECONDS_PER_GB, rates.cpuSecondsPerGb);
         trial.add("kafka-verify-mirror.sh", Unit.MB_PER_SECOND, rates.verifiedMb);
+    }
+
+    void fill(ProcessCluster source) throws Exception {
+        source.createTopic(TOPIC, PARTITIONS, 1, Map.of());
+        new ApacheTools(source)
+                .produce(
+                        new ApacheTools.ProducerLoad(
+                                TOPIC, RECORD_BYTES, List.of("batch.size=131072", "send.buffer.bytes=-1")),
+                        records());
     }
 
     private Rates copy(ProcessCluster source, ProcessCluster target, int round) throws Exception {
@@ -75,7 +79,7 @@ record MirrorBenchmark(int seconds) implements Benchmark {
         }
     }
 
-    private static long awaitCopied(ProcessCluster target, long records) {
+    static long awaitCopied(ProcessCluster target, long records) {
         var latest = IntStream.range(0, PARTITIONS)
                 .boxed()
                 .collect(Collectors.toMap(p -> new TopicPartition(TOPIC, p), _ -> OffsetSpec.latest()));
@@ -89,11 +93,11 @@ record MirrorBenchmark(int seconds) implements Benchmark {
         });
     }
 
-    private long records() {
+    long records() {
         return (long) seconds * RECORDS_PER_SECOND;
     }
 
-    private static double megabytes(long records) {
+    static double megabytes(long records) {
         return records * RECORD_BYTES / 1e6;
     }
 }

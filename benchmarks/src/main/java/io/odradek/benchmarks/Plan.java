@@ -104,7 +104,7 @@ final class Plan {
     int rounds(List<Workload> stage) {
         return switch (stage.getFirst()) {
             // It repeats its measurements itself, on one cluster.
-            case LARGE -> 1;
+            case LARGE, STANDBY -> 1;
             case ZONES, REGIONS, RECOVERY, WAITING ->
                 options.isBrief() && !options.isGiven("--rounds") ? 1 : options.rounds;
             default -> options.rounds;

@@ -28,6 +28,7 @@ enum Workload {
     RECOVERY,
     GROUPS,
     MIRROR,
+    STANDBY,
     TIERED,
     IDLE,
     WAITING,
@@ -57,6 +58,7 @@ enum Workload {
             case RECOVERY -> new RecoveryBenchmark(options.gigabytes, options.recoveryPartitions, options.isBrief());
             case GROUPS -> new GroupBenchmark();
             case MIRROR -> new MirrorBenchmark(options.seconds);
+            case STANDBY -> new StandbyBenchmark(options.seconds);
             case TIERED ->
                 new TieredBenchmark(
                         options.tieredGigabytes, options.seconds, options.tieredParts, options.tieredStoreDir);
@@ -73,7 +75,7 @@ enum Workload {
     boolean appliesTo(Contender contender) {
         return switch (this) {
             case LOOPS -> !contender.isApache();
-            case LARGE -> contender == Contender.SYNC;
+            case LARGE, STANDBY -> contender == Contender.SYNC;
             case TIERED -> contender != Contender.APACHE_FSYNC;
             default -> true;
         };

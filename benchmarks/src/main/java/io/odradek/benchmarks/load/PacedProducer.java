@@ -35,11 +35,13 @@ public final class PacedProducer {
     /**
      * The parameters of a run.
      *
+     * @param consumerBootstrap the cluster that the consumer reads
      * @param topic must be empty
      * @param seconds how long to measure
      */
     public record Order(
             String bootstrap,
+            String consumerBootstrap,
             String topic,
             int partitions,
             int recordBytes,
@@ -47,6 +49,19 @@ public final class PacedProducer {
             int lingerMs,
             int warmUpSeconds,
             int seconds) {
+        /** For one cluster. */
+        public Order(
+                String bootstrap,
+                String topic,
+                int partitions,
+                int recordBytes,
+                int perSecond,
+                int lingerMs,
+                int warmUpSeconds,
+                int seconds) {
+            this(bootstrap, bootstrap, topic, partitions, recordBytes, perSecond, lingerMs, warmUpSeconds, seconds);
+        }
+
         /** Runs the load in a separate JVM. */
         public Report run() {
             return LoadJvm.run(PacedProducer.class, this, Report.class, LoadJvm.TIMEOUT.plusSeconds(seconds));
@@ -137,7 +152,8 @@ public final class PacedProducer {
 
     private Histogram read() {
         var latencies = new Histogram(3);
-        var settings = Map.<String, Object>of("bootstrap.servers", order.bootstrap, "auto.offset.reset", "earliest");
+        var settings =
+                Map.<String, Object>of("bootstrap.servers", order.consumerBootstrap, "auto.offset.reset", "earliest");
         try (var consumer = new KafkaConsumer<>(settings, new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
             consumer.assign(IntStream.range(0, order.partitions)
                     .mapToObj(p -> new TopicPartition(order.topic, p))
