@@ -229,7 +229,11 @@
     <profile>
       <!-- ./test with its lint or format option: Error Prone, NullAway and the formatter. -->
       <id>lint</id>
-      <modules><module>integration-tests/lint</module></modules>
+      <modules>
+        <module>integration-tests/lint</module>
+        <!-- Only a soak test runs it. -->
+        <module>integration-tests/flink</module>
+      </modules>
     </profile>
     <profile>
       <!-- mvn -DskipTests package, or -Parchive: also the SBOMs, the .tar.gz and the AOT caches, which no test needs. -->

@@ -40,8 +40,8 @@ import org.junit.jupiter.api.io.TempDir;
 @ExtendWith(LogTails.class)
 @TestInstance(Lifecycle.PER_CLASS)
 @SideBySide
-final class StreamsIT {
-    private static final Path JARS = Path.of(System.getProperty("it.kafkaStreams", "kafka-streams/target/libs"));
+public final class StreamsIT {
+    public static final Path JARS = Path.of(System.getProperty("it.kafkaStreams", "kafka-streams/target/libs"));
     private static final String APP = "streams-wordcount-";
     private static final String INPUT = "streams-plaintext-input";
     private static final String OUTPUT = "streams-wordcount-output";

@@ -80,13 +80,27 @@ public final class EarlierKafka implements AutoCloseable {
 
     public void start() {
         for (NodeProcess node : cluster.nodes()) {
-            brokers.add(BackgroundProcess.start(
-                    java("kafka.Kafka", node.config().file().toString()),
-                    node.config().dir(),
-                    Map.of(),
-                    node.logFile()));
+            brokers.add(launch(node));
         }
         TransferSteps.awaitInSync(cluster);
+    }
+
+    private BackgroundProcess launch(NodeProcess node) {
+        return BackgroundProcess.start(
+                java("kafka.Kafka", node.config().file().toString()),
+                node.config().dir(),
+                Map.of(),
+                node.logFile());
+    }
+
+    /** kill -9. */
+    public void kill(NodeProcess node) throws InterruptedException {
+        brokers.get(cluster.nodes().indexOf(node)).kill();
+    }
+
+    /** Starts a broker that was killed. ZooKeeper must have ended its session. */
+    public void start(NodeProcess node) {
+        brokers.set(cluster.nodes().indexOf(node), launch(node)).close();
     }
 
     /** Stops the nodes one at a time, dedicated controllers last. */

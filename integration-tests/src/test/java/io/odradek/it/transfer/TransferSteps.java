@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 
 /** Runs the steps of docs/operate/import.md through the shipped scripts. */
-final class TransferSteps {
+public final class TransferSteps {
 
     static final Duration TIMEOUT = Duration.ofMinutes(3);
 
@@ -91,7 +91,7 @@ final class TransferSteps {
         awaitInSync(cluster);
     }
 
-    static void awaitInSync(ProcessCluster cluster) {
+    public static void awaitInSync(ProcessCluster cluster) {
         Await.until(
                 "all replicas are in sync",
                 TIMEOUT,
