@@ -97,7 +97,7 @@ final class MirrorFaults {
     }
 
     /** It still reaches clients and the other cluster. */
-    private void isolate(MirrorSite site, SimHost host) {
+    void isolate(MirrorSite site, SimHost host) {
         world.note("node " + host.id() + " is cut off from its cluster");
         for (SimHost other : site.hosts) {
             if (other != host) {

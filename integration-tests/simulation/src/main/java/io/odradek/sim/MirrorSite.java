@@ -267,6 +267,10 @@ final class MirrorSite {
     }
 
     ErrorCode deleteRecords(String topic, int partition, long before, ErrorCode... expected) {
+        return deleteRecords(() -> leader(topic, partition), topic, partition, before, expected);
+    }
+
+    ErrorCode deleteRecords(IntSupplier broker, String topic, int partition, long before, ErrorCode... expected) {
         var request = new DeleteRecordsRequest(
                 List.of(new DeleteRecordsRequest.DeleteRecordsTopic(
                         topic, List.of(new DeleteRecordsRequest.DeleteRecordsPartition(partition, before)))),
@@ -275,23 +279,24 @@ final class MirrorSite {
                 response -> response.topics().getFirst().partitions().getFirst().errorCode();
         deletedBefore.merge(new SimPartition(topic, partition), before, Math::max);
         return ErrorCode.forCode(error.apply(call(
-                () -> leader(topic, partition),
-                request,
-                2,
-                DeleteRecordsResponse.class,
-                response -> unless(error.apply(response), expected))));
+                broker, request, 2, DeleteRecordsResponse.class, response -> unless(error.apply(response), expected))));
     }
 
     /** Without a producer id, a batch may be written more than once. */
     ProduceResponse.PartitionProduceResponse produce(
             String topic, int partition, BatchBuilder batch, ErrorCode... expected) {
+        return produce(() -> leader(topic, partition), topic, partition, batch, expected);
+    }
+
+    ProduceResponse.PartitionProduceResponse produce(
+            IntSupplier broker, String topic, int partition, BatchBuilder batch, ErrorCode... expected) {
         var data = new ProduceRequest.PartitionProduceData(partition, new ByteRecords(batch.build()));
         var request = new ProduceRequest(
                 null, (short) -1, 1500, List.of(new ProduceRequest.TopicProduceData(topic, Uuids.ZERO, List.of(data))));
         Function<ProduceResponse, ProduceResponse.PartitionProduceResponse> result =
                 response -> response.responses().getFirst().partitionResponses().getFirst();
         return result.apply(call(
-                () -> leader(topic, partition),
+                broker,
                 request,
                 11,
                 ProduceResponse.class,

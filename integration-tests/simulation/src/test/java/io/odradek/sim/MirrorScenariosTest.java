@@ -157,6 +157,19 @@ final class MirrorScenariosTest {
     }
 
     @Test
+    void aLeaderThatMissedTheStopSendsClientsElsewhere() {
+        start();
+        SimHost deposed = copy.leaderHost(TOPIC);
+        faults.isolate(copy, deposed);
+        copy.run(5_000);
+        stop(true);
+        var refused = copy.produce(deposed::id, TOPIC, 0, copy.batch(1, null, "own"), ErrorCode.values());
+        assertEquals(ErrorCode.NOT_LEADER_OR_FOLLOWER.code(), refused.errorCode());
+        assertEquals(
+                ErrorCode.NOT_LEADER_OR_FOLLOWER, copy.deleteRecords(deposed::id, TOPIC, 0, 0, ErrorCode.values()));
+    }
+
+    @Test
     void newTopicsPartitionsAndConfigsFollowUntilTheStop() {
         start();
         source.createTopic("later", 2, Map.of("retention.ms", "5000", "min.insync.replicas", "1"));

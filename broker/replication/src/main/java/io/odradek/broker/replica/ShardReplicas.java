@@ -285,7 +285,9 @@ public final class ShardReplicas {
         if (assigned == null || assigned.hosted == null) {
             sink.deleted(index, partitions.unavailable(key).error(), -1);
         } else if (context.brokers().image().mirrors().readOnly(key.topicId()) != null) {
-            sink.deleted(index, ErrorCode.POLICY_VIOLATION, -1);
+            // A deposed leader may have missed the stop.
+            boolean current = assigned.hosted.replica().isConfirmedLeader();
+            sink.deleted(index, current ? ErrorCode.POLICY_VIOLATION : ErrorCode.NOT_LEADER_OR_FOLLOWER, -1);
         } else {
             assigned.hosted.deleter().deleteRecords(before, index, sink);
         }

@@ -104,7 +104,8 @@ public final class LeaderAppender implements IdleReplicaSweeper.Part {
 
     private boolean checkWritable(ShardAppendRequest batch, ShardAppendRequest.Item item) {
         @Nullable MirrorTopic mirrored = mirrored();
-        if (mirrored != null && mirrored.isRunning()) {
+        // This error is fatal, and a deposed leader may have missed the stop.
+        if (mirrored != null && mirrored.isRunning() && replica.isConfirmedLeader()) {
             String message =
                     "Topic '%s' is read-only, because mirror '%s' copies it. Produce to its source, or stop the mirror with kafka-cluster-mirrors.sh."
                             .formatted(access.topic(), mirrored.mirror());
