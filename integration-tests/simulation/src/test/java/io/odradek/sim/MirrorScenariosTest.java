@@ -333,6 +333,27 @@ final class MirrorScenariosTest {
     }
 
     @Test
+    void anEmptiedReplicaThatMissedTheFailbackCopiesTheRecordsBelowItsOldStart() {
+        write(1);
+        start();
+        stop(true);
+        var _ = copy.produce(TOPIC, 0, copy.batch(30, null, "own"));
+        write(1);
+        var _ = source.deleteRecords(TOPIC, 0, 20);
+        SimHost emptied = source.leaderHost(TOPIC);
+        source.run(2_000);
+        emptied.stop();
+        source.createMirror(copy, Map.of());
+        source.alter(MirrorAction.START, ".*", true);
+        source.awaitCopy(copy, TOPIC);
+        emptied.start();
+        source.awaitInSync();
+        source.leaderHost(TOPIC).kill();
+        assertEquals(10, source.offset(TOPIC, 0, -2));
+        assertEquals(emptied, source.leaderHost(TOPIC));
+    }
+
+    @Test
     void aFailbackLowersTheOffsetsThatPointIntoDiscardedRecords() {
         write(1);
         start();

@@ -47,8 +47,8 @@ final class AssignedPartition {
     /** Whether the start offset of the log that this process found on disk has been compared with the metadata. */
     boolean startInspected;
 
-    /** Whether that start offset has been accepted under a leader, so that the log may have fetched. */
-    boolean startAccepted;
+    /** The last leader epoch in which its start offset was accepted, so that the log may have fetched; -1 if none. */
+    int startAcceptedEpoch = -1;
 
     /** Its log was just replaced by one that was recalled from the bucket, and is being reopened. */
     boolean recalled;

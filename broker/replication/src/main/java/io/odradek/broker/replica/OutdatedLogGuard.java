@@ -16,12 +16,16 @@ import io.odradek.log.partition.PartitionLog;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Recognizes a log that has missed the end of a remote log, such as one on an old disk. It may lack the records that the
- * other replicas have recalled, and as the leader its start offset would delete them. Confined to its event loop.
+ * Recognizes a log that has missed the end of a remote log, such as one on an old disk, or an unclean election. It may lack
+ * records that the other replicas have recalled or written since, and as the leader its start offset would delete them.
+ * Confined to its event loop.
  */
 final class OutdatedLogGuard {
     private static final Cause MAY_LACK_RECORDS =
             CauseCode.REMOTE_LOG_REMOVED.because("it may lack records that were copied back from the bucket");
+
+    private static final Cause MAY_START_TOO_LATE =
+            CauseCode.UNCLEAN_ELECTION.because("it is empty, and may start after the new leader's records");
 
     private final ShardContext context;
     private final ReplicaIntegrityMonitor integrity;
@@ -74,16 +78,28 @@ final class OutdatedLogGuard {
         @Nullable RemoteLogHead head = tier == null ? null : tier.head();
         boolean suspicious = head == null
                 ? log.isMarkedTiered() && log.logStartOffset() > 0
-                : !assigned.startAccepted && log.logStartOffset() > head.nextUploadOffset();
+                : assigned.startAcceptedEpoch < 0 && log.logStartOffset() > head.nextUploadOffset();
         if (suspicious && !isKnownComplete(assigned.image)) {
-            copyAgain(assigned, hosted);
+            copyAgain(assigned, hosted, MAY_LACK_RECORDS);
+            return false;
+        }
+        if (isEmptySinceBeforeUncleanElection(assigned, log) && !isKnownComplete(assigned.image)) {
+            copyAgain(assigned, hosted, MAY_START_TOO_LATE);
             return false;
         }
         if (head == null) {
             mark(context, hosted, false);
         }
-        assigned.startAccepted = true;
+        assigned.startAcceptedEpoch = assigned.image.leaderEpoch();
         return true;
+    }
+
+    /** Such a log has no batch by which the leader could tell that it has diverged. */
+    private static boolean isEmptySinceBeforeUncleanElection(AssignedPartition assigned, PartitionLog log) {
+        int checkedEpoch = Math.max(0, Math.max(assigned.startAcceptedEpoch, log.latestEpoch()));
+        return log.logStartOffset() > 0
+                && log.logStartOffset() == log.logEndOffset()
+                && assigned.image.uncleanLeaderEpoch() > checkedEpoch;
     }
 
     /** Sets or removes the log's marker. Flushes at once, because an idle log would get no flush before a crash. */
@@ -98,11 +114,11 @@ final class OutdatedLogGuard {
         return log.integrity().condition().isAtLeast(LogCondition.CORRUPT);
     }
 
-    private void copyAgain(AssignedPartition assigned, HostedPartition hosted) {
+    private void copyAgain(AssignedPartition assigned, HostedPartition hosted, Cause cause) {
         PartitionImage image = assigned.image;
         context.loop().execute(() -> {
             if (!hosted.isClosed() && assigned.image.equals(image)) {
-                var plan = new LogRestart.Plan(RestartPoint.blank(0), true, -1, MAY_LACK_RECORDS);
+                var plan = new LogRestart.Plan(RestartPoint.blank(0), true, -1, cause);
                 restarts.restartLog(assigned, hosted, plan, () -> {});
             }
         });
