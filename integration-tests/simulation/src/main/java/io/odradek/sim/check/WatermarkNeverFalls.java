@@ -20,12 +20,12 @@ import java.util.stream.LongStream;
  * Checks that a replica's high watermark never decreases within one process, and never exceeds its log end offset. It
  * may restart for a replica that is reassigned away and back, and for a follower whose log, when opened, ended below
  * the offset that all replicas had compacted, or diverged from the committed records below it. So it may for a log from before a
- * recall, which is copied again.
+ * recall, and for an empty log that has missed an unclean election and is out of sync: both are copied again.
  */
 public final class WatermarkNeverFalls implements ClusterChecker {
     private record Copy(int host, PartitionKey partition) {}
 
-    private record Seen(PartitionLog log, long watermark, Opening opening, boolean missedRecall) {}
+    private record Seen(PartitionLog log, long watermark, Opening opening, boolean missedRecall, boolean empty) {}
 
     /** A log as it was first seen: its end, and where the leader epochs of its records above the high watermark begin. */
     private record Opening(long watermark, long end, NavigableMap<Long, Integer> tailEpochs) {
@@ -85,12 +85,14 @@ public final class WatermarkNeverFalls implements ClusterChecker {
             Copy copy = new Copy(host.id(), replica.key());
             Seen before = seen.get(copy);
             if (before == null || !before.log.equals(replica.log())) {
-                before = new Seen(replica.log(), now, Opening.of(replica.log(), now), false);
+                before = new Seen(replica.log(), now, Opening.of(replica.log(), now), false, false);
             }
             boolean missedRecall = before.log.isMarkedTiered() && before.log.logStartOffset() > uploadedEnd(replica);
-            seen.put(copy, new Seen(before.log, now, before.opening, missedRecall));
+            boolean empty = before.log.logStartOffset() == before.log.logEndOffset();
+            seen.put(copy, new Seen(before.log, now, before.opening, missedRecall, empty));
             if (now < before.watermark
                     && !before.missedRecall
+                    && !(before.empty && replica.replica().mayHaveDiverged())
                     && !missedCompaction(hosts, replica, before)
                     && !mayLose.test(replica.topic())) {
                 throw new Violation(
