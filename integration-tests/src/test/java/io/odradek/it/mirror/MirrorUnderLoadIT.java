@@ -21,6 +21,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Test;
@@ -114,6 +115,7 @@ final class MirrorUnderLoadIT {
                     new Side(target).restartLeader(new TopicPartition(INPUT, partition), _ -> Thread.sleep(2_000));
                 }
             }
+            applications.restartStreams(source);
             applications.awaitAllProcessed(source);
             applications.stop();
             // The applications have this backlog when they move.
@@ -135,6 +137,8 @@ final class MirrorUnderLoadIT {
     /** Gives a topic offsets beyond 32 bits, by renaming its empty segment. */
     private static void createFarTopic(Side from) throws Exception {
         from.cluster.createTopic(FAR.topic(), 1, 1, Map.of());
+        // The leader responds once it has created the segment.
+        from.cluster.admin().listOffsets(Map.of(FAR, OffsetSpec.latest())).all().get();
         from.restartLeader(FAR, node -> {
             try (Stream<Path> files = Files.list(node.config().site().data().resolve(FAR.toString()))) {
                 for (Path file : files.toList()) {

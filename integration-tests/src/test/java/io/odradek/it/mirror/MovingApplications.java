@@ -106,20 +106,6 @@ final class MovingApplications implements AutoCloseable {
             }
             return true;
         });
-        Path config = Files.writeString(directory.resolve("streams.properties"), """
-                bootstrap.servers=%s
-                state.dir=%s
-                replication.factor=3
-                processing.guarantee=exactly_once_v2
-                commit.interval.ms=500
-                session.timeout.ms=6000
-                """.formatted(
-                        cluster.bootstrap(), directory.resolve("state")));
-        launch(
-                "streams",
-                StreamsIT.JARS.toAbsolutePath() + "/*",
-                List.of("org.apache.kafka.streams.examples.wordcount.WordCountDemo", config.toString()));
-
         List<String> job = new ArrayList<>(List.of(
                 "io.odradek.it.flink.CountingJob",
                 cluster.bootstrap(),
@@ -133,6 +119,29 @@ final class MovingApplications implements AutoCloseable {
                 "execution.state-recovery.ignore-unclaimed-state=true"));
         latestCheckpoint().ifPresent(checkpoint -> job.add("execution.state-recovery.path=" + checkpoint.toUri()));
         launch("flink", FLINK + "/classes:" + Files.readString(FLINK.resolve("test-class-path")), job);
+        startStreams(cluster);
+    }
+
+    /** As a supervisor would: the demo's only thread can end with InvalidTxnStateException when a broker of Apache Kafka is killed. */
+    void restartStreams(ProcessCluster cluster) throws IOException {
+        processes.removeLast().close();
+        startStreams(cluster);
+    }
+
+    private void startStreams(ProcessCluster cluster) throws IOException {
+        Path config = Files.writeString(directory.resolve("streams.properties"), """
+                bootstrap.servers=%s
+                state.dir=%s
+                replication.factor=3
+                processing.guarantee=exactly_once_v2
+                commit.interval.ms=500
+                session.timeout.ms=6000
+                """.formatted(
+                        cluster.bootstrap(), directory.resolve("state")));
+        launch(
+                "streams",
+                StreamsIT.JARS.toAbsolutePath() + "/*",
+                List.of("org.apache.kafka.streams.examples.wordcount.WordCountDemo", config.toString()));
     }
 
     private Optional<Path> latestCheckpoint() throws IOException {
@@ -153,7 +162,7 @@ final class MovingApplications implements AutoCloseable {
     /** Flink is killed, so it must be idle: a transaction that it left open would hold up the switch. */
     void stop() throws Exception {
         group.close();
-        processes.removeFirst().close();
+        processes.removeLast().close();
         try (BackgroundProcess flink = processes.removeFirst()) {
             flink.kill();
         }
