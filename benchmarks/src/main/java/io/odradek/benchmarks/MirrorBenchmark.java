@@ -5,6 +5,7 @@ import io.odradek.benchmarks.load.CpuTime;
 import io.odradek.benchmarks.report.Unit;
 import io.odradek.it.cluster.Await;
 import io.odradek.it.cluster.Distribution;
+import io.odradek.it.cluster.NodeProcess;
 import io.odradek.it.cluster.ProcessCluster;
 import io.odradek.it.migrate.MirrorCommands;
 import java.nio.file.Files;
@@ -29,9 +30,11 @@ record MirrorBenchmark(int seconds) implements Benchmark {
     private static final int RECORDS_PER_SECOND = 100_000;
 
     /** MirrorMaker is restarted for every trial, so this fraction of the copy counts as warm-up. */
-    static final double UNMEASURED = 0.2;
+    private static final double UNMEASURED = 0.2;
 
-    private record Rates(double copiedMb, double cpuSecondsPerGb, double verifiedMb) {}
+    record CatchUp(double mbPerSecond, double cpuSecondsPerGb) {}
+
+    private record Rates(CatchUp copied, double verifiedMb) {}
 
     @Override
     public void run(Trial trial) throws Exception {
@@ -40,8 +43,8 @@ record MirrorBenchmark(int seconds) implements Benchmark {
                 Map.of("min.insync.replicas", "2", "group.initial.rebalance.delay.ms", "0"),
                 cluster -> copy(source, cluster, 0));
         Rates rates = copy(source, target, trial.round());
-        trial.add("from Apache Kafka", Unit.MB_PER_SECOND, rates.copiedMb);
-        trial.add("from Apache Kafka: the target's nodes", Unit.CPU_SECONDS_PER_GB, rates.cpuSecondsPerGb);
+        trial.add("from Apache Kafka", Unit.MB_PER_SECOND, rates.copied.mbPerSecond);
+        trial.add("from Apache Kafka: the target's nodes", Unit.CPU_SECONDS_PER_GB, rates.copied.cpuSecondsPerGb);
         trial.add("kafka-verify-mirror.sh", Unit.MB_PER_SECOND, rates.verifiedMb);
     }
 
@@ -62,24 +65,28 @@ record MirrorBenchmark(int seconds) implements Benchmark {
         Files.writeString(file, Files.readString(file).replaceAll("\\bold\\b", "round" + round));
         try (var maker = mirror.start(file)) {
             MirrorCommands.awaitTopics(maker, target, List.of(TOPIC));
-            double megabytes = megabytes(records() - awaitCopied(target, (long) (records() * UNMEASURED)));
-            long start = System.nanoTime();
-            CpuTime before = CpuTime.of(target);
-            awaitCopied(target, records());
+            CatchUp catchUp = catchUp(
+                    target, target.nodes().stream().map(NodeProcess::pid).toList());
             long copied = System.nanoTime();
-            double cpu = CpuTime.of(target).since(before).sum();
             maker.kill();
             mirror.verify("--skip", "settings").ok();
             long verified = System.nanoTime();
             target.admin().deleteTopics(List.of(TOPIC)).all().get();
-            return new Rates(
-                    megabytes * 1e9 / (copied - start),
-                    cpu * 1e3 / megabytes,
-                    megabytes(records()) * 1e9 / (verified - copied));
+            return new Rates(catchUp, megabytes(records()) * 1e9 / (verified - copied));
         }
     }
 
-    static long awaitCopied(ProcessCluster target, long records) {
+    /** Waits until the topic is copied, and counts the CPU time of the processes {@code pids}. */
+    CatchUp catchUp(ProcessCluster target, List<Long> pids) {
+        double megabytes = megabytes(records() - awaitCopied(target, (long) (records() * UNMEASURED)));
+        long start = System.nanoTime();
+        CpuTime before = CpuTime.of(pids);
+        awaitCopied(target, records());
+        double rate = megabytes * 1e9 / (System.nanoTime() - start);
+        return new CatchUp(rate, CpuTime.of(pids).since(before).sum() * 1e3 / megabytes);
+    }
+
+    private static long awaitCopied(ProcessCluster target, long records) {
         var latest = IntStream.range(0, PARTITIONS)
                 .boxed()
                 .collect(Collectors.toMap(p -> new TopicPartition(TOPIC, p), _ -> OffsetSpec.latest()));
@@ -93,11 +100,11 @@ record MirrorBenchmark(int seconds) implements Benchmark {
         });
     }
 
-    long records() {
+    private long records() {
         return (long) seconds * RECORDS_PER_SECOND;
     }
 
-    static double megabytes(long records) {
+    private static double megabytes(long records) {
         return records * RECORD_BYTES / 1e6;
     }
 }

@@ -5,7 +5,6 @@ import static io.odradek.benchmarks.MirrorBenchmark.RECORD_BYTES;
 import static io.odradek.benchmarks.MirrorBenchmark.TOPIC;
 
 import io.odradek.benchmarks.delay.DelayedNetwork;
-import io.odradek.benchmarks.load.CpuTime;
 import io.odradek.benchmarks.load.Latency;
 import io.odradek.benchmarks.load.PacedProducer;
 import io.odradek.benchmarks.report.Unit;
@@ -113,14 +112,7 @@ record StandbyBenchmark(int seconds) implements Benchmark {
                                 .flatMap(cluster -> cluster.nodes().stream())
                                 .map(NodeProcess::pid))
                 .toList();
-        long records = new MirrorBenchmark(seconds).records();
-        double megabytes = MirrorBenchmark.megabytes(
-                records - MirrorBenchmark.awaitCopied(clusters.target, (long) (records * MirrorBenchmark.UNMEASURED)));
-        long start = System.nanoTime();
-        CpuTime before = CpuTime.of(pids);
-        MirrorBenchmark.awaitCopied(clusters.target, records);
-        double rate = megabytes * 1e9 / (System.nanoTime() - start);
-        double cpu = CpuTime.of(pids).since(before).sum();
+        MirrorBenchmark.CatchUp catchUp = new MirrorBenchmark(seconds).catchUp(clusters.target, pids);
         Latency delivered = new PacedProducer.Order(
                         clusters.source.bootstrap(),
                         clusters.target.bootstrap(),
@@ -134,8 +126,8 @@ record StandbyBenchmark(int seconds) implements Benchmark {
                 .run()
                 .delivered();
         if (warm) {
-            trial.add(copy.method + ": catching up", Unit.MB_PER_SECOND, rate);
-            trial.add(copy.method + ": all processes", Unit.CPU_SECONDS_PER_GB, cpu * 1e3 / megabytes);
+            trial.add(copy.method + ": catching up", Unit.MB_PER_SECOND, catchUp.mbPerSecond());
+            trial.add(copy.method + ": all processes", Unit.CPU_SECONDS_PER_GB, catchUp.cpuSecondsPerGb());
             trial.add(copy.method + ": sent to read, p50", Unit.MS, delivered.p50Ms());
             trial.add(copy.method + ": sent to read, p99", Unit.MS, delivered.p99Ms());
         }
