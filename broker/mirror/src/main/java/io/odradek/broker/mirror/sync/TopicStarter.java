@@ -30,7 +30,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -67,27 +66,27 @@ public final class TopicStarter {
                     .filter(name -> !running.contains(name) && !name.equals(SchemasTopic.NAME))
                     .toList();
             boolean schemas = chosen.contains(SchemasTopic.NAME);
-            // A trial run, so that a start of which every topic is refused changes nothing.
-            var trial = new TopicStarter(context, starter.order);
-            return trial.inChunks(source, others, chunk -> trial.plan(source, chunk))
-                    .thenCompose(possible -> {
-                        if (possible.isEmpty() && !others.isEmpty()) {
-                            return CompletableFuture.completedFuture(trial.results(others));
-                        }
-                        return (schemas
-                                        ? starter.startSchemas(source, running.contains(SchemasTopic.NAME))
-                                        : CompletableFuture.completedFuture(true))
-                                .thenCompose(_ -> starter.add(source, others))
-                                .thenCompose(_ -> starter.submit(source, List.of(), regex))
-                                .thenApply(_ -> starter.results(chosen));
-                    });
+            return starter.plan(source, others).thenCompose(planned -> {
+                if (planned.isEmpty() && !others.isEmpty()) {
+                    return CompletableFuture.completedFuture(starter.results(others));
+                }
+                return (schemas
+                                ? new TopicStarter(context, starter.order)
+                                        .startSchemas(source, running.contains(SchemasTopic.NAME))
+                                : CompletableFuture.completedFuture(true))
+                        .thenCompose(_ -> starter.add(source, planned))
+                        .thenCompose(_ -> starter.submit(source, List.of(), regex))
+                        .thenApply(_ -> starter.results(chosen));
+            });
         });
     }
 
     /** Adds topics that do not exist here. Completes with those that failed. */
     static CompletableFuture<List<TopicError>> follow(SyncContext context, SourceMetadata source, List<String> names) {
         var starter = new TopicStarter(context, null);
-        return starter.add(source, names).thenApply(_ -> starter.errors);
+        return starter.plan(source, names)
+                .thenCompose(planned -> starter.add(source, planned))
+                .thenApply(_ -> starter.errors);
     }
 
     private List<TopicError> results(List<String> chosen) {
@@ -101,8 +100,8 @@ public final class TopicStarter {
 
     /** No record may arrive before the schemas that it was written with. */
     private CompletableFuture<Boolean> startSchemas(SourceMetadata source, boolean running) {
-        List<String> name = List.of(SchemasTopic.NAME);
-        return add(source, running ? List.of() : name)
+        return plan(source, running ? List.of() : List.of(SchemasTopic.NAME))
+                .thenCompose(planned -> add(source, planned))
                 .thenCompose(_ -> {
                     if (!errors.isEmpty()) {
                         throw new MirrorException(
@@ -135,24 +134,20 @@ public final class TopicStarter {
                                 .thenCompose(_ -> awaitSchemas(ends, polls - 1)));
     }
 
-    private <R> CompletableFuture<List<R>> inChunks(
-            SourceMetadata source,
-            List<String> names,
-            Function<List<SourceMetadata.Topic>, CompletableFuture<List<R>>> work) {
+    private CompletableFuture<List<NewMirrorTopic>> plan(SourceMetadata source, List<String> names) {
         List<SourceMetadata.Topic> topics = names.stream()
                 .map(name -> Objects.requireNonNull(source.topics().get(name)))
                 .toList();
-        return Async.inChunks(topics, topic -> topic.partitions().size(), PARTITIONS_PER_COMMAND, work);
+        return Async.inChunks(
+                topics, topic -> topic.partitions().size(), PARTITIONS_PER_COMMAND, chunk -> planChunk(source, chunk));
     }
 
-    private CompletableFuture<?> add(SourceMetadata source, List<String> names) {
-        return inChunks(
-                source,
-                names,
-                chunk -> plan(source, chunk)
-                        .thenCompose(planned -> planned.isEmpty()
-                                ? CompletableFuture.completedFuture(List.<TopicError>of())
-                                : submit(source, planned, null)));
+    private CompletableFuture<?> add(SourceMetadata source, List<NewMirrorTopic> planned) {
+        return Async.inChunks(
+                planned,
+                NewMirrorTopic::getSourceEndOffsetsCount,
+                PARTITIONS_PER_COMMAND,
+                chunk -> submit(source, chunk, null));
     }
 
     private CompletableFuture<List<TopicError>> submit(
@@ -177,7 +172,8 @@ public final class TopicStarter {
                 });
     }
 
-    private CompletableFuture<List<NewMirrorTopic>> plan(SourceMetadata source, List<SourceMetadata.Topic> topics) {
+    private CompletableFuture<List<NewMirrorTopic>> planChunk(
+            SourceMetadata source, List<SourceMetadata.Topic> topics) {
         ClusterImage image = context.host().image();
         if (source.clusterId().equals(image.clusterId())) {
             throw new MirrorException(
