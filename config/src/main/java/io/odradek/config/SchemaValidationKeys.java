@@ -1,5 +1,6 @@
 package io.odradek.config;
 
+import io.odradek.common.id.ReservedTopics;
 import io.odradek.common.schemas.validation.SchemaRule.Strategy;
 import io.odradek.config.key.ConfigKey;
 import io.odradek.config.key.ConfigKey.Trait;
@@ -12,7 +13,6 @@ import java.util.regex.Pattern;
 
 /** The topic configs that make a partition's leader check produced records against the schema registry. */
 public final class SchemaValidationKeys {
-    public static final String SCHEMAS_TOPIC = "_schemas";
 
     private static final String STRATEGY_PACKAGE = "io.confluent.kafka.serializers.subject.";
     private static final String DEFAULT_CONTEXT = "default";
@@ -65,7 +65,7 @@ public final class SchemaValidationKeys {
 
     /** False for internal topics and the registry's own, whose records have no schemas. */
     public static boolean appliesTo(String topic) {
-        return !topic.startsWith("__") && !topic.equals(SCHEMAS_TOPIC);
+        return !topic.startsWith("__") && !topic.equals(ReservedTopics.SCHEMAS);
     }
 
     private static Part part(String part) {

@@ -17,7 +17,6 @@ import java.util.TreeMap;
 
 /** Reads the group coordinator's settings from {@code server.properties}. */
 public final class GroupConfig {
-    public static final String TOPIC = "__consumer_offsets";
 
     private GroupConfig() {}
 

@@ -40,6 +40,7 @@ import io.odradek.broker.net.handler.HandlerRegistry;
 import io.odradek.broker.replica.EndOffsetLookup;
 import io.odradek.broker.schemas.store.SchemasTopicRules;
 import io.odradek.broker.share.SharePartitionManager;
+import io.odradek.common.id.ReservedTopics;
 import io.odradek.config.GroupKeys;
 import io.odradek.config.NodeKeys;
 import io.odradek.config.ReplicationKeys;
@@ -179,7 +180,7 @@ final class ApiHandlerFactory {
     static InternalTopicCreator.TopicSpec offsets(BrokerConfig config) {
         return spec(
                 config,
-                GroupConfig.TOPIC,
+                ReservedTopics.GROUPS,
                 GroupKeys.TOPIC_PARTITIONS,
                 GroupKeys.TOPIC_REPLICAS,
                 GroupConfig.topicConfigs(config));

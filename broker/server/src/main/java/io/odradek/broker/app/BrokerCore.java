@@ -62,6 +62,7 @@ import io.odradek.broker.tiering.recovery.HeadRecovery;
 import io.odradek.broker.tiering.rewrite.RewriteService;
 import io.odradek.common.history.HistorySink;
 import io.odradek.common.id.KafkaUuid;
+import io.odradek.common.id.ReservedTopics;
 import io.odradek.common.objectstore.ObjectStore;
 import io.odradek.common.schemas.SchemaServiceStatus;
 import io.odradek.config.LimitKeys;
@@ -320,7 +321,7 @@ public final class BrokerCore {
         GroupSettings settings = GroupConfig.settings(config, configs);
         return new HostedCoordinators<>(
                 new CoordinatorKind<>(
-                        GroupConfig.TOPIC,
+                        ReservedTopics.GROUPS,
                         () -> new GroupCoordinator(
                                 settings,
                                 new SplittableRandom(env.random().nextLong()),

@@ -1,20 +1,18 @@
 package io.odradek.controller.image;
 
+import io.odradek.common.id.ReservedTopics;
 import java.util.Optional;
-import java.util.Set;
 
 /** The internal topics in which the group, transaction and share coordinators store their state. */
 public final class CoordinatorTopics {
-    public static final String GROUPS = "__consumer_offsets";
-    public static final String TRANSACTIONS = "__transaction_state";
-    public static final String SHARES = "__share_group_state";
-
-    private static final Set<String> NAMES = Set.of(GROUPS, TRANSACTIONS, SHARES);
+    public static final String GROUPS = ReservedTopics.GROUPS;
+    public static final String TRANSACTIONS = ReservedTopics.TRANSACTIONS;
+    public static final String SHARES = ReservedTopics.SHARES;
 
     private CoordinatorTopics() {}
 
     public static boolean contains(String topic) {
-        return NAMES.contains(topic);
+        return ReservedTopics.INTERNAL.contains(topic);
     }
 
     /**

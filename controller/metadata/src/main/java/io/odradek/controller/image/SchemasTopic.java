@@ -1,10 +1,10 @@
 package io.odradek.controller.image;
 
-import io.odradek.config.SchemaValidationKeys;
+import io.odradek.common.id.ReservedTopics;
 
 /** The topic in which the schema registry stores its state. It is not internal: clients may create and write it. */
 public final class SchemasTopic {
-    public static final String NAME = SchemaValidationKeys.SCHEMAS_TOPIC;
+    public static final String NAME = ReservedTopics.SCHEMAS;
 
     private SchemasTopic() {}
 

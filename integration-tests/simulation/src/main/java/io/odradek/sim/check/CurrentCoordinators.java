@@ -1,6 +1,6 @@
 package io.odradek.sim.check;
 
-import io.odradek.broker.coordinator.GroupConfig;
+import io.odradek.common.id.ReservedTopics;
 import io.odradek.controller.image.CoordinatorTopics;
 import io.odradek.controller.image.PartitionImage;
 import io.odradek.controller.image.TopicImage;
@@ -23,7 +23,7 @@ final class CurrentCoordinators {
 
     int of(String group) {
         return ReplicaInspector.committed(hosts)
-                .flatMap(image -> image.topic(GroupConfig.TOPIC))
+                .flatMap(image -> image.topic(ReservedTopics.GROUPS))
                 .map(topic -> leader(topic, group))
                 .orElse(NO_BROKER);
     }

@@ -1,8 +1,8 @@
 package io.odradek.tools.cli;
 
+import io.odradek.common.id.ReservedTopics;
 import java.util.Collection;
 import java.util.List;
-import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 import org.jspecify.annotations.Nullable;
@@ -12,10 +12,6 @@ import org.jspecify.annotations.Nullable;
  * expression selects all topics.
  */
 public final class TopicPattern {
-
-    /** The brokers' internal topics. */
-    private static final Set<String> INTERNAL =
-            Set.of("__consumer_offsets", "__transaction_state", "__share_group_state");
 
     private final @Nullable Pattern pattern;
     private final boolean excludeInternal;
@@ -36,7 +32,7 @@ public final class TopicPattern {
     }
 
     public boolean matches(String topic) {
-        return !(excludeInternal && INTERNAL.contains(topic))
+        return !(excludeInternal && ReservedTopics.INTERNAL.contains(topic))
                 && (pattern == null || pattern.matcher(topic).matches());
     }
 

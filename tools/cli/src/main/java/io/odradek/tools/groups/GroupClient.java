@@ -1,5 +1,6 @@
 package io.odradek.tools.groups;
 
+import io.odradek.common.id.ReservedTopics;
 import io.odradek.tools.cli.Launcher;
 import java.util.Collection;
 import java.util.HashMap;
@@ -35,8 +36,6 @@ import org.jspecify.annotations.Nullable;
 /** A blocking wrapper of the admin client for the group commands. */
 final class GroupClient implements AutoCloseable {
 
-    private static final String GROUPS_TOPIC = "__consumer_offsets";
-
     private final Admin admin;
     private final int timeoutMs;
 
@@ -59,7 +58,7 @@ final class GroupClient implements AutoCloseable {
             return admin.listTopics(new ListTopicsOptions().listInternal(true).timeoutMs(timeoutMs))
                             .names()
                             .get()
-                            .contains(GROUPS_TOPIC)
+                            .contains(ReservedTopics.GROUPS)
                     ? ""
                     : ". The topic __consumer_offsets, which coordinators need, does not exist; see"
                             + " the broker logs for the reason. With fewer brokers than"

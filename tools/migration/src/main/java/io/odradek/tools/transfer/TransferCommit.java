@@ -1,6 +1,7 @@
 package io.odradek.tools.transfer;
 
 import io.odradek.common.history.HistoryFormat;
+import io.odradek.common.id.ReservedTopics;
 import io.odradek.log.dir.InitialVoters;
 import io.odradek.log.dir.MetaProperties;
 import io.odradek.log.dir.RecoveryFiles;
@@ -28,7 +29,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
-import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
@@ -64,10 +64,6 @@ record TransferCommit(Disk disk, TargetNode node, PrintWriter out) {
             ".page-cache",
             ".flush-failed",
             ".metadata-log-begun");
-
-    /** Coordinators write to these topics as soon as the source cluster runs, even if only for a comparison. */
-    private static final Set<String> INTERNAL =
-            Set.of("__consumer_offsets", "__transaction_state", "__share_group_state");
 
     void run(boolean acceptLoss) throws IOException {
         TargetDirectories directories = new TargetDirectories(disk, node);
@@ -131,7 +127,8 @@ record TransferCommit(Disk disk, TargetNode node, PrintWriter out) {
             StoredReplica atTransfer = before.getOrDefault(ClusterTransferPlan.name(replica), replica);
             boolean written = replica.getEndOffset() > atTransfer.getEndOffset()
                     || (atTransfer.hasTopicId() && !atTransfer.getTopicId().equals(replica.getTopicId()));
-            if (written && !acceptLoss && !INTERNAL.contains(replica.getTopic())) {
+            // Coordinators write to their topics as soon as the source cluster runs, even if only for a comparison.
+            if (written && !acceptLoss && !ReservedTopics.INTERNAL.contains(replica.getTopic())) {
                 throw new CommandException(
                         ("%s was written to after the %s (its end offset was %d, and is now %d). Nothing"
                                         + " was deleted: copy those records, or discard them with --accept-loss.")

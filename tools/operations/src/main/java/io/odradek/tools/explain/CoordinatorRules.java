@@ -1,5 +1,6 @@
 package io.odradek.tools.explain;
 
+import io.odradek.common.id.ReservedTopics;
 import io.odradek.tools.explain.facts.ClusterFacts;
 import io.odradek.tools.state.PartitionView;
 import java.util.List;
@@ -11,7 +12,7 @@ record CoordinatorRules(ClusterFacts facts, SuggestedCommands commands) {
         if (facts.after().groups().containsKey(group)) {
             return List.of();
         }
-        List<PartitionView> offsetsPartition = facts.where(one -> one.topic().equals(ClusterFacts.OFFSETS_TOPIC));
+        List<PartitionView> offsetsPartition = facts.where(one -> one.topic().equals(ReservedTopics.GROUPS));
         if (!offsetsPartition.isEmpty()
                 && !facts.responds(offsetsPartition.getFirst().leader())) {
             return List.of(Finding.problem(
@@ -45,7 +46,7 @@ record CoordinatorRules(ClusterFacts facts, SuggestedCommands commands) {
                                             + " registered.")
                                     .formatted(
                                             group,
-                                            ClusterFacts.OFFSETS_TOPIC,
+                                            ReservedTopics.GROUPS,
                                             needed,
                                             FindingFormat.count(registered, "broker")),
                             "Start more brokers. If the cluster is meant to be this small, set offsets.topic.replication.factor accordingly and restart."));

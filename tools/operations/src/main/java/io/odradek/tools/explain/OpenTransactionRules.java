@@ -1,5 +1,6 @@
 package io.odradek.tools.explain;
 
+import io.odradek.common.id.ReservedTopics;
 import io.odradek.tools.explain.facts.ClusterFacts;
 import io.odradek.tools.explain.facts.TransactionFacts;
 import java.util.Comparator;
@@ -86,6 +87,6 @@ record OpenTransactionRules(ClusterFacts facts, SuggestedCommands commands) {
     }
 
     private static boolean isOffsets(TopicPartition partition) {
-        return partition.topic().equals(ClusterFacts.OFFSETS_TOPIC);
+        return partition.topic().equals(ReservedTopics.GROUPS);
     }
 }

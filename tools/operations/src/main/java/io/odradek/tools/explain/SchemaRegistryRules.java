@@ -1,5 +1,6 @@
 package io.odradek.tools.explain;
 
+import io.odradek.common.id.ReservedTopics;
 import io.odradek.tools.explain.facts.BrokerStatus.SchemaRegistry;
 import io.odradek.tools.explain.facts.ClusterFacts;
 import java.util.ArrayList;
@@ -23,7 +24,7 @@ record SchemaRegistryRules(ClusterFacts facts, SuggestedCommands commands) {
                 "The schema registry on %s serves only the ids that it knows, and validated topics may reject writes: %s"
                         .formatted(FindingFormat.ids("broker", ids), problem),
                 "Fix that cause; see docs/use/schemas.md. To check the topic:",
-                commands.explain("--topic ?", "_schemas"))));
+                commands.explain("--topic ?", ReservedTopics.SCHEMAS))));
 
         var loading = twice(one -> !one.loaded() && one.problem().isEmpty());
         if (!loading.isEmpty()) {

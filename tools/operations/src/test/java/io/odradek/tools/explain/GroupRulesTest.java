@@ -2,7 +2,7 @@ package io.odradek.tools.explain;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.odradek.tools.explain.facts.ClusterFacts;
+import io.odradek.common.id.ReservedTopics;
 import io.odradek.tools.explain.facts.ClusterSample;
 import io.odradek.tools.explain.facts.GroupFacts;
 import io.odradek.tools.explain.facts.LogFacts;
@@ -81,7 +81,7 @@ final class GroupRulesTest {
     @Test
     void aGroupWithoutACoordinatorIsNotCalledUnknown() {
         fixture.broker(3, true, Reachability.REFUSED, Map.of());
-        fixture.partition(ClusterFacts.OFFSETS_TOPIC, 1, List.of(3));
+        fixture.partition(ReservedTopics.GROUPS, 1, List.of(3));
         assertEquals(
                 "no-coordinator! broker-down! no-leader!",
                 FactsFixture.alarms(fixture.rules().group("g")));

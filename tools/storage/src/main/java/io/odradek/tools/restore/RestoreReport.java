@@ -1,5 +1,6 @@
 package io.odradek.tools.restore;
 
+import io.odradek.common.id.ReservedTopics;
 import io.odradek.common.objectstore.ObjectStoreException;
 import io.odradek.common.text.TerminalText;
 import io.odradek.log.remote.RemoteLogRestore;
@@ -22,9 +23,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Prints the point in time of a restore, what it brings back, and what it cannot. */
 record RestoreReport(PrintWriter out, RestorePlan plan, RestoredGroups groups, boolean hasSecrets) {
-
-    private static final Set<String> INTERNAL_TOPICS =
-            Set.of(RestoredGroups.OFFSETS_TOPIC, RestoredGroups.SHARES_TOPIC, "__transaction_state");
 
     private static final Duration OFFSETS_AT_RISK = Duration.ofDays(1);
 
@@ -126,14 +124,14 @@ record RestoreReport(PrintWriter out, RestorePlan plan, RestoredGroups groups, b
                                         .filter(MetadataRecord::hasClientQuota)
                                         .count(),
                                 hasSecrets ? index.getSecretDescriptionsCount() : 0)));
-        if (plan.backup().hasCopyOf(VerifiedBackup.SCHEMAS_TOPIC)) {
+        if (plan.backup().hasCopyOf(ReservedTopics.SCHEMAS)) {
             lines.add("records of _schemas: " + plan.backup().schemas().size());
         }
         return lines;
     }
 
     private Stream<RestorePlan.Topic> userTopics() {
-        return plan.topics().values().stream().filter(topic -> !INTERNAL_TOPICS.contains(topic.name()));
+        return plan.topics().values().stream().filter(topic -> !ReservedTopics.INTERNAL.contains(topic.name()));
     }
 
     private List<String> notRestored(BackupIndex index) {
@@ -183,7 +181,7 @@ record RestoreReport(PrintWriter out, RestorePlan plan, RestoredGroups groups, b
             notes.add("the number of brokers differs, so replicas are assigned in turn, without regard to racks");
         }
         if (userTopics()
-                .anyMatch(topic -> topic.name().equals(VerifiedBackup.SCHEMAS_TOPIC)
+                .anyMatch(topic -> topic.name().equals(ReservedTopics.SCHEMAS)
                         && topic.logs().isEmpty()
                         && !plan.backup().hasCopyOf(topic.name()))) {
             notes.add("_schemas comes back empty: import the schemas with their ids before any client registers one,"

@@ -1,5 +1,6 @@
 package io.odradek.tools.restore;
 
+import io.odradek.common.id.ReservedTopics;
 import io.odradek.tools.cli.CommandException;
 import io.odradek.wire.control.backup.CoordinatorSnapshot;
 import io.odradek.wire.coordinator.CoordinatorRecord;
@@ -23,9 +24,6 @@ import org.jspecify.annotations.Nullable;
  * gets them before it starts, so no group can read or commit an offset earlier. No offset is beyond its restored partition.
  */
 final class RestoredGroups {
-
-    static final String OFFSETS_TOPIC = "__consumer_offsets";
-    static final String SHARES_TOPIC = "__share_group_state";
 
     private static final short OFFSET_VERSION_WITH_TOPIC_ID = 4;
     private static final UUID NO_TOPIC_ID = new UUID(0, 0);
@@ -54,7 +52,7 @@ final class RestoredGroups {
         for (CoordinatorSnapshot.Record stored : snapshot.getRecordsList()) {
             ByteBuffer key = stored.getKey().asReadOnlyByteBuffer();
             ByteBuffer value = stored.getValue().asReadOnlyByteBuffer();
-            CoordinatorRecord record = (snapshot.getTopic().equals(SHARES_TOPIC)
+            CoordinatorRecord record = (snapshot.getTopic().equals(ReservedTopics.SHARES)
                             ? CoordinatorRecord.readShare(key, value)
                             : CoordinatorRecord.readGroup(key, value))
                     .orElseThrow(

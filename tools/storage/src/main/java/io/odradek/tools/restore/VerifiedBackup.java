@@ -1,6 +1,7 @@
 package io.odradek.tools.restore;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import io.odradek.common.id.ReservedTopics;
 import io.odradek.common.objectstore.ObjectStoreException;
 import io.odradek.log.remote.ManifestRef;
 import io.odradek.log.remote.RemoteLogRestore;
@@ -44,8 +45,6 @@ record VerifiedBackup(
         List<SchemaRecords.Record> schemas,
         List<Log> logs,
         List<String> losses) {
-
-    static final String SCHEMAS_TOPIC = "_schemas";
 
     /** Partitions that are read or written at a time. */
     private static final int CONCURRENCY = 8;
@@ -129,7 +128,7 @@ record VerifiedBackup(
 
     /** Whether the backup has its own copy of that topic, which is restored to the brokers' disks. */
     boolean hasCopyOf(String topic) {
-        return topic.equals(SCHEMAS_TOPIC) && index.getSchemasCount() > 0;
+        return topic.equals(ReservedTopics.SCHEMAS) && index.getSchemasCount() > 0;
     }
 
     /** Keeps the order, and stops at the first failure. */

@@ -1,5 +1,6 @@
 package io.odradek.http.console.client;
 
+import io.odradek.common.id.ReservedTopics;
 import io.odradek.http.server.HttpError;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.codec.Limits;
@@ -30,9 +31,6 @@ import org.jspecify.annotations.Nullable;
  */
 public record ClusterLayout(String clusterId, Map<Integer, Node> brokers, Map<String, Topic> topics) {
     private static final int VERSION = 12;
-
-    /** The schema registry's topic, which Metadata does not mark as internal. */
-    private static final String SCHEMAS_TOPIC = "_schemas";
 
     public record Topic(String name, Uuid id, boolean internal, List<Partition> partitions) {
         public Partition partition(int index) {
@@ -123,7 +121,9 @@ public record ClusterLayout(String clusterId, Map<Integer, Node> brokers, Map<St
                 var id = new Uuid(
                         topic.topicId().getMostSignificantBits(),
                         topic.topicId().getLeastSignificantBits());
-                topics.put(name, new Topic(name, id, topic.isInternal() || name.equals(SCHEMAS_TOPIC), partitions));
+                topics.put(
+                        name,
+                        new Topic(name, id, topic.isInternal() || name.equals(ReservedTopics.SCHEMAS), partitions));
             }
         }
         return new ClusterLayout(Objects.requireNonNullElse(response.clusterId(), ""), brokers, topics);

@@ -1,6 +1,7 @@
 package io.odradek.tools.transfer.logs;
 
 import com.google.protobuf.ByteString;
+import io.odradek.common.id.ReservedTopics;
 import io.odradek.log.batch.LogRecord;
 import io.odradek.log.batch.MalformedRecordException;
 import io.odradek.log.batch.RecordBatchView;
@@ -9,7 +10,6 @@ import io.odradek.log.io.Disk;
 import io.odradek.log.io.DiskFile;
 import io.odradek.log.partition.LogException;
 import io.odradek.log.segment.SegmentFiles;
-import io.odradek.tools.transfer.plan.ShareGroupExport;
 import io.odradek.wire.codec.MalformedMessageException;
 import io.odradek.wire.control.inventory.StoredRecord;
 import io.odradek.wire.coordinator.CoordinatorKey;
@@ -42,10 +42,10 @@ final class ShareRecordScan {
 
     /** Empty for the log of any other topic. */
     static List<StoredRecord> of(Disk disk, PartitionDirectory partitionDir, String topic) throws IOException {
-        if (!topic.equals(ShareGroupExport.GROUPS) && !topic.equals(ShareGroupExport.STATES)) {
+        if (!topic.equals(ReservedTopics.GROUPS) && !topic.equals(ReservedTopics.SHARES)) {
             return List.of();
         }
-        var scan = new ShareRecordScan(topic.equals(ShareGroupExport.GROUPS));
+        var scan = new ShareRecordScan(topic.equals(ReservedTopics.GROUPS));
         for (long base : partitionDir.baseOffsets()) {
             try (DiskFile file = partitionDir.open(disk, base)) {
                 scan.read(new SegmentEntryCursor(file, 0));

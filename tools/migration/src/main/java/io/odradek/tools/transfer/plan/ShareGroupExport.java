@@ -1,6 +1,7 @@
 package io.odradek.tools.transfer.plan;
 
 import io.odradek.common.id.KafkaUuid;
+import io.odradek.common.id.ReservedTopics;
 import io.odradek.log.partition.CheckpointFile.Partition;
 import io.odradek.wire.control.inventory.StoredRecord;
 import io.odradek.wire.control.metadata.MetadataRecord;
@@ -39,8 +40,6 @@ import java.util.stream.Stream;
  * So each share partition gets a tombstone and a new snapshot. Pure: every node computes the same records.
  */
 public final class ShareGroupExport {
-    public static final String GROUPS = "__consumer_offsets";
-    public static final String STATES = "__share_group_state";
 
     private static final long NO_START_OFFSET = -1;
 
@@ -57,11 +56,11 @@ public final class ShareGroupExport {
                 .forEach(topic -> topics.put(MetadataRecordFactory.id(topic.getTopicId()), topic.getName()));
         statePartitions = (int) metadata.stream()
                 .filter(record -> record.hasPartition()
-                        && STATES.equals(topics.get(
+                        && ReservedTopics.SHARES.equals(topics.get(
                                 MetadataRecordFactory.id(record.getPartition().getTopicId()))))
                 .count();
-        each(stored, STATES, CoordinatorRecord::readShare, this::replaceState);
-        each(stored, GROUPS, CoordinatorRecord::readGroup, this::completeGroup);
+        each(stored, ReservedTopics.SHARES, CoordinatorRecord::readShare, this::replaceState);
+        each(stored, ReservedTopics.GROUPS, CoordinatorRecord::readGroup, this::completeGroup);
     }
 
     private static void each(
@@ -126,7 +125,8 @@ public final class ShareGroupExport {
         var key = new ShareSnapshotKey(group, topic, partition);
         if (!withState.contains(key)) {
             int hash = (group + ":" + KafkaUuid.print(topic) + ":" + partition).hashCode();
-            var coordinator = new Partition(STATES, (hash == Integer.MIN_VALUE ? 0 : Math.abs(hash)) % statePartitions);
+            var coordinator = new Partition(
+                    ReservedTopics.SHARES, (hash == Integer.MIN_VALUE ? 0 : Math.abs(hash)) % statePartitions);
             int finished = startOffset == NO_START_OFFSET ? -1 : 0;
             replaceState(
                     coordinator,

@@ -1,5 +1,6 @@
 package io.odradek.tools.transfer.zookeeper;
 
+import io.odradek.common.id.ReservedTopics;
 import io.odradek.tools.cli.CommandException;
 import io.odradek.tools.transfer.plan.MetadataRecordFactory;
 import io.odradek.tools.transfer.plan.TransferFindings;
@@ -35,7 +36,8 @@ public final class ZooKeeperMetadata {
     /** Clients reject a leader whose epoch is below one they have seen, and the logs do not contain every epoch. */
     private static final int EPOCH_BUMP = 1_000_000;
 
-    private static final Set<String> ALWAYS_COMPACTED = Set.of("__consumer_offsets", "__transaction_state", "_schemas");
+    private static final Set<String> ALWAYS_COMPACTED =
+            Set.of(ReservedTopics.GROUPS, ReservedTopics.TRANSACTIONS, ReservedTopics.SCHEMAS);
 
     private record HostedReplica(int node, StoredReplica log) {}
 

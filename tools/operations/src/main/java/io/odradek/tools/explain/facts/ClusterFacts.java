@@ -24,7 +24,6 @@ public record ClusterFacts(
         ClusterSample after,
         LogFacts logs,
         List<MissingFact> gaps) {
-    public static final String OFFSETS_TOPIC = "__consumer_offsets";
 
     public ClusterFacts {
         brokers = List.copyOf(brokers);

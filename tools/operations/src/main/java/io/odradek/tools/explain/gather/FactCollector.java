@@ -1,6 +1,7 @@
 package io.odradek.tools.explain.gather;
 
 import io.odradek.client.ClientLibrary;
+import io.odradek.common.id.ReservedTopics;
 import io.odradek.tools.cluster.NodeSecurity;
 import io.odradek.tools.explain.facts.BrokerFacts;
 import io.odradek.tools.explain.facts.BrokerReports;
@@ -49,8 +50,6 @@ import org.jspecify.annotations.Nullable;
 public final class FactCollector {
     /** Extra wait beyond the lag at which a voter counts as unavailable. */
     private static final long MARGIN_MS = 200;
-
-    private static final String SHARE_TOPIC = "__share_group_state";
 
     private final Admin admin;
     private final DiagnosisTiming timing;
@@ -149,7 +148,7 @@ public final class FactCollector {
         // Few users may describe this topic, and the diagnosis works without it.
         HedgedAdminCalls optionalCalls = new HedgedAdminCalls(timing.timeout());
         List<PartitionView> offsetsPartitions =
-                new TopicFactSource(admin, optionalCalls).partitions(List.of(ClusterFacts.OFFSETS_TOPIC));
+                new TopicFactSource(admin, optionalCalls).partitions(List.of(ReservedTopics.GROUPS));
         if (offsetsPartitions.isEmpty() && optionalCalls.gaps().isEmpty()) {
             // No group exists yet, and describing one would create the offsets topic.
             return nodes();
@@ -255,7 +254,7 @@ public final class FactCollector {
             List<PartitionView> partitions, Map<String, GroupFacts> watched, boolean targeted) {
         // A share group without members may still be blocked.
         List<Integer> traced = watched.isEmpty()
-                        && partitions.stream().noneMatch(one -> one.topic().equals(SHARE_TOPIC))
+                        && partitions.stream().noneMatch(one -> one.topic().equals(ReservedTopics.SHARES))
                 ? List.of()
                 : responsive;
         BrokerReports firstReports = reports.status(responsive, reports.activity(traced, 0));
@@ -372,7 +371,7 @@ public final class FactCollector {
         if (blocked.isEmpty()) {
             return List.of();
         }
-        List<PartitionView> coordinators = topics.partitions(List.of("__transaction_state"));
+        List<PartitionView> coordinators = topics.partitions(List.of(ReservedTopics.TRANSACTIONS));
         if (!allRespond() || served(coordinators).size() < coordinators.size()) {
             calls.recordMissing("open transactions", "a transaction coordinator does not respond");
             return List.of();

@@ -1,5 +1,6 @@
 package io.odradek.tools.recovery.plan;
 
+import io.odradek.common.id.ReservedTopics;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -8,14 +9,14 @@ import java.util.TreeMap;
 
 /** The coordinators' topics, whose configs follow from {@code server.properties} and need not be guessed. */
 enum InternalTopic {
-    OFFSETS("__consumer_offsets", "offsets.topic.num.partitions", "offsets.topic.segment.bytes", ""),
+    OFFSETS(ReservedTopics.GROUPS, "offsets.topic.num.partitions", "offsets.topic.segment.bytes", ""),
     TRANSACTIONS(
-            "__transaction_state",
+            ReservedTopics.TRANSACTIONS,
             "transaction.state.log.num.partitions",
             "transaction.state.log.segment.bytes",
             "transaction.state.log.min.isr"),
     SHARES(
-            "__share_group_state",
+            ReservedTopics.SHARES,
             "share.coordinator.state.topic.num.partitions",
             "share.coordinator.state.topic.segment.bytes",
             "share.coordinator.state.topic.min.isr");
