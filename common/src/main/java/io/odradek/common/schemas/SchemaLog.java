@@ -28,6 +28,14 @@ public interface SchemaLog {
         return true;
     }
 
+    /**
+     * The offset from which another cluster may have had records that never arrived here, because this copy of its log
+     * ended with a failover; -1 if there is none. A copy that has not ended may still end anywhere.
+     */
+    default long failoverOffset() {
+        return -1;
+    }
+
     /** The known outcome of an append. */
     sealed interface AppendResult {
         /** The records are committed, with consecutive offsets from the expected end on. */

@@ -151,11 +151,14 @@ final class ClusterMirrorIT {
             // The standby misses these records, as if the link had failed.
             mirrors(standby, "--pause").ok();
             write(primary, 1_000, 1_005, Map.of());
+            int missed = first.registry(1).register("missed", "AVRO", "\"bytes\"");
             assertOutput(
                     0,
                     mirrors(standby, "--stop", "--force"),
                     "Topic orders is writable after a failover. Transactions are whole.");
-            assertEquals(id + 1, second.registry(1).register("other", "AVRO", "\"int\""));
+            assertEquals(id + 1_001, second.registry(1).register("other", "AVRO", "\"int\""));
+            assertEquals(id + 1_002, second.registry(1).register("another", "AVRO", "\"float\""));
+            assertEquals(404, second.registry(1).get("/schemas/ids/" + missed).status());
             write(standby, 40, 50, Map.of());
             assertEquals(numbers(15, 50), consume(standby, "shop"));
 
@@ -167,7 +170,7 @@ final class ClusterMirrorIT {
             assertTrue(quarantined(primary).contains("payload: 1004"));
             write(primary, 50, 60, Map.of());
             assertEquals(numbers(50, 60), consume(primary, "shop"));
-            assertEquals(id + 2, first.registry(1).register("third", "AVRO", "\"long\""));
+            assertEquals(id + 1_003, first.registry(1).register("third", "AVRO", "\"long\""));
         }
     }
 

@@ -76,7 +76,7 @@ class LargeRegistryTest {
     void aRegistrationDoesNotScanTheVersionsOfItsSubject() {
         RegistryState state = new RegistryState();
         RecordApplier applier = new RecordApplier(state);
-        RegistryRules rules = new RegistryRules(state, new FieldListFormat(), RegistrySettings.DEFAULT);
+        RegistryRules rules = new RegistryRules(state, new FieldListFormat(), RegistrySettings.DEFAULT, () -> -1);
         for (int version = 1; version <= 5000; version++) {
             rules.register(QualifiedSubject.parse(version <= 2 ? "small" : "large"), schema("f" + version + "?"), false)
                     .decide(1)

@@ -209,4 +209,20 @@ class RegistrationTest {
                         .map(RegisteredSchema::version)
                         .toList());
     }
+
+    @Test
+    void eachContextSkipsTheIdsThatAFailoverMayHaveLostOnce() {
+        try (var standby = new RegistryFixture()) {
+            standby.register("orders", "a");
+            standby.log.failOver();
+
+            // These rewrite or repeat the highest id, and assign none.
+            assertEquals(1, standby.register("copy", "a").id());
+            standby.deleteForGood("orders");
+
+            assertEquals(1_002, standby.register("payments", "b").id());
+            assertEquals(1_003, standby.register("refunds", "c").id());
+            assertEquals(1_001, standby.register(":.lost:orders", "a").id());
+        }
+    }
 }

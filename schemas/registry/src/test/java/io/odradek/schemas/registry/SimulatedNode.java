@@ -20,7 +20,7 @@ final class SimulatedNode implements Shard {
     static final long TIMEOUT_MS = 2000;
 
     final RegistryState state = new RegistryState();
-    final RegistryRules rules = new RegistryRules(state, new FieldListFormat(), RegistrySettings.DEFAULT);
+    final RegistryRules rules = new RegistryRules(state, new FieldListFormat(), RegistrySettings.DEFAULT, () -> -1);
     final IdQueries ids = new IdQueries(state);
     final SchemaStore store;
     private final VirtualTime time;

@@ -131,6 +131,18 @@ public final class TopicSchemaLog implements SchemaLog, AutoCloseable {
     }
 
     @Override
+    public long failoverOffset() {
+        ClusterImage image = metadata.current();
+        return image.topic(SchemasTopic.NAME)
+                .map(topic -> image.mirrors().topic(topic.id()))
+                .filter(copy -> copy.isRunning() || copy.record().getForced())
+                .map(copy -> copy.partition(0).hasParting()
+                        ? copy.partition(0).getParting().getOffset()
+                        : Long.MAX_VALUE)
+                .orElse(-1L);
+    }
+
+    @Override
     public CompletableFuture<AppendResult> append(long expectedEnd, List<LogRecord> records) {
         ByteBuffer batch = SchemaBatches.encode(expectedEnd, records, loop.wallClockMs());
         return RetryingCall.start(loop, () -> completedFuture(leaderForAppend()))

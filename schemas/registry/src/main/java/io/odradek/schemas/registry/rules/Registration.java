@@ -21,18 +21,29 @@ import io.odradek.schemas.registry.state.VersionTable;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
 /** Decides {@code POST /subjects/S/versions}. */
 final class Registration implements Operation<RegisteredSchema> {
+    /** Records that arrived before a failover may use ids whose schemas did not, and must not be read with other schemas. */
+    private static final int IDS_SKIPPED_BY_FAILOVER = 1_000;
+
     private final RegistryRules rules;
+    private final LongSupplier failoverOffset;
     private final RegistryState state;
     private final VersionTable versions;
     private final QualifiedSubject subject;
     private final SchemaRequest request;
     private final Submission submission;
 
-    Registration(RegistryRules rules, QualifiedSubject subject, SchemaRequest request, boolean normalize) {
+    Registration(
+            RegistryRules rules,
+            QualifiedSubject subject,
+            SchemaRequest request,
+            boolean normalize,
+            LongSupplier failoverOffset) {
+        this.failoverOffset = failoverOffset;
         this.rules = rules;
         this.state = rules.state();
         this.versions = state.versions();
@@ -167,9 +178,11 @@ final class Registration implements Operation<RegisteredSchema> {
     }
 
     private int nextId() {
+        String context = subject.context();
+        long skipped = state.hasNoIdSince(context, failoverOffset.getAsLong()) ? IDS_SKIPPED_BY_FAILOVER : 0;
         return successor(
-                state.highestId(subject.context()),
-                "Context '" + subject.context() + "' has used the highest possible id");
+                Math.clamp(state.highestId(context) + skipped, 0, Integer.MAX_VALUE),
+                "Context '" + context + "' has used the highest possible id");
     }
 
     private static int successor(int number, String exhausted) {

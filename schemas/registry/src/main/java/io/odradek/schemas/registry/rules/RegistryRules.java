@@ -19,12 +19,14 @@ import io.odradek.schemas.registry.state.StoredVersion;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** The queries and decisions over one state. Thread-safe. */
 public final class RegistryRules {
     private final RegistryState state;
+    private final LongSupplier failoverOffset;
     private final SchemaParser parser;
     private final TextIndex texts;
     private final Scopes scopes;
@@ -33,7 +35,12 @@ public final class RegistryRules {
     private final Deletions deletions;
     private final ScopeChanges scopeChanges;
 
-    public RegistryRules(RegistryState state, Function<SchemaType, SchemaFormat> formats, RegistrySettings settings) {
+    public RegistryRules(
+            RegistryState state,
+            Function<SchemaType, SchemaFormat> formats,
+            RegistrySettings settings,
+            LongSupplier failoverOffset) {
+        this.failoverOffset = failoverOffset;
         this.state = state;
         this.parser = new SchemaParser(state, formats, settings.parsedCacheCharsMax());
         this.texts = new TextIndex(state.versions());
@@ -45,7 +52,7 @@ public final class RegistryRules {
     }
 
     public Operation<RegisteredSchema> register(QualifiedSubject subject, SchemaRequest request, boolean normalize) {
-        return new Registration(this, subject, request, normalize);
+        return new Registration(this, subject, request, normalize, failoverOffset);
     }
 
     /** Finds the schema as it is given, or else with the metadata and rules that a registration would add, or else without its empty rule set. Live versions win. */

@@ -42,6 +42,7 @@ public final class RecordApplier {
 
     /** Offsets must ascend. An unreadable record is skipped and reported. */
     public void apply(long offset, LogRecord record) {
+        advanceTo(offset);
         RecordKey key = null;
         try {
             JsonFields keyFields = RecordReader.parse(record.key(), "the key");
@@ -239,7 +240,10 @@ public final class RecordApplier {
 
     private void raiseHighestId(String context, int id) {
         added(!state.highestIds.containsKey(context), context);
-        state.highestIds.merge(context, id, Math::max);
+        state.highestIds.merge(
+                context,
+                new RegistryState.HighestId(id, state.nextOffset),
+                (old, next) -> next.id() > old.id() ? next : old);
     }
 
     private boolean mayWarn() {

@@ -31,7 +31,7 @@ public final class RegistryState {
     private final ScopeTable<RegistryConfig> configs = new ScopeTable<>();
     private final ScopeTable<Mode> modes = new ScopeTable<>();
 
-    final NavigableMap<String, Integer> highestIds = new ConcurrentSkipListMap<>();
+    final NavigableMap<String, HighestId> highestIds = new ConcurrentSkipListMap<>();
 
     /** The values of the {@link RecordKey.HighestId} records. */
     final Map<String, Integer> recordedHighestIds = new ConcurrentHashMap<>();
@@ -54,6 +54,11 @@ public final class RegistryState {
 
     volatile long nextOffset;
 
+    /** @param offset of the first record that had it */
+    record HighestId(int id, long offset) {
+        static final HighestId NONE = new HighestId(0, -1);
+    }
+
     public long nextOffset() {
         return nextOffset;
     }
@@ -72,7 +77,12 @@ public final class RegistryState {
 
     /** The highest id that the context has ever assigned; 0 if none. */
     public int highestId(String context) {
-        return highestIds.getOrDefault(context, 0);
+        return highestIds.getOrDefault(context, HighestId.NONE).id;
+    }
+
+    /** Whether the context has assigned no id at or after {@code offset}. */
+    public boolean hasNoIdSince(String context, long offset) {
+        return highestIds.getOrDefault(context, HighestId.NONE).offset < offset;
     }
 
     /** The contexts that have ever assigned an id. */

@@ -23,6 +23,17 @@ public final class InMemorySchemaLog implements SchemaLog {
     private final NavigableSet<Long> batchEnds = new TreeSet<>();
     private CompletableFuture<Void> nextAppend = new CompletableFuture<>();
     private long end;
+    private long failoverOffset = -1;
+
+    /** As if the log were a mirror's copy that is stopped now, without its source. */
+    public synchronized void failOver() {
+        failoverOffset = end;
+    }
+
+    @Override
+    public synchronized long failoverOffset() {
+        return failoverOffset;
+    }
 
     @Override
     public CompletableFuture<AppendResult> append(long expectedEnd, List<LogRecord> batch) {
