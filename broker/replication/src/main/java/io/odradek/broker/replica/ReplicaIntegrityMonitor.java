@@ -10,6 +10,7 @@ import io.odradek.broker.replica.partition.CorruptionListener;
 import io.odradek.broker.replica.partition.HostedPartition;
 import io.odradek.broker.replica.partition.PartitionAccess;
 import io.odradek.broker.replica.partition.ShardContext;
+import io.odradek.broker.replica.rules.Durability;
 import io.odradek.broker.replica.rules.PartitionKey;
 import io.odradek.broker.replica.rules.PartitionReplica;
 import io.odradek.controller.image.ReplicaReport;
@@ -226,12 +227,31 @@ final class ReplicaIntegrityMonitor implements CorruptionListener {
         boolean refuses = state.refusedEpoch == epoch;
         boolean mustLeave =
                 condition.isAtLeast(LogCondition.CORRUPT) && (isInIsr(assigned) || state.activeEpoch == epoch);
-        boolean mustReport = assigned.image.leader() == NO_LEADER || mustLeave || refuses;
+        boolean mustReport = mustLeave || refuses || (assigned.image.leader() == NO_LEADER && !awaitsFlush(assigned));
         publish(
                 key,
                 state,
                 mustReport ? describe(key, assigned, refuses) : null,
                 refuses || condition.isAtLeast(LogCondition.SUSPECT));
+    }
+
+    /**
+     * Starts the flush that a report has to wait for, if any. Only an eligible replica has every committed record on its
+     * disk. Another one may have some only in memory, and could be elected for them.
+     */
+    private boolean awaitsFlush(AssignedPartition assigned) {
+        @Nullable HostedPartition hosted = assigned.hosted;
+        int self = context.rules().brokerId();
+        if (hosted == null
+                || context.durability() != Durability.SYNC
+                || hosted.log().flushedOffset() >= hosted.log().logEndOffset()
+                || condition(assigned).isAtLeast(LogCondition.CORRUPT)
+                || assigned.image.eligibleLeaderReplicas().contains(self)
+                || assigned.image.lastKnownElr().contains(self)) {
+            return false;
+        }
+        context.iteration().queueFlush(hosted);
+        return true;
     }
 
     /** Empty unless the replica counts as damaged. */
@@ -301,6 +321,11 @@ final class ReplicaIntegrityMonitor implements CorruptionListener {
 
     private boolean isInIsr(AssignedPartition assigned) {
         return assigned.image.isr().contains(context.rules().brokerId());
+    }
+
+    @Override
+    public void flushedWithoutLeader(PartitionAccess partition) {
+        update(partition, _ -> {});
     }
 
     @Override

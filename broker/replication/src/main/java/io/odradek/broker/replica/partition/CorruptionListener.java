@@ -1,10 +1,13 @@
 package io.odradek.broker.replica.partition;
 
 /**
- * Receives reports of corruption that an online replica finds in its own log or its leader's. Called on the replica's
+ * Receives what an online replica learns about the integrity of its own log or its leader's. Called on the replica's
  * event loop.
  */
 public interface CorruptionListener {
+    /** The log can prove more to the election that is pending. */
+    void flushedWithoutLeader(PartitionAccess partition);
+
     /** The log has failed permanently because its content is corrupt. */
     void unreadable(PartitionAccess partition);
 

@@ -556,6 +556,9 @@ public final class HostedPartition extends ManagedReplica
         replica.logChanged(context.now());
         afterStateChange();
         shared.onProgress().accept(key);
+        if (replica.leader() == PartitionImage.NO_LEADER) {
+            shared.corruptionListener().flushedWithoutLeader(access);
+        }
     }
 
     /** A snapshot of the replica's statistics, for metrics. */
