@@ -63,6 +63,7 @@ final class Inventory {
         inventory.topics();
         inventory.lines.addAll(StoredTokens.inventory(cluster));
         inventory.lines.addAll(StoredSchemas.inventory(cluster));
+        inventory.lines.addAll(StoredMirrors.inventory(cluster));
         return inventory.lines;
     }
 

@@ -72,6 +72,7 @@ final class OneOfEverything {
         everything.tiered();
         everything.deleted();
         StoredSchemas.write(cluster);
+        StoredMirrors.write(cluster);
         RetainedData.awaitBackup(cluster);
         everything.withAStoppedNode();
         coordinators.leaveATransactionOpen();
@@ -97,6 +98,7 @@ final class OneOfEverything {
                         "0");
             }
         }
+        create(JournaledRecords.TOPIC, 1, Map.of());
         create("segments", 1, SHORT);
         send("segments", "none", RECORDS, HOUR_MS);
         create("large", 1, Map.of("segment.bytes", "1048576"));

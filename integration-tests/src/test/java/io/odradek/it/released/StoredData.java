@@ -15,8 +15,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * The archived log directories of a release's three nodes, two per node, and their bucket. {@code contents.txt} has
- * their expected content, and {@code history.txt} their events.
+ * The archived log directories of a release's three nodes, two per node, their bucket and their mirrors' source.
+ * {@code contents.txt} has their expected content, and {@code history.txt} their events.
  *
  * @param folder the directory named after the release's commit
  */
@@ -76,9 +76,14 @@ record StoredData(Path folder) {
         return isRelease1() || folder.endsWith("47ddcc4");
     }
 
+    /** Release 4 added mirrors, and a rollback to it needs no offline step. */
+    boolean isBeforeRelease4() {
+        return isBeforeRelease3() || folder.endsWith("64ee847");
+    }
+
     /**
      * Writes the data with the given distribution. Node 3 is shut down cleanly, and the others are killed with kill -9,
-     * so that their journals remain.
+     * so that their journals have the only copies of an acknowledged record.
      */
     void write(Distribution dist) throws Exception {
         List<String> contents;
@@ -86,8 +91,9 @@ record StoredData(Path folder) {
         try (var cluster = ProcessCluster.start(RetainedData.withShortIntervals(spec("stored", 3)), dist)) {
             OneOfEverything.write(cluster);
             history = RetainedData.history(cluster);
-            contents = Inventory.of(cluster);
-            cluster.killAll();
+            contents = new ArrayList<>(Inventory.of(cluster));
+            contents.addAll(JournaledRecords.writeAndKill(cluster));
+            JournaledRecords.assertLastIsInNoSegment(cluster);
             pack(cluster);
         }
         var lines = new ArrayList<String>();
@@ -108,7 +114,7 @@ record StoredData(Path folder) {
             args.add("node-" + node.id() + "/data");
             args.add("node-" + node.id() + "/more");
         }
-        args.add(RetainedData.BUCKET);
+        args.addAll(List.of(RetainedData.BUCKET, StoredMirrors.SOURCE + "/node-1/data"));
         Command.of("tar", args.toArray(String[]::new))
                 .environment(Map.of("XZ_OPT", "-9e"))
                 .run()
@@ -123,6 +129,13 @@ record StoredData(Path folder) {
     /** Creates one node with the stored bucket and empty disks, without starting it. */
     ProcessCluster withBucketOnly(String name, Distribution dist) {
         return unpack(ProcessCluster.laidOut(spec(name, 1), dist), RetainedData.BUCKET);
+    }
+
+    /** Creates the source of an {@link #unpacked} cluster's mirrors, without starting it. */
+    ProcessCluster mirrorSource(ProcessCluster cluster) {
+        var source = ProcessCluster.laidOut(StoredMirrors.sourceSpec(cluster), cluster.distribution());
+        unpack(cluster, StoredMirrors.SOURCE);
+        return source;
     }
 
     private ProcessCluster unpack(ProcessCluster cluster, String... members) {

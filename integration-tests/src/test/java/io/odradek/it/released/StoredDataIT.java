@@ -98,6 +98,11 @@ final class StoredDataIT {
                 RetainedData.assertDeletedTopicIsRestored(cluster);
                 StoredSchemas.assertEnforced(cluster);
             }
+            if (!data.isBeforeRelease4()) {
+                try (var source = data.mirrorSource(cluster)) {
+                    StoredMirrors.assertUsable(cluster, source);
+                }
+            }
         }
     }
 
@@ -138,7 +143,7 @@ final class StoredDataIT {
         }
     }
 
-    private static void startAll(ProcessCluster cluster) throws Exception {
+    static void startAll(ProcessCluster cluster) throws Exception {
         cluster.nodes().forEach(NodeProcess::start);
         cluster.awaitWhole();
         var topics = cluster.admin()
@@ -166,7 +171,7 @@ final class StoredDataIT {
         var strings = new StringSerializer();
         try (var producer = new KafkaProducer<>(cluster.client(Map.of()), strings, strings)) {
             for (String topic : cluster.admin().listTopics().names().get()) {
-                if (StoredSchemas.TOPICS.contains(topic)) {
+                if (StoredSchemas.TOPICS.contains(topic) || topic.equals(StoredMirrors.RUNNING)) {
                     continue;
                 }
                 var record = new ProducerRecord<>(topic, 0, 0L, "later", "new");

@@ -35,7 +35,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Upgrades a cluster of an earlier release, with that release's data, by {@code kafka-rolling-restart.sh} while clients
- * write. Old and new nodes replicate from each other, and no record is rejected, lost or duplicated. One node returns to release 3 for a while. With
+ * write. Old and new nodes replicate from each other, and no record is rejected, lost or duplicated. From release 3 on,
+ * one node returns to the release for a while; from release 4 on, all do after a crash, without an offline step. With
  * {@code -Dupgrade.back=true} it also rolls back and forward, and again after finalizing features.
  */
 @ExtendWith(LogTails.class)
@@ -66,11 +67,11 @@ final class UpgradeIT {
                     var consumer = new CommittingMember(client, "consumer", "consumer", TOPIC)) {
                 awaitMore(producer);
                 failuresStopTheRoll(cluster, release);
-                roll(cluster, Distribution.underTest(), producer);
+                roll(cluster, release, Distribution.underTest(), producer);
                 if (!release.isBeforeRelease3() && !Boolean.getBoolean("upgrade.back")) {
                     NodeProcess node = cluster.node(KILLED);
                     node.kill();
-                    downgrade(node);
+                    downgrade(node, release);
                     node.install(old);
                     node.start();
                     cluster.awaitWhole();
@@ -81,13 +82,13 @@ final class UpgradeIT {
                     cluster.awaitWhole();
                 }
                 if (Boolean.getBoolean("upgrade.back")) {
-                    roll(cluster, old, producer);
-                    roll(cluster, Distribution.underTest(), producer);
+                    roll(cluster, release, old, producer);
+                    roll(cluster, release, Distribution.underTest(), producer);
                     new ToolCall(new FeaturesCommand(), cluster, "upgrade", "--feature", "transaction.version=2")
                             .result()
                             .ok();
-                    roll(cluster, old, producer);
-                    roll(cluster, Distribution.underTest(), producer);
+                    roll(cluster, release, old, producer);
+                    roll(cluster, release, Distribution.underTest(), producer);
                     String features = new ToolCall(new FeaturesCommand(), cluster, "describe")
                             .result()
                             .ok();
@@ -107,10 +108,27 @@ final class UpgradeIT {
                 }
             }
             var missing = new ArrayList<>(release.contents());
-            missing.removeAll(Inventory.of(cluster));
+            List<String> upgraded = Inventory.of(cluster);
+            missing.removeAll(upgraded);
             assertEquals(List.of(), missing, "what the release had stored");
             Repeat.isNoticed(cluster);
+            if (!release.isBeforeRelease4()) {
+                rollBackAfterACrash(cluster, old, upgraded);
+            }
         }
+    }
+
+    /** All nodes return at once, so that none can copy from another what the release fails to read on its own disks. */
+    private static void rollBackAfterACrash(ProcessCluster cluster, Distribution old, List<String> inventory)
+            throws Exception {
+        cluster.awaitInSync(JournaledRecords.TOPIC, 3, SOON);
+        cluster.node(3).stop(SOON);
+        var expected = new ArrayList<>(inventory);
+        expected.addAll(JournaledRecords.writeAndKill(cluster));
+        cluster.nodes().forEach(node -> node.install(old));
+        StoredDataIT.startAll(cluster);
+        StoredDataIT.assertSame(expected, Inventory.of(cluster));
+        Repeat.isNoticed(cluster);
     }
 
     private static void failuresStopTheRoll(ProcessCluster cluster, StoredData release) throws Exception {
@@ -127,7 +145,8 @@ final class UpgradeIT {
     }
 
     /** Stops each node, one of them with kill -9, and starts another version on its data. */
-    private static void roll(ProcessCluster cluster, Distribution to, SteadyProducer producer) throws Exception {
+    private static void roll(ProcessCluster cluster, StoredData release, Distribution to, SteadyProducer producer)
+            throws Exception {
         List<Integer> order = Roll.through(cluster, node -> {
             useCluster(cluster);
             if (node.id() == KILLED) {
@@ -136,7 +155,7 @@ final class UpgradeIT {
                 node.stop(SOON);
             }
             if (!to.equals(Distribution.underTest())) {
-                downgrade(node);
+                downgrade(node, release);
             }
             node.install(to);
             node.start();
@@ -146,7 +165,10 @@ final class UpgradeIT {
         awaitMore(producer);
     }
 
-    private static void downgrade(NodeProcess node) {
+    private static void downgrade(NodeProcess node, StoredData to) {
+        if (!to.isBeforeRelease4()) {
+            return;
+        }
         String config = node.config().file().toString();
         String output = Command.script(Distribution.underTest(), "kafka-storage.sh", "downgrade", "-c", config)
                 .run()
