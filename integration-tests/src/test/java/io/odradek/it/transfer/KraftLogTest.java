@@ -138,13 +138,17 @@ final class KraftLogTest {
     }
 
     @Test
-    void theSecurityLevelIsNotExported() throws IOException {
+    void theSecurityAndStorageLevelsAreNotExported() throws IOException {
         KraftSnapshotWriter.write(
-                new NioDisk(), directory, List.of(feature("group.version"), feature("security.version")), null);
+                new NioDisk(),
+                directory,
+                List.of(feature("group.version"), feature("security.version"), feature("storage.version")),
+                null);
         try (var files = Files.list(directory)) {
             String bytes = Files.readString(files.findFirst().orElseThrow(), StandardCharsets.ISO_8859_1);
             assertTrue(bytes.contains("group.version"));
             assertFalse(bytes.contains("security.version"));
+            assertFalse(bytes.contains("storage.version"));
         }
     }
 

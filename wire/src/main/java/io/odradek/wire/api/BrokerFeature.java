@@ -13,7 +13,10 @@ public enum BrokerFeature {
     APPEND_SCHEMAS,
 
     /** Without it, a broker would accept writes to a mirror topic. */
-    MIRRORING;
+    MIRRORING,
+
+    /** It has the data format of {@code storage.version} 1. */
+    STORAGE_LEVEL_1;
 
     /** Those of this release. */
     public static final List<String> NAMES = Stream.of(values()).map(Enum::name).toList();

@@ -24,6 +24,8 @@ public final class FeatureLevels {
             Map.entry("eligible.leader.replicas.version", new Range(0, 1)),
             // Specific to Odradek: see SecurityLevel.
             Map.entry("security.version", new Range(0, SecurityLevel.STRICT)),
+            // Specific to Odradek: see StorageLevel.
+            Map.entry(StorageLevel.FEATURE, new Range(0, StorageLevel.LATEST)),
             // Specific to Odradek. 1: topics can be tiered, and every broker has an object store.
             Map.entry(TieringImage.FEATURE, new Range(0, TieringImage.LEVEL)),
             // Specific to Odradek: see SchemaValidationLevel.

@@ -6,6 +6,7 @@ import io.odradek.controller.image.FeatureLevels;
 import io.odradek.controller.image.ImageRecords;
 import io.odradek.controller.image.SchemaValidationLevel;
 import io.odradek.controller.image.SecurityLevel;
+import io.odradek.controller.image.StorageLevel;
 import io.odradek.controller.image.TieringImage;
 import io.odradek.controller.image.mirror.MirrorImage;
 import io.odradek.controller.state.context.ApiError;
@@ -55,6 +56,8 @@ public record UpdateFeatures(List<Item> features, boolean validateOnly) {
                 if (item.level() != currentLevel) {
                     if (item.name().equals(SecurityLevel.FEATURE)) {
                         validateSecurityLevel(item.level(), context.image());
+                    } else if (item.name().equals(StorageLevel.FEATURE) && item.level() > currentLevel) {
+                        requireOfAllBrokers(BrokerFeature.STORAGE_LEVEL_1, item.name(), context.image());
                     } else if (item.name().equals(SchemaValidationLevel.FEATURE)) {
                         SchemaValidationFeature.validateUpdate(context, item.level());
                     } else if (item.name().equals(MirrorImage.FEATURE)) {
@@ -130,11 +133,16 @@ public record UpdateFeatures(List<Item> features, boolean validateOnly) {
                     + " cannot be lowered. To stop enforcing ACLs on a node, restart it with "
                     + AuthorizerKeys.AUDIT_ONLY.name() + "=true.");
         }
-        List<Integer> outdated = image.brokersWithout(BrokerFeature.SECURITY_LEVEL);
+        requireOfAllBrokers(BrokerFeature.SECURITY_LEVEL, SecurityLevel.FEATURE, image);
+    }
+
+    private static void requireOfAllBrokers(BrokerFeature support, String feature, ClusterImage image)
+            throws ItemRejectedException {
+        List<Integer> outdated = image.brokersWithout(support);
         if (!outdated.isEmpty()) {
             throw invalid(
                     "Brokers %s run a release that ignores %s. Upgrade them first, or remove those that are gone with kafka-cluster.sh unregister."
-                            .formatted(outdated, SecurityLevel.FEATURE));
+                            .formatted(outdated, feature));
         }
     }
 

@@ -6,6 +6,7 @@ import io.odradek.config.ReplicationKeys;
 import io.odradek.config.security.SecurityKeys;
 import io.odradek.controller.image.AccessImage.ScramCredential;
 import io.odradek.controller.image.AccessImage.ScramUser;
+import io.odradek.controller.image.StorageLevel;
 import io.odradek.controller.image.secret.TokenSecret;
 import java.util.Collections;
 import java.util.Map;
@@ -63,12 +64,20 @@ public record ControllerSettings(
                 staticConfigs,
                 new BrokerSessionTimeouts(9_000, 1_500),
                 Map.of(
-                        "metadata.version", 33,
-                        "eligible.leader.replicas.version", 1,
-                        "group.version", 1,
-                        "share.version", 2,
-                        "streams.version", 1,
-                        "transaction.version", 2),
+                        "metadata.version",
+                        33,
+                        "eligible.leader.replicas.version",
+                        1,
+                        "group.version",
+                        1,
+                        "share.version",
+                        2,
+                        "storage.version",
+                        StorageLevel.LATEST,
+                        "streams.version",
+                        1,
+                        "transaction.version",
+                        2),
                 Map.of());
     }
 

@@ -14,6 +14,7 @@ import io.odradek.controller.image.BrokerImage;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.ImageRecords;
 import io.odradek.controller.image.SecurityLevel;
+import io.odradek.controller.image.StorageLevel;
 import io.odradek.controller.state.ControllerHarness;
 import io.odradek.controller.state.ControllerState;
 import io.odradek.controller.state.access.AlterQuotas.Operation;
@@ -23,6 +24,7 @@ import io.odradek.controller.state.config.UpdateFeatures.Direction;
 import io.odradek.controller.state.context.ApiError;
 import io.odradek.controller.state.context.ControllerSettings;
 import io.odradek.controller.state.context.Decision;
+import io.odradek.wire.api.BrokerFeature;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.control.metadata.MetadataRecord;
 import java.util.Base64;
@@ -211,6 +213,30 @@ final class AccessTest {
         harness.run((_, _, _) -> Decision.of(upgraded, true));
         assertEquals(ErrorCode.NONE, update(false, raise));
         assertFalse(SecurityLevel.isLegacy(harness.image()));
+    }
+
+    @Test
+    void theStorageLevelCanAlwaysBeLoweredButRaisedOnlyIfEveryBrokerHasIt() {
+        assertEquals(1, StorageLevel.of(harness.image()));
+        setBrokerFeatures(List.of(BrokerFeature.SECURITY_LEVEL.name(), BrokerFeature.MIRRORING.name()));
+        assertEquals(
+                ErrorCode.NONE,
+                update(false, new UpdateFeatures.Item(StorageLevel.FEATURE, 0, Direction.SAFE_DOWNGRADE)));
+        var raise = new UpdateFeatures.Item(StorageLevel.FEATURE, 1, Direction.UPGRADE);
+        assertEquals(ErrorCode.INVALID_UPDATE_VERSION, update(false, raise));
+
+        setBrokerFeatures(BrokerFeature.NAMES);
+        assertEquals(0, StorageLevel.of(harness.image()));
+        assertEquals(ErrorCode.NONE, update(false, raise));
+        assertEquals(1, StorageLevel.of(harness.image()));
+    }
+
+    private void setBrokerFeatures(List<String> features) {
+        for (BrokerImage registered : harness.image().brokers().values()) {
+            var broker = ImageRecords.broker(registered).toBuilder();
+            broker.getBrokerRegistrationBuilder().clearFeatures().addAllFeatures(features);
+            harness.run((_, _, _) -> Decision.of(List.of(broker.build()), true));
+        }
     }
 
     private ErrorCode createForHost(String host) {

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The table of Kafka's feature levels: the metadata versions with their names, and the metadata version at which each
@@ -26,9 +27,12 @@ final class FeatureCatalog {
     /** Specific to Odradek. The controller raises it when the first topic is validated. */
     private static final String SCHEMA_VALIDATION_VERSION = "schema.validation.version";
 
+    /** Specific to Odradek, so its default is the same at every metadata version. */
+    private static final Feature STORAGE = new Feature("storage.version", List.of(0));
+
     /** The features that a new cluster can start with at any level. */
     static final List<String> SELECTABLE =
-            List.of("group.version", "share.version", "streams.version", "transaction.version");
+            List.of("group.version", "share.version", STORAGE.name(), "streams.version", "transaction.version");
 
     /** A metadata version: its level and name. */
     record MetadataVersion(int level, String name) {
@@ -108,9 +112,10 @@ final class FeatureCatalog {
     /** The selectable levels that are below the newest, by the user's choice or as defaults of {@code version}. */
     static Map<String, Integer> initialLevels(MetadataVersion version, Map<String, Integer> chosen) {
         Map<String, Integer> levels = new TreeMap<>();
-        for (Feature feature : FEATURES) {
+        for (String name : SELECTABLE) {
+            Feature feature = feature(name).orElseThrow();
             int level = chosen.getOrDefault(feature.name(), feature.levelAt(version));
-            if (SELECTABLE.contains(feature.name()) && level < feature.maxLevel()) {
+            if (level < feature.maxLevel()) {
                 levels.put(feature.name(), level);
             }
         }
@@ -205,7 +210,9 @@ final class FeatureCatalog {
     }
 
     private static Optional<Feature> feature(String name) {
-        return FEATURES.stream().filter(f -> f.name().equals(name)).findFirst();
+        return Stream.concat(FEATURES.stream(), Stream.of(STORAGE))
+                .filter(f -> f.name().equals(name))
+                .findFirst();
     }
 
     private static String featureNames() {
