@@ -17,6 +17,7 @@ import io.odradek.controller.server.TcpLivenessProbe;
 import io.odradek.controller.server.VoterSetReconciler;
 import io.odradek.log.io.Disk;
 import io.odradek.log.io.RetryingDisk;
+import io.odradek.log.io.SpaceReserve;
 import io.odradek.log.shard.Shard;
 import io.odradek.log.shard.Turn;
 import io.odradek.raft.RaftMessage;
@@ -147,7 +148,9 @@ public final class ControllerNode implements AutoCloseable {
         AtomicReference<@Nullable ControllerCore> running = new AtomicReference<>();
         // The process may also be a broker, so a full disk must not terminate it. Leadership should move to a
         // controller that can write, though.
-        RetryingDisk retryingDisk = new RetryingDisk(files, () -> resignLeadership(shard, running.get()));
+        var reserve = new SpaceReserve(files, config.metadataDir());
+        RetryingDisk retryingDisk = new RetryingDisk(
+                new RetryingDisk(files, reserve::release), () -> resignLeadership(shard, running.get()));
         ExecutorService network = ControllerThreads.network();
         EventLoopGroup loops = new MultiThreadIoEventLoopGroup(
                 1, ControllerThreads.named("controller-net-" + id), NioIoHandler.newFactory());
@@ -159,6 +162,7 @@ public final class ControllerNode implements AutoCloseable {
                     new TcpLivenessProbe(network),
                     livenessMonitor ->
                             built.updateAndGet(_ -> raftTransport(config, shard, loops, livenessMonitor, access)));
+            reserve.growTo(SpaceReserve.STARTUP_BYTES, files.usableBytes(config.metadataDir()) / 2);
             GrpcRaftTransport transport = Objects.requireNonNull(built.get(), "built by open");
             ControlAccess.ListenerContext controllerView = new ControlAccess.ListenerContext(
                     core::committed,

@@ -33,7 +33,7 @@ public interface DiskFile extends AutoCloseable {
     /** Writes every remaining byte of {@code src}. */
     void write(ByteBuffer src, long position) throws IOException;
 
-    /** Writes bytes that were accepted before a crash, and that a limit on new ones must therefore not refuse. */
+    /** Writes bytes that a log has already accepted, and that a limit on new ones must therefore not refuse. */
     default void restore(ByteBuffer src, long position) throws IOException {
         write(src, position);
     }

@@ -4,6 +4,10 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.lang.ScopedValue.CallableOp;
 import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +33,9 @@ public final class NonBlockingReader {
     private long furthest = Long.MIN_VALUE;
     private boolean blocking;
     private @Nullable Miss lastMiss;
+
+    /** What {@link #deferOnce} has prefetched for the current read. */
+    private @Nullable Map<Path, PageCacheMissException> prefetched;
 
     // The cached ranges of the last two files read, because reads alternate between a segment and its index.
     private CachedRange latest = new CachedRange();
@@ -85,6 +92,7 @@ public final class NonBlockingReader {
             attempts = 0;
             furthest = Long.MIN_VALUE;
             lastMiss = null;
+            prefetched = null;
             return result;
         } catch (MissSignal signal) {
             attempts++;
@@ -115,9 +123,49 @@ public final class NonBlockingReader {
      * are not open yet.
      */
     public static void defer(Runnable prefetcher) {
+        defer(null, prefetcher);
+    }
+
+    /** @param path the file or directory that the task reads */
+    public static void defer(@Nullable Path path, Runnable prefetcher) {
         if (reader() != null) {
-            throw new MissSignal(new PageCacheMissException(prefetcher::run));
+            throw new MissSignal(new PageCacheMissException(path, prefetcher::run));
         }
+    }
+
+    /**
+     * Like {@link #defer}, unless this read has already waited for a task for that path.
+     *
+     * @param files stay open for the task
+     * @throws IOException the failure of that task
+     */
+    public static void deferOnce(Path path, List<SharedFile> files, PageCacheMissException.Prefetch task)
+            throws IOException {
+        @Nullable NonBlockingReader reader = reader();
+        if (reader == null) {
+            return;
+        }
+        Map<Path, PageCacheMissException> known = reader.prefetched == null ? new HashMap<>() : reader.prefetched;
+        reader.prefetched = known;
+        // Removed first, so that a failure is reported only once.
+        @Nullable PageCacheMissException earlier = known.remove(path);
+        if (earlier != null && earlier.isPrefetched()) {
+            known.put(path, earlier);
+            return;
+        }
+        files.forEach(SharedFile::retain);
+        var miss = new PageCacheMissException(path, () -> {
+            try {
+                task.run();
+            } finally {
+                for (SharedFile file : files) {
+                    file.release();
+                }
+            }
+        });
+        known.put(path, miss);
+        noteProgress();
+        throw new MissSignal(miss);
     }
 
     /** Runs an operation that must not be aborted halfway, blocking if necessary. */
@@ -161,7 +209,7 @@ public final class NonBlockingReader {
             return;
         }
         range.file.retain();
-        lastMiss = new Miss(range, new PageCacheMissException(() -> prefetch(range)));
+        lastMiss = new Miss(range, new PageCacheMissException(range.file.path(), () -> prefetch(range)));
         throw new MissSignal(lastMiss.exception);
     }
 

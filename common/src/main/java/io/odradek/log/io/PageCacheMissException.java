@@ -1,6 +1,7 @@
 package io.odradek.log.io;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,17 +11,24 @@ import org.jspecify.annotations.Nullable;
 @SuppressWarnings("serial") // Never serialized.
 public final class PageCacheMissException extends Exception {
     /** Reads the missing data without side effects. */
-    interface Prefetch {
+    public interface Prefetch {
         void run() throws IOException;
     }
 
+    private final @Nullable Path path;
     private final Prefetch prefetcher;
     private volatile @Nullable IOException failure;
     private volatile boolean done;
 
-    PageCacheMissException(Prefetch prefetcher) {
+    PageCacheMissException(@Nullable Path path, Prefetch prefetcher) {
         super("The data is not in the page cache", null, false, false);
+        this.path = path;
         this.prefetcher = prefetcher;
+    }
+
+    /** The file or directory that the prefetch reads, if that is known. */
+    public @Nullable Path path() {
+        return path;
     }
 
     /** Reads the data into the page cache. Blocks. A failure is rethrown by the retried read. */

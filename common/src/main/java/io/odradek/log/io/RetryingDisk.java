@@ -18,10 +18,16 @@ public final class RetryingDisk extends WrappedDisk {
     private static final long RETRY_BACKOFF_MS = 250;
     private static final int RETRIES_PER_REMINDER = 240;
 
-    private final Runnable onRetry;
+    private final Remedy remedy;
+    private final Runnable onResumed;
+
+    /** Prepares another attempt after a shortage, or gives up by throwing. */
+    public interface Remedy {
+        void apply(IOException shortage, int earlierAttempts) throws IOException;
+    }
 
     /** An operation that needs disk space or a file descriptor. */
-    private interface Attempt<T> {
+    public interface Attempt<T> {
         T run() throws IOException;
     }
 
@@ -29,24 +35,41 @@ public final class RetryingDisk extends WrappedDisk {
      * @param onRetry runs on the blocked thread before every retry
      */
     public RetryingDisk(Disk disk, Runnable onRetry) {
-        super(disk);
-        this.onRetry = onRetry;
+        this(
+                disk,
+                (shortage, attempts) -> {
+                    if (attempts % RETRIES_PER_REMINDER == 0) {
+                        LOG.error(
+                                "{}. Writes are blocked and will be retried until they succeed.",
+                                shortage.getMessage());
+                    }
+                    onRetry.run();
+                    backOff(shortage);
+                },
+                () -> LOG.info("The blocked disk write succeeded; writing has resumed."));
     }
 
-    private <T> T retry(Attempt<T> attempt) throws IOException {
+    /** Retries after {@code remedy} instead of a pause. */
+    public RetryingDisk(Disk disk, Remedy remedy) {
+        this(disk, remedy, () -> {});
+    }
+
+    private RetryingDisk(Disk disk, Remedy remedy, Runnable onResumed) {
+        super(disk);
+        this.remedy = remedy;
+        this.onResumed = onResumed;
+    }
+
+    public <T> T retry(Attempt<T> attempt) throws IOException {
         for (int attempts = 0; ; attempts++) {
             try {
                 T result = attempt.run();
                 if (attempts > 0) {
-                    LOG.info("The blocked disk write succeeded; writing has resumed.");
+                    onResumed.run();
                 }
                 return result;
             } catch (DiskFullException | OpenFilesException e) {
-                if (attempts % RETRIES_PER_REMINDER == 0) {
-                    LOG.error("{}. Writes are blocked and will be retried until they succeed.", e.getMessage());
-                }
-                onRetry.run();
-                backOff(e);
+                remedy.apply(e, attempts);
             }
         }
     }

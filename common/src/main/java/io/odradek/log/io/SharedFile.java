@@ -1,7 +1,9 @@
 package io.odradek.log.io;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A reference-counted open file, shared by the segment that owns it, slices being sent to a socket, and flushes. The
@@ -12,6 +14,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 public final class SharedFile {
 
     private final DiskFile file;
+    private final @Nullable Path path;
     private final AtomicInteger refCount = new AtomicInteger(1);
 
     /** Confined to its owner. */
@@ -19,7 +22,17 @@ public final class SharedFile {
 
     /** The caller holds the first reference. */
     public SharedFile(DiskFile file) {
+        this(file, null);
+    }
+
+    public SharedFile(DiskFile file, @Nullable Path path) {
         this.file = file;
+        this.path = path;
+    }
+
+    /** Where it was opened, if that is known. */
+    public @Nullable Path path() {
+        return path;
     }
 
     public DiskFile file() {

@@ -6,10 +6,13 @@ import io.odradek.log.batch.RawRecordCursor;
 import io.odradek.log.batch.RecordBatchView;
 import io.odradek.log.io.Disk;
 import io.odradek.log.io.DiskFile;
+import io.odradek.log.io.DiskFullException;
 import io.odradek.log.io.NonBlockingReader;
 import io.odradek.log.io.SharedFile;
 import io.odradek.log.segment.CorruptSegmentException;
+import io.odradek.log.tail.WriteQueue;
 import java.io.IOException;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
@@ -18,14 +21,14 @@ import org.jspecify.annotations.Nullable;
  * parse headers. Passed between the log's event loop and an I/O thread; only one uses it at a time.
  */
 public final class DeliveryScan {
-    private final Disk disk;
+    private final WriteQueue writes;
     private final Path path;
     private int position;
     private long latestMs = DeliveryHeader.NONE;
     private @Nullable IOException failure;
 
-    public DeliveryScan(Disk disk, Path path) {
-        this.disk = disk;
+    public DeliveryScan(WriteQueue writes, Path path) {
+        this.writes = writes;
         this.path = path;
     }
 
@@ -43,14 +46,14 @@ public final class DeliveryScan {
                 throw failed;
             }
             NonBlockingReader.noteProgress();
-            NonBlockingReader.defer(() -> readChunk(size));
+            NonBlockingReader.defer(path, () -> readChunk(size));
             readChunk(size);
         }
         return latestMs;
     }
 
     private void readChunk(int size) {
-        try (DiskFile file = disk.open(path, Disk.Mode.READ)) {
+        try (DiskFile file = openWritten(size)) {
             var reader = new CompactionSourceReader(path, new SharedFile(file), size);
             reader.skipTo(position);
             while (!reader.atEnd() && reader.position() - position < CleanWork.PIECE_BYTES) {
@@ -62,6 +65,22 @@ public final class DeliveryScan {
         } catch (IOException e) {
             failure = e;
         }
+    }
+
+    /** Retention must go on while a full disk holds up the writes of later segments. */
+    private DiskFile openWritten(int size) throws IOException {
+        try {
+            writes.drain();
+        } catch (DiskFullException full) {
+            try (DiskFile file = writes.disk().open(path, Disk.Mode.READ)) {
+                if (file.size() < size) {
+                    throw full;
+                }
+            } catch (NoSuchFileException _) {
+                throw full;
+            }
+        }
+        return writes.disk().open(path, Disk.Mode.READ);
     }
 
     private void scanBatch(RecordBatchView batch) {

@@ -2,10 +2,10 @@ package io.odradek.log.clean;
 
 import io.odradek.log.batch.RecordBatchView;
 import io.odradek.log.io.Disk;
-import io.odradek.log.io.SharedFile;
 import io.odradek.log.segment.AbortedTransaction;
 import io.odradek.log.segment.Segment;
 import io.odradek.log.segment.SegmentFiles;
+import io.odradek.log.tail.WriteQueue;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -30,7 +30,8 @@ final class SegmentCopy {
         this.aborts = aborts;
         this.disk = disk;
         this.directory = directory;
-        this.segment = Segment.create(disk, directory, baseOffset, indexIntervalBytes, SegmentFiles.CLEANED);
+        this.segment =
+                Segment.create(new WriteQueue(disk), directory, baseOffset, indexIntervalBytes, SegmentFiles.CLEANED);
         this.pending = ByteBuffer.allocate(0);
     }
 
@@ -66,9 +67,7 @@ final class SegmentCopy {
 
     void finish() throws IOException {
         write();
-        for (SharedFile file : segment.filesForCheckpoint()) {
-            file.file().sync();
-        }
+        segment.sync();
         segment.closeHandles();
         disk.syncDirectory(directory);
     }

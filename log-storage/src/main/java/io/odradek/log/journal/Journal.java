@@ -3,7 +3,6 @@ package io.odradek.log.journal;
 import io.odradek.log.io.Disk;
 import io.odradek.log.io.DiskFile;
 import io.odradek.log.io.DiskFullException;
-import io.odradek.log.io.Fsync;
 import io.odradek.log.io.OpenFilesException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -18,7 +17,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The write-ahead log of a log directory, in the file {@code .journal}. A small fsync is much cheaper here, on
+ * The write-ahead log of a log directory. A small fsync is much cheaper here, on
  * preallocated blocks, than at the growing end of a segment, and one fsync serves all partitions. Segments are
  * written and fsynced before their journal entries are overwritten. Writers never wait for space: a log
  * fsyncs its own segment if the journal does not accept the data.
@@ -28,11 +27,16 @@ import org.jspecify.annotations.Nullable;
  * that is held during disk I/O.
  */
 public final class Journal {
+    /** The file's name up to data format 4. */
     public static final String NAME = ".journal";
+
+    /** Its name from data format 5 on, which a shell's {@code *} matches. */
+    public static final String VISIBLE_NAME = "journal";
 
     private final Disk disk;
     private final Path directory;
-    private final Path path;
+    private final JournalFile file;
+    private final ClosedLogs closedLogs;
     private volatile boolean fileIsDurable;
     private final AtomicLong tickets = new AtomicLong();
     private volatile @Nullable JournalBacklog backlog;
@@ -49,13 +53,19 @@ public final class Journal {
         boolean take(ByteBuffer bytes, int position) throws IOException;
     }
 
+    /** Receives an entry: bytes that belong at {@code position} of the segment that begins at {@code baseOffset}. */
+    public interface EntryVisitor {
+        void visit(long ticket, long baseOffset, int position, ByteBuffer bytes) throws IOException;
+    }
+
     /** Performs no I/O. */
     public Journal(Disk disk, Path directory) {
         this.disk = disk;
         this.directory = directory;
-        this.path = directory.resolve(NAME);
-        this.backlog = new JournalBacklog(disk, path);
-        this.appenders = new JournalAppenders(disk, path);
+        this.file = new JournalFile(disk, directory);
+        this.closedLogs = new ClosedLogs(disk);
+        this.backlog = new JournalBacklog(file);
+        this.appenders = new JournalAppenders(file);
     }
 
     /**
@@ -77,11 +87,11 @@ public final class Journal {
      */
     public void begin(JournalConfig config, Executor io, Consumer<IOException> onFailure) throws IOException {
         backlog = null;
-        disk.delete(path);
+        file.delete();
         this.onFailure = onFailure;
         tickets.set(config.firstTicket());
         if (JournalRing.partBytes(config.bytesMax()) > 0) {
-            upkeep = new JournalMaintenance(disk, directory, path, config.bytesMax(), io, this::onFailure);
+            upkeep = new JournalMaintenance(disk, directory, file, closedLogs, config.bytesMax(), io, this::onFailure);
         }
     }
 
@@ -97,15 +107,50 @@ public final class Journal {
         return previous == null ? 0 : previous.damagedEnd(ticket, baseOffset);
     }
 
+    /** The log in this directory is being closed before its segment has all bytes. Its entries stay until {@link #recovered}. */
+    public void keepEntriesFor(Path log) {
+        closedLogs.add(log);
+    }
+
+    /** The journal to {@link #replay} for a log. After {@link #keepEntriesFor}, that is a view with this process's entries. */
+    public Journal forRecoveryOf(Path log) {
+        return backlog == null && closedLogs.contains(log) ? new Journal(disk, directory) : this;
+    }
+
+    /** A log has been opened, and no longer needs the entries of these tickets. */
+    public void recovered(Path log, List<Long> itsTickets) {
+        closedLogs.remove(log);
+        JournalBacklog previous = backlog;
+        if (previous != null) {
+            itsTickets.forEach(previous::claim);
+        }
+    }
+
+    /** Visits the previous process's entries that no log has {@link #recovered}, by segment and position. Blocks. */
+    public void forEachUnclaimed(EntryVisitor visitor) throws IOException {
+        JournalBacklog previous = backlog;
+        if (previous != null) {
+            previous.forEachUnclaimed(visitor);
+        }
+    }
+
+    /** Chooses between {@link #VISIBLE_NAME} and {@link #NAME}, durably, at any time. Blocks. */
+    public void setVisible(boolean visible) throws IOException {
+        file.setVisible(visible);
+        if (file.exists()) {
+            disk.syncDirectory(directory);
+        }
+    }
+
     /** Returns whether the journal file exists. Blocks. */
     public boolean hasFile() throws IOException {
-        return disk.exists(path);
+        return file.exists();
     }
 
     /** To be called before a ticket is created, so that a ticket without a journal means that the journal was lost. Blocks. */
     public void ensureFile() throws IOException {
         if (!fileIsDurable) {
-            disk.open(path, Disk.Mode.CREATE).close();
+            file.open(Disk.Mode.CREATE).close();
             disk.syncDirectory(directory);
             fileIsDurable = true;
         }
@@ -142,7 +187,7 @@ public final class Journal {
      * Makes ranges durable, each of a length that the journal {@link #takes}. Blocks. Concurrent calls may complete in
      * any order.
      *
-     * @return how many were written, counting from the first; there was no space for the rest
+     * @return how many were written, counting from the first; the next one found no space or could not be read
      */
     public int write(List<Piece> pieces) throws IOException {
         requireHealthy();
@@ -255,7 +300,9 @@ public final class Journal {
                 }
                 to.beginPart(next);
             }
-            to.add(piece);
+            if (!to.add(piece)) {
+                break;
+            }
             activeUpkeep.noteWritten(piece);
             taken++;
         }
@@ -317,15 +364,19 @@ public final class Journal {
         closeAppenders();
         if (clean && backlog == null && failure == null) {
             // A log may have been closed earlier without an fsync, for example during a move to another directory.
-            for (Path segment : activeUpkeep == null ? List.<Path>of() : activeUpkeep.unsynced()) {
-                Fsync.byPath(disk, segment);
+            if (activeUpkeep != null) {
+                for (Piece piece : activeUpkeep.unsynced()) {
+                    if (!activeUpkeep.sync(piece)) {
+                        return;
+                    }
+                }
             }
-            disk.delete(path);
+            file.delete();
         }
     }
 
     @Override
     public String toString() {
-        return path.toString();
+        return file.toString();
     }
 }

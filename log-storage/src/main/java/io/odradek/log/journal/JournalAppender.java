@@ -2,8 +2,10 @@ package io.odradek.log.journal;
 
 import io.odradek.log.io.Disk;
 import io.odradek.log.io.DiskFile;
+import io.odradek.log.io.OpenFilesException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.NoSuchFileException;
 import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
@@ -83,10 +85,10 @@ final class JournalAppender {
     }
 
     /**
-     * Copies a range that {@link #fits} from its file. A range that is no longer in its file is skipped: the log
-     * was truncated meanwhile and ignores this flush.
+     * Copies a range that {@link #fits} from its file. Returns false, and adds nothing, if it cannot be read, as after a
+     * truncation.
      */
-    void add(Piece piece) throws IOException {
+    boolean add(Piece piece) throws IOException {
         int size = JournalEntry.HEADER_BYTES + piece.length();
         if (used + size > buffer.capacity() && buffer.capacity() < MAX_BUFFER_BYTES) {
             buffer = allocate(Math.min(2 * buffer.capacity(), MAX_BUFFER_BYTES)).put(0, buffer, 0, used);
@@ -95,11 +97,8 @@ final class JournalAppender {
             write();
         }
         int from = used + JournalEntry.HEADER_BYTES;
-        ByteBuffer bytes = buffer.slice(from, piece.length());
-        while (bytes.hasRemaining()) {
-            if (piece.file().read(bytes, (long) piece.position() + bytes.position()) < 0) {
-                return;
-            }
+        if (!copy(piece, buffer.slice(from, piece.length()))) {
+            return false;
         }
         int checksum = JournalEntry.checksum(buffer, from, piece.length());
         new JournalEntry(piece.ticket(), piece.baseOffset(), piece.position(), piece.length(), checksum)
@@ -107,6 +106,20 @@ final class JournalAppender {
         used += size;
         entriesEnd = start + used;
         unwritten = true;
+        return true;
+    }
+
+    private static boolean copy(Piece piece, ByteBuffer bytes) throws IOException {
+        try {
+            while (bytes.hasRemaining()) {
+                if (piece.file().read(bytes, (long) piece.position() + bytes.position()) < 0) {
+                    return false;
+                }
+            }
+            return true;
+        } catch (NoSuchFileException | OpenFilesException _) {
+            return false;
+        }
     }
 
     /** Whether {@link #add} and {@link #startCommit} can take all these pieces without blocking. */

@@ -2,7 +2,6 @@ package io.odradek.log.journal;
 
 import io.odradek.log.io.Disk;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -13,16 +12,14 @@ import org.jspecify.annotations.Nullable;
  * journal's lock.
  */
 final class JournalAppenders {
-    private final Disk disk;
-    private final Path path;
+    private final JournalFile journal;
     private final List<JournalAppender> all = new ArrayList<>();
 
     /** The appender that has the end of the journal. */
     private @Nullable JournalAppender last;
 
-    JournalAppenders(Disk disk, Path path) {
-        this.disk = disk;
-        this.path = path;
+    JournalAppenders(JournalFile journal) {
+        this.journal = journal;
     }
 
     /** Returns an appender that continues the journal. The caller must {@link JournalAppender#release} it. */
@@ -52,7 +49,7 @@ final class JournalAppenders {
             }
         }
         if (all.size() < JournalOverlap.MAX_WRITES) {
-            all.add(new JournalAppender(disk.open(path, Disk.Mode.BLOCKS), partBytes));
+            all.add(new JournalAppender(journal.open(Disk.Mode.BLOCKS), partBytes));
         }
         all.getLast().acquire();
         return all.getLast();

@@ -5,10 +5,11 @@ import io.odradek.log.io.DiskFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
-import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,9 +22,10 @@ final class JournalBacklog {
     /** Twice the maximum journal size; anything beyond it is ignored. */
     private static final long FILE_BYTES_MAX = Integer.MAX_VALUE - CHUNK_BYTES;
 
-    private final Disk disk;
-    private final Path path;
+    private final JournalFile journal;
     private @Nullable Map<SegmentKey, EntryLocations> index;
+
+    private final Set<Long> claimed = ConcurrentHashMap.newKeySet();
 
     private record SegmentKey(long ticket, long baseOffset) {}
 
@@ -55,9 +57,8 @@ final class JournalBacklog {
         }
     }
 
-    JournalBacklog(Disk disk, Path path) {
-        this.disk = disk;
-        this.path = path;
+    JournalBacklog(JournalFile journal) {
+        this.journal = journal;
     }
 
     /** See {@link Journal#replay}. */
@@ -68,13 +69,13 @@ final class JournalBacklog {
         }
         ByteBuffer buffer = ByteBuffer.allocate(JournalEntry.HEADER_BYTES + JournalEntry.LENGTH_MAX);
         int next = from;
-        try (DiskFile file = disk.open(path, Disk.Mode.READ)) {
+        try (DiskFile file = journal.open(Disk.Mode.READ)) {
             for (int i = 0; i < locations.count && locations.position(i) <= next; i++) {
                 if (i + 1 < locations.count && locations.position(i + 1) <= next) {
                     continue;
                 }
                 JournalEntry entry = read(file, locations.inJournal(i), buffer);
-                if (entry == null || entry.position() + entry.length() <= next) {
+                if (entry == null || entry.ticket() != ticket || entry.position() + entry.length() <= next) {
                     return;
                 }
                 if (!sink.take(buffer.position(JournalEntry.HEADER_BYTES + next - entry.position()), next)) {
@@ -97,6 +98,32 @@ final class JournalBacklog {
         return locations == null ? 0 : locations.damagedEnd;
     }
 
+    void claim(long ticket) {
+        claimed.add(ticket);
+    }
+
+    /** See {@link Journal#forEachUnclaimed}. */
+    void forEachUnclaimed(Journal.EntryVisitor visitor) throws IOException {
+        ByteBuffer buffer = ByteBuffer.allocate(JournalEntry.HEADER_BYTES + JournalEntry.LENGTH_MAX);
+        for (var segment : index().entrySet()) {
+            if (claimed.contains(segment.getKey().ticket)) {
+                continue;
+            }
+            try (DiskFile file = journal.open(Disk.Mode.READ)) {
+                for (int i = 0; i < segment.getValue().count; i++) {
+                    JournalEntry entry = read(file, segment.getValue().inJournal(i), buffer);
+                    if (entry != null) {
+                        visitor.visit(
+                                entry.ticket(),
+                                entry.baseOffset(),
+                                entry.position(),
+                                buffer.position(JournalEntry.HEADER_BYTES));
+                    }
+                }
+            }
+        }
+    }
+
     private static @Nullable JournalEntry read(DiskFile file, int at, ByteBuffer buffer) throws IOException {
         fill(file, at, buffer.clear().limit(JournalEntry.HEADER_BYTES));
         JournalEntry entry = JournalEntry.read(buffer, 0);
@@ -110,8 +137,8 @@ final class JournalBacklog {
     private synchronized Map<SegmentKey, EntryLocations> index() throws IOException {
         Map<SegmentKey, EntryLocations> known = index;
         if (known == null) {
-            known = new HashMap<>();
-            try (DiskFile file = disk.open(path, Disk.Mode.READ)) {
+            known = new LinkedHashMap<>();
+            try (DiskFile file = journal.open(Disk.Mode.READ)) {
                 scan(file, known);
             } catch (NoSuchFileException none) {
                 // A log can get its ticket before the file is created.

@@ -30,7 +30,8 @@ final class JournalMaintenance {
 
     private final Disk disk;
     private final Path directory;
-    private final Path path;
+    private final JournalFile journal;
+    private final ClosedLogs closedLogs;
     private final int bytesMax;
     private final Executor io;
     private final Consumer<IOException> onFailure;
@@ -42,10 +43,17 @@ final class JournalMaintenance {
     private volatile int partBytes;
 
     JournalMaintenance(
-            Disk disk, Path directory, Path path, int bytesMax, Executor io, Consumer<IOException> onFailure) {
+            Disk disk,
+            Path directory,
+            JournalFile journal,
+            ClosedLogs closedLogs,
+            int bytesMax,
+            Executor io,
+            Consumer<IOException> onFailure) {
         this.disk = disk;
         this.directory = directory;
-        this.path = path;
+        this.journal = journal;
+        this.closedLogs = closedLogs;
         this.bytesMax = bytesMax;
         this.io = io;
         this.onFailure = onFailure;
@@ -63,7 +71,7 @@ final class JournalMaintenance {
     /** See {@link JournalRing#noteWritten}. */
     synchronized void noteWritten(Piece piece) {
         if (ring != null) {
-            ring.noteWritten(piece.segment(), piece.length());
+            ring.noteWritten(piece);
         }
     }
 
@@ -75,7 +83,7 @@ final class JournalMaintenance {
     }
 
     /** See {@link JournalRing#unsynced}. */
-    synchronized List<Path> unsynced() {
+    synchronized List<Piece> unsynced() {
         return ring == null ? List.of() : ring.unsynced();
     }
 
@@ -115,7 +123,7 @@ final class JournalMaintenance {
     private boolean step() throws IOException {
         JournalRing currentRing;
         long growAt;
-        Path segment;
+        Piece segment;
         synchronized (this) {
             if (stopped) {
                 return false;
@@ -128,7 +136,9 @@ final class JournalMaintenance {
             return begin();
         }
         if (segment != null) {
-            Fsync.byPath(disk, segment);
+            if (!sync(segment)) {
+                return false;
+            }
             synchronized (this) {
                 currentRing.synced();
             }
@@ -138,13 +148,23 @@ final class JournalMaintenance {
         return true;
     }
 
+    /** Makes a piece durable in its segment. Returns false if a closed log may have dropped it. */
+    boolean sync(Piece piece) throws IOException {
+        piece.file().writeOut();
+        if (closedLogs.needEntries()) {
+            return false;
+        }
+        Fsync.byPath(disk, piece.segment());
+        return true;
+    }
+
     private boolean begin() throws IOException {
         int bytes = JournalRing.partBytes(Math.min(bytesMax, disk.usableBytes(directory) / FREE_SPACE_DIVISOR));
         if (bytes == 0) {
             return false;
         }
         try {
-            disk.open(path, Disk.Mode.CREATE).close();
+            journal.open(Disk.Mode.CREATE).close();
             fill(0, bytes);
         } catch (DiskFullException | OpenFilesException later) {
             return false;
@@ -190,7 +210,7 @@ final class JournalMaintenance {
     /** Preallocates with zeros, so that later writes need no metadata update in the file system's own journal. */
     private void fill(long from, int bytes) throws IOException {
         ByteBuffer zeros = ByteBuffer.allocate(Math.min(ZEROS_BYTES, bytes));
-        try (DiskFile file = disk.open(path, Disk.Mode.BLOCKS)) {
+        try (DiskFile file = journal.open(Disk.Mode.BLOCKS)) {
             for (int at = 0; at < bytes; at += zeros.capacity()) {
                 file.write(zeros.clear().limit(Math.min(zeros.capacity(), bytes - at)), from + at);
             }

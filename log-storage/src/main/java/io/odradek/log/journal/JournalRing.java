@@ -22,8 +22,10 @@ final class JournalRing {
     private static final class UnsyncedSegment {
         final long sincePart;
         long bytes;
+        Piece latest;
 
-        UnsyncedSegment(long sincePart) {
+        UnsyncedSegment(long sincePart, Piece latest) {
+            this.latest = latest;
             this.sincePart = sincePart;
         }
     }
@@ -43,7 +45,7 @@ final class JournalRing {
     /** The current part's sequence number, which keeps increasing across laps. */
     private long current = -1;
 
-    private @Nullable Path syncing;
+    private @Nullable Piece syncing;
     private long syncingSince = Long.MAX_VALUE;
 
     JournalRing(int partBytes) {
@@ -74,10 +76,12 @@ final class JournalRing {
         return current % parts * partBytes;
     }
 
-    /** Records that the current part holds bytes of {@code segment}. */
-    void noteWritten(Path segment, int bytes) {
-        UnsyncedSegment pending = unsyncedSegments.computeIfAbsent(segment, _ -> new UnsyncedSegment(current));
-        pending.bytes += bytes;
+    /** Records that the current part holds this piece. */
+    void noteWritten(Piece piece) {
+        Path segment = piece.segment();
+        UnsyncedSegment pending = unsyncedSegments.computeIfAbsent(segment, _ -> new UnsyncedSegment(current, piece));
+        pending.latest = piece;
+        pending.bytes += piece.length();
         if (pending.bytes >= partBytes / 2) {
             heavy.add(segment);
         }
@@ -92,13 +96,15 @@ final class JournalRing {
                 && current - unsyncedSegments.firstEntry().getValue().sincePart >= parts / 2;
     }
 
-    /** Returns the segment to fsync now, if any; the same one until {@link #synced} is called. */
+    /** Returns the latest piece of the segment to fsync now, if any; the same one until {@link #synced} is called. */
     @Nullable
-    Path toSync() {
+    Piece toSync() {
         if (syncing == null && needsSync()) {
-            syncing = isOldestDue() ? unsyncedSegments.firstEntry().getKey() : heavy.getFirst();
-            heavy.remove(syncing);
-            syncingSince = Objects.requireNonNull(unsyncedSegments.remove(syncing)).sincePart;
+            Path segment = isOldestDue() ? unsyncedSegments.firstEntry().getKey() : heavy.getFirst();
+            heavy.remove(segment);
+            UnsyncedSegment due = Objects.requireNonNull(unsyncedSegments.remove(segment));
+            syncing = due.latest;
+            syncingSince = due.sincePart;
         }
         return syncing;
     }
@@ -114,9 +120,11 @@ final class JournalRing {
         heavy.remove(segment);
     }
 
-    /** Returns all segments that are not known to be fsynced. */
-    List<Path> unsynced() {
-        return Stream.concat(Stream.ofNullable(syncing), unsyncedSegments.keySet().stream())
+    /** Returns the latest piece of each segment that is not known to be fsynced. */
+    List<Piece> unsynced() {
+        return Stream.concat(
+                        Stream.ofNullable(syncing),
+                        unsyncedSegments.values().stream().map(segment -> segment.latest))
                 .toList();
     }
 

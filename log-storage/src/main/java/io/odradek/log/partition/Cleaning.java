@@ -99,7 +99,7 @@ public final class Cleaning {
             throw e;
         } catch (IOException e) {
             failed(e);
-            running = step(this::cleanUp);
+            running = new CleaningStep(this::cleanUp);
         }
         if (running == null) {
             state = finalState;
@@ -114,12 +114,15 @@ public final class Cleaning {
             case ANNOUNCE -> announce();
             case SWAP -> swapSegments();
             case SETTLE -> throw new IllegalStateException("The SETTLE phase must be ended by its own step");
-            case CLEANUP -> finalState == State.DONE ? null : step(this::cleanUp);
+            case CLEANUP -> finalState == State.DONE ? null : new CleaningStep(this::cleanUp);
         };
     }
 
-    private static CleaningStep step(CleaningStep.Work work) {
-        return new CleaningStep(work);
+    private CleaningStep step(CleaningStep.Work task) {
+        return new CleaningStep(() -> {
+            parts.writes.drain();
+            return task.run();
+        });
     }
 
     /** Completes a step that {@link #next} returned and that has run. */
@@ -141,7 +144,13 @@ public final class Cleaning {
                     group = phase == Phase.COPY ? null : group;
                 }
             }
-            case SWAP -> requireDurable(error);
+            case SWAP -> {
+                if (error != null && announced != null && !announced.isAnnounced()) {
+                    failed(error);
+                } else {
+                    requireDurable(error);
+                }
+            }
             case SETTLE -> {
                 parts.swap = null;
                 group = null;
@@ -270,10 +279,9 @@ public final class Cleaning {
         }
         parts.swap = swap;
         announced = swap;
-        swap.announce();
         phase = Phase.SWAP;
         return step(() -> {
-            parts.disk.syncDirectory(parts.directory);
+            swap.announce();
             return 0;
         });
     }
@@ -283,19 +291,17 @@ public final class Cleaning {
         SegmentSwap swap = swap();
         int first = parts.segments.find(copied.bases, copied.end);
         if (first < 0) {
-            swap.withdraw();
+            swap.withdrawInOrder();
             announced = null;
             parts.swap = null;
             return skip(copied);
         }
         announced = null;
-        try {
-            swap.rename();
+        parts.health.change("swap the compacted segments of", () -> {
             parts.dirty.sealed.removeAll(parts.segments.replace(first, copied.bases.size()));
+            swap.rename();
             parts.snapshots.deleteAt(mergedBaseOffsets(copied));
-        } catch (IOException e) {
-            throw parts.health.failedMidway(e, "swap the compacted segments of");
-        }
+        });
         phase = Phase.SETTLE;
         return step(() -> {
             swap.settle();
@@ -387,6 +393,7 @@ public final class Cleaning {
             throw parts.health.failedMidway(e, "sync the directory of");
         }
         if (error instanceof RuntimeException e) {
+            parts.health.interrupted(e, "swap the compacted segments of");
             throw e;
         }
     }

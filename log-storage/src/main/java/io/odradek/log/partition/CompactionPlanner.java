@@ -22,7 +22,7 @@ final class CompactionPlanner {
         boolean hasMaxLag = rules.lagMaxMs() < Long.MAX_VALUE;
         long activeMs = hasMaxLag ? roll.firstRecordMs() : -1;
         if (activeMs >= 0 && nowMs - activeMs > rules.lagMaxMs()) {
-            roll.roll(nowMs);
+            parts.health.guard("roll", () -> roll.roll(nowMs));
             activeMs = -1;
         }
         if (!parts.epochs.isSaved()) {

@@ -1,9 +1,9 @@
 package io.odradek.log.partition;
 
-import io.odradek.log.io.Disk;
 import io.odradek.log.io.SharedFile;
 import io.odradek.log.journal.Journal;
 import io.odradek.log.journal.Piece;
+import io.odradek.log.segment.Segment;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class FlushTask {
     private final LogFlusher flusher;
-    private final Disk disk;
+    private final LogDisk disk;
     private final Path directory;
     private final @Nullable Journal journal;
     private final LogPosition position;
@@ -49,6 +49,7 @@ public final class FlushTask {
      * @param epochVersion the version of the history that {@code epochs} came from
      * @param producers a producer state snapshot, if one is due
      * @param indexed base offsets of the segments whose {@link SegmentChecksums} need an update
+     * @param sealed the sealed segments that it fsyncs; only the log may use them
      * @param mark a recovery mark, if one is due
      */
     record AuxiliaryWrites(
@@ -58,9 +59,10 @@ public final class FlushTask {
             @Nullable ByteBuffer producers,
             JournalTicket.Change ticket,
             List<Long> indexed,
+            List<Segment> sealed,
             @Nullable RecoveryMarkWrite mark) {
         static final AuxiliaryWrites NONE =
-                new AuxiliaryWrites(List.of(), null, 0, null, JournalTicket.Change.NONE, List.of(), null);
+                new AuxiliaryWrites(List.of(), null, 0, null, JournalTicket.Change.NONE, List.of(), List.of(), null);
     }
 
     /**
@@ -90,6 +92,11 @@ public final class FlushTask {
         return position.endOffset;
     }
 
+    /** The log's directory. */
+    public Path directory() {
+        return directory;
+    }
+
     /** Whether there is nothing to write: {@link #run} returns at once. */
     public boolean isEmpty() {
         return files.isEmpty()
@@ -110,7 +117,7 @@ public final class FlushTask {
      * all flushes of the log go through the journal. They may then run and complete in any order. Call it on the event loop.
      */
     public boolean mayBeOverlapped() {
-        return flusher.mayOverlapFlush();
+        return flusher.mayBeginOverlappingFlush();
     }
 
     /**
@@ -158,13 +165,16 @@ public final class FlushTask {
     }
 
     /**
-     * Fsyncs the log's own files. Call it once. Never throws: {@link PartitionLog#completeFlush} reports a failure on
+     * Fsyncs the log's own files. Call it once. {@link PartitionLog#completeFlush} reports a failure on
      * the event loop.
      */
     public void run() {
-        // Overlapping flushes that the journal refused fsync the same descriptor. The kernel reports an error to only
-        // one
-        // of them, which must halt the journal before the next checks it. The event loop never takes this lock.
+        if (isEmpty()) {
+            ran = true;
+            return;
+        }
+        // Overlapping flushes that the journal refused fsync the same descriptor. The kernel reports an error to
+        // only one of them, which must halt the journal before the next checks it.
         synchronized (flusher) {
             syncOwnFiles();
         }
@@ -172,9 +182,8 @@ public final class FlushTask {
 
     private void syncOwnFiles() {
         try {
+            disk.writes.drain();
             for (SharedFile file : files) {
-                // Only the active segment has buffered bytes. It follows the sealed ones, which a retry would omit.
-                file.file().writeOut();
                 syncing = true;
                 file.file().sync();
                 syncing = false;
@@ -206,8 +215,12 @@ public final class FlushTask {
             if (journal != null && LogException.categoryOf(e) == LogException.Category.FAILED) {
                 journal.halt(e);
             }
+        } catch (RuntimeException | Error e) {
+            failure = new LogException(LogException.Category.CLOSED, "Cannot flush the log " + directory + ": " + e, e);
+            throw e;
+        } finally {
+            ran = true;
         }
-        ran = true;
     }
 
     private static void ensureFile(Journal journal) throws IOException {
@@ -244,6 +257,10 @@ public final class FlushTask {
 
     List<Path> directories() {
         return auxiliary.directories;
+    }
+
+    List<Segment> sealed() {
+        return auxiliary.sealed;
     }
 
     boolean isCheckpoint() {

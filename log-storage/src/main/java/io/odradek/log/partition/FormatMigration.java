@@ -12,9 +12,9 @@ import static io.odradek.log.partition.ReplicaFact.TRUNCATION_UNSYNCED;
 
 import io.odradek.log.dir.RetainedReplicaFiles;
 import io.odradek.log.dir.ServedOffset;
-import io.odradek.log.dir.StateSector;
 import io.odradek.log.io.Disk;
-import io.odradek.log.io.WholeFile;
+import io.odradek.log.io.SpaceReserve;
+import io.odradek.log.journal.Journal;
 import io.odradek.log.segment.SegmentFiles;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -36,8 +36,6 @@ public final class FormatMigration {
     /** Exists in a log directory once all its logs have a state file. */
     public static final String FORMAT_FILE = "data-format";
 
-    private static final String FORMAT_KEY = "format";
-    private static final long FORMAT = 4;
     /** Only release 3 writes it. */
     private static final String HIDDEN_COPY = ".served-offset.copy";
 
@@ -73,11 +71,11 @@ public final class FormatMigration {
 
     private static boolean isConverted(Disk disk, Path directory) throws IOException {
         Path file = directory.resolve(FORMAT_FILE);
-        long format = StateSector.read(disk, file).orElse(Map.of()).getOrDefault(FORMAT_KEY, FORMAT);
-        if (format > FORMAT) {
+        long format = DataFormat.read(disk, directory);
+        if (format > DataFormat.LATEST) {
             throw new IOException(("%s has data format %d, but this release supports only formats up to %d; convert it"
                             + " with kafka-storage.sh downgrade of the release that wrote it")
-                    .formatted(directory, format, FORMAT));
+                    .formatted(directory, format, DataFormat.LATEST));
         }
         return disk.exists(file);
     }
@@ -152,8 +150,7 @@ public final class FormatMigration {
             convert(retained.path());
         }
         if (!incomplete) {
-            OptionalWrites.unlessFull(() -> WholeFile.replace(
-                    disk, directory.resolve(FORMAT_FILE), StateSector.encode(Map.of(FORMAT_KEY, FORMAT))));
+            OptionalWrites.unlessFull(() -> DataFormat.write(disk, directory, DataFormat.read(disk, directory)));
         }
         if (usedByRelease3) {
             disk.rename(directory.resolve(HIDDEN_COPY), directory.resolve(ServedOffset.COPY));
@@ -229,6 +226,8 @@ public final class FormatMigration {
     /** Converts a log directory that no process uses to data format 3. Returns the number of logs that it changed. */
     public static int downgrade(Disk disk, Path directory) throws IOException {
         boolean converted = isConverted(disk, directory);
+        DataFormat.change(disk, directory, new Journal(disk, directory), DataFormat.BASE);
+        disk.delete(directory.resolve(SpaceReserve.FILE));
         List<Path> logs = new ArrayList<>();
         for (Path log : subdirectories(disk, directory)) {
             if (PartitionMetadata.hasLog(disk, log) && (converted || disk.exists(log.resolve(ReplicaState.FILE)))) {

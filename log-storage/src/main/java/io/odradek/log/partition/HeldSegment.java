@@ -172,7 +172,7 @@ public final class HeldSegment implements AutoCloseable {
 
     private int write(ByteBuffer validBatches, SegmentDamage corruption) throws IOException {
         int bytes = validBatches.remaining();
-        file.file().write(validBatches.duplicate(), corruption.repairPosition());
+        file.file().restore(validBatches.duplicate(), corruption.repairPosition());
         file.file().sync();
         return bytes;
     }

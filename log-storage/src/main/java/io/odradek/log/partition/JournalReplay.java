@@ -2,7 +2,7 @@ package io.odradek.log.partition;
 
 import io.odradek.log.batch.BatchValidator;
 import io.odradek.log.batch.RecordBatchView;
-import io.odradek.log.io.DiskFile;
+import io.odradek.log.io.DiskFullException;
 import io.odradek.log.journal.Journal;
 import io.odradek.log.segment.Segment;
 import java.io.IOException;
@@ -10,6 +10,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * During recovery, restores from the journal the bytes that a power loss took from the ends of a log's segments. Not
@@ -17,15 +18,18 @@ import java.util.List;
  */
 final class JournalReplay {
     private final LogState parts;
+    private final @Nullable Journal journal;
     private final List<Long> tickets = new ArrayList<>();
 
     JournalReplay(LogState parts) {
         this.parts = parts;
+        Journal shared = parts.ticket.journal();
+        this.journal = shared == null ? null : shared.forRecoveryOf(parts.directory);
     }
 
     /** Inspects one file of the log's directory. Tickets are ignored if the log is opened without its journal. */
     void found(Path file) {
-        if (parts.ticket.journal() != null) {
+        if (journal != null) {
             JournalTicket.of(file).ifPresent(tickets::add);
         }
     }
@@ -37,7 +41,7 @@ final class JournalReplay {
 
     /** Whether the log may have records in a journal that is gone. */
     boolean lacksJournal() throws IOException {
-        Journal journal = parts.ticket.journal();
+
         return isNeeded() && journal != null && !journal.hasFile();
     }
 
@@ -46,19 +50,19 @@ final class JournalReplay {
      * were none.
      */
     boolean extend(Segment segment) throws IOException {
-        Journal journal = parts.ticket.journal();
+
         if (journal == null) {
             return false;
         }
         int end = segment.sizeInBytes();
-        DiskFile file = segment.sharedFile().file();
+
         boolean[] written = {false};
         for (long ticket : tickets) {
             journal.replay(ticket, segment.baseOffset(), end, (bytes, position) -> {
                 if (position == end && !continues(segment, bytes)) {
                     return false;
                 }
-                file.restore(bytes, position);
+                restore(segment, bytes, position);
                 written[0] = true;
                 return true;
             });
@@ -66,9 +70,25 @@ final class JournalReplay {
         return written[0];
     }
 
+    /** On a full disk the bytes go into the log's tail, so that it can be read, and its records deleted. */
+    private void restore(Segment segment, ByteBuffer bytes, int position) throws IOException {
+        if (!parts.writes.defers()) {
+            try {
+                segment.log().restore(bytes.duplicate(), position);
+                return;
+            } catch (DiskFullException full) {
+                if (segment.fileSize() > position + bytes.remaining()) {
+                    throw full;
+                }
+                parts.writes.deferUntilSpaceIsFree(full);
+            }
+        }
+        segment.log().append(bytes, position, segment.nextOffset());
+    }
+
     /** Notes later bytes of the log's last segment that the journal has, but cannot restore. */
     void checkEnd(Segment last) throws IOException {
-        Journal journal = parts.ticket.journal();
+
         for (long ticket : tickets) {
             if (journal != null && journal.backlogEnd(ticket, last.baseOffset()) > last.sizeInBytes()) {
                 parts.integrity.note(
@@ -91,11 +111,22 @@ final class JournalReplay {
                 && (batch.leaderEpoch() < 0 || parts.epochs.mayFollow(batch.leaderEpoch(), segment.nextOffset()));
     }
 
-    /** Call it once the segments are fsynced, and fsync the directory afterwards. */
+    /** Call it once the segments are fsynced. It also fsyncs the directory. */
     void deleteTickets() throws IOException {
         for (long ticket : tickets) {
-            parts.disk.delete(JournalTicket.file(parts.directory, ticket));
+            parts.disk.deleteInOrder(JournalTicket.file(parts.directory, ticket));
         }
+        parts.disk.syncInOrder();
+        finish();
+    }
+
+    /** The log needs no entry any more, once the changes so far are applied. */
+    void finish() throws IOException {
+        Journal shared = parts.ticket.journal();
+        List<Long> claimed = List.copyOf(tickets);
         tickets.clear();
+        if (shared != null) {
+            parts.writes.submit(() -> shared.recovered(parts.directory, claimed));
+        }
     }
 }

@@ -26,9 +26,9 @@ public final class JournalTicket {
      * Replay needs a segment's entries to end in the order in which they start. Overlapping flushes all continue from
      * the same durable position, so the first starts this many bytes before it, and each further one a byte later.
      */
-    private static final int LEAD_BYTES = JournalOverlap.MAX_WRITES - 1;
+    static final int LEAD_BYTES = JournalOverlap.MAX_WRITES - 1;
 
-    private final Disk disk;
+    private final LogDisk disk;
     private final Path directory;
     private final @Nullable Journal journal;
     private OptionalLong held = OptionalLong.empty();
@@ -77,7 +77,7 @@ public final class JournalTicket {
         }
     }
 
-    JournalTicket(Disk disk, Path directory, @Nullable Journal journal) {
+    JournalTicket(LogDisk disk, Path directory, @Nullable Journal journal) {
         this.disk = disk;
         this.directory = directory;
         this.journal = journal;
@@ -143,7 +143,7 @@ public final class JournalTicket {
         var piece = new Piece(
                 held.getAsLong(),
                 active.path(),
-                active.sharedFile().file(),
+                active.log().untilTruncation(),
                 active.baseOffset(),
                 start,
                 active.sizeInBytes() - start);
@@ -192,13 +192,13 @@ public final class JournalTicket {
     /** Undoes the change of a flush that failed on a full disk or was overtaken by a truncation. */
     void discard(Change change) throws IOException {
         if (change.issued.isPresent()) {
-            disk.delete(file(directory, change.issued.getAsLong()));
+            disk.deleteInOrder(file(directory, change.issued.getAsLong()));
         }
     }
 
     /** Deletes the ticket once the active segment is fsynced. The caller must fsync the directory afterwards. */
     void release(Segment active) throws IOException {
-        change(active, true, false).run(disk, directory);
+        submit(change(active, true, false));
         held = OptionalLong.empty();
         unsynced = null;
     }
@@ -206,7 +206,18 @@ public final class JournalTicket {
     /** Deletes the ticket without an fsync, when the records are no longer needed. */
     void abandon() throws IOException {
         unsynced = null;
-        new Change(null, held, OptionalLong.empty()).run(disk, directory);
+        submit(new Change(null, held, OptionalLong.empty()));
         held = OptionalLong.empty();
+    }
+
+    private void submit(Change change) throws IOException {
+        disk.writes.submit(() -> change.run(disk, directory));
+    }
+
+    /** The log is being closed with queued writes, so the journal may have the only copy of flushed records. */
+    void keepEntries() {
+        if (journal != null) {
+            journal.keepEntriesFor(directory);
+        }
     }
 }

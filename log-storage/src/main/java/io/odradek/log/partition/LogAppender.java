@@ -112,8 +112,8 @@ final class LogAppender {
             next = view.nextOffset();
             maxTimestamp = Math.max(maxTimestamp, view.maxTimestamp());
         }
-        write(records, next - 1, maxTimestamp, nowMs);
-        indexAppended(records, nowMs, marker);
+        admit(records);
+        append(records, maxTimestamp, nowMs, marker);
         return new AppendOutcome.Appended(
                 first, next - 1, maxTimestamp, marker == null ? logAppendTime(maxTimestamp) : -1);
     }
@@ -156,11 +156,11 @@ final class LogAppender {
         int limit = batches.limit();
         batches.limit(at);
         try {
+            admit(batches);
             if (first < segments.end()) {
                 trim.prepareAppendBelowStart(first);
             }
-            write(batches, next - 1, maxTimestamp, nowMs);
-            indexAppended(batches, nowMs, null);
+            append(batches, maxTimestamp, nowMs, null);
             if (first < parts.offsets.logStart()) {
                 parts.epochs.startAt(parts.offsets.logStart());
             }
@@ -191,18 +191,54 @@ final class LogAppender {
         return null;
     }
 
-    /** Writes the buffer at the end of the active segment, rolling first if necessary. */
-    private void write(ByteBuffer bytes, long lastOffset, long maxTimestamp, long nowMs) throws LogException {
-        int position = bytes.position();
+    private void admit(ByteBuffer batches) throws LogException {
         try {
-            if (roll.isDue(bytes.remaining(), lastOffset, maxTimestamp, nowMs)) {
-                roll.roll(nowMs);
+            parts.writes.admit(batches.remaining());
+        } catch (IOException e) {
+            throw parts.health.failed(e, "append to");
+        }
+    }
+
+    /** Appends valid batches. It rolls at each one whose offsets the active segment cannot hold. */
+    private void append(ByteBuffer batches, long maxTimestamp, long nowMs, @Nullable TransactionMarker marker)
+            throws LogException {
+        int position = batches.position();
+        int limit = batches.limit();
+        try {
+            while (batches.hasRemaining()) {
+                prepare(batches, maxTimestamp, nowMs);
+                int end = batches.position();
+                do {
+                    end += view.wrap(batches, end).sizeInBytes();
+                } while (end < limit
+                        && segments.active().canHold(view.wrap(batches, end).lastOffset()));
+                write(batches.limit(end));
+                indexAppended(batches, nowMs, marker);
+                batches.limit(limit).position(end);
             }
+        } catch (LogException e) {
+            throw batches.position() == position ? e : parts.health.failedMidway(e, "append to");
+        } catch (RuntimeException | Error e) {
+            parts.health.interrupted(e, "append to");
+            throw e;
+        } finally {
+            batches.limit(limit).position(position);
+        }
+    }
+
+    private void prepare(ByteBuffer batches, long maxTimestamp, long nowMs) throws LogException {
+        try {
+            view.wrap(batches, batches.position());
+            roll.rollIfDue(batches.remaining(), view.baseOffset(), view.lastOffset(), maxTimestamp, nowMs);
             parts.truncation.makeDurable(segments.active());
             segments.active().prepareAppend();
         } catch (IOException e) {
             throw parts.health.failed(e, "prepare an append to");
         }
+    }
+
+    private void write(ByteBuffer bytes) throws LogException {
+        int position = bytes.position();
         try {
             segments.active().write(bytes);
         } catch (IOException e) {
@@ -223,6 +259,7 @@ final class LogAppender {
     private void indexAppended(ByteBuffer bytes, long nowMs, @Nullable TransactionMarker known) {
         Segment active = segments.active();
         parts.offsets.appended(bytes.remaining());
+        segments.appended(nowMs);
         for (int at = bytes.position(); at < bytes.limit(); at += view.sizeInBytes()) {
             view.wrap(bytes, at);
             active.index(view);

@@ -3,6 +3,7 @@ package io.odradek.log.partition;
 import io.odradek.log.io.Disk;
 import io.odradek.log.io.DiskFile;
 import io.odradek.log.io.WrappedDisk;
+import io.odradek.log.tail.WriteQueue;
 import java.io.IOException;
 import java.nio.file.Path;
 
@@ -11,6 +12,7 @@ import java.nio.file.Path;
  * with its directory. Thread-safe.
  */
 final class LogDisk extends WrappedDisk {
+    final WriteQueue writes = new WriteQueue(this);
     final ReplicaStateFile state;
     private final Path directory;
     private volatile Runnable listener = () -> {};
@@ -18,7 +20,7 @@ final class LogDisk extends WrappedDisk {
     LogDisk(Disk delegate, Path directory) {
         super(delegate);
         this.directory = directory;
-        this.state = new ReplicaStateFile(delegate, directory);
+        this.state = new ReplicaStateFile(delegate, directory, writes);
     }
 
     /** See {@link PartitionLog#beforeFileOpen}. */
@@ -39,5 +41,15 @@ final class LogDisk extends WrappedDisk {
         } else {
             super.syncDirectory(path);
         }
+    }
+
+    /** Fsyncs the log's directory before any later change of its files. Confined to the log. */
+    void syncInOrder() throws IOException {
+        writes.submit(state::syncWithDirectory);
+    }
+
+    /** Deletes a file after the earlier changes. Confined to the log. */
+    void deleteInOrder(Path path) throws IOException {
+        writes.submit(() -> delete(path));
     }
 }

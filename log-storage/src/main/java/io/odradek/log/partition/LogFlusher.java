@@ -53,6 +53,7 @@ final class LogFlusher {
             completeFlush(task);
         }
         try {
+            parts.writes.drain();
             boolean hadTicket = parts.ticket.isHeld();
             parts.ticket.release(parts.segments.active());
             if (parts.offsets.logStart() > 0) {
@@ -60,7 +61,7 @@ final class LogFlusher {
                 parts.storedStart.advance(parts.offsets.logStart(), parts.storedStart.generation());
             }
             // The journal is deleted next, and a ticket that a power loss brought back would report it as lost.
-            if (hadTicket || parts.state.has(ReplicaFact.UNSYNCED)) {
+            if (hadTicket || parts.state.isUnsynced()) {
                 parts.disk.syncDirectory(parts.directory);
             }
             // A clean shutdown must not vouch for a log that was never confirmed.
@@ -89,8 +90,12 @@ final class LogFlusher {
         return inFlight > 0;
     }
 
-    /** See {@link FlushTask#mayBeOverlapped}. */
-    boolean mayOverlapFlush() {
+    /** Overlapping flushes need the journal, so without held space they must come to an end. */
+    boolean mayBeginOverlappingFlush() {
+        return mayOverlapFlush() && parts.writes.holdsSpace();
+    }
+
+    private boolean mayOverlapFlush() {
         if (inFlight == 0 || inFlight >= JournalOverlap.MAX_WRITES || exclusive || !parts.health.isUsable()) {
             return false;
         }
@@ -112,14 +117,16 @@ final class LogFlusher {
         var position = new FlushTask.LogPosition(
                 end(), JournalTicket.SegmentPosition.endOf(active), parts.truncation.count(), checkpoint);
         try {
-            Piece piece = checkpoint || needsOwnFsync() ? null : parts.ticket.unflushedRange(active);
+            parts.writes.requireProgress();
+            boolean ownFiles = checkpoint || needsOwnFsync() || (inFlight == 0 && !parts.writes.holdsSpace());
+            Piece piece = ownFiles ? null : parts.ticket.unflushedRange(active);
             FlushTask task = piece == null
                     ? ownFilesTask(active, position, staysOpen)
                     : new FlushTask(
                             this,
                             parts,
                             position,
-                            List.of(active.sharedFile().retain()),
+                            List.of(active.log().shared().retain()),
                             FlushTask.AuxiliaryWrites.NONE,
                             piece);
             overlapped = inFlight++ > 0;
@@ -130,7 +137,10 @@ final class LogFlusher {
             if (parts.marks != null) {
                 parts.marks.cancel();
             }
-            throw parts.health.failed(e, "flush the indexes of");
+            throw parts.health.failed(e, "flush");
+        } catch (RuntimeException | Error e) {
+            parts.health.interrupted(e, "flush");
+            throw e;
         }
     }
 
@@ -167,6 +177,7 @@ final class LogFlusher {
                 producers,
                 change,
                 indexed,
+                List.copyOf(parts.dirty.sealed),
                 mark);
         parts.dirty.sealed.clear();
         parts.dirty.directories.clear();
@@ -201,6 +212,10 @@ final class LogFlusher {
             }
             boolean current = task.truncations() == parts.truncation.count();
             if (current) {
+                Invariants.check(task.endOffset() <= end(), "a flush ends above its log", task.endOffset(), end());
+                Invariants.check(
+                        task.isJournaled() || task.isEmpty() || task.endOffset() <= parts.writes.firstUnwrittenOffset(),
+                        "an fsync has missed queued records");
                 parts.truncation.markDurable();
                 parts.offsets.flushedTo(task.endOffset());
             }
@@ -218,9 +233,15 @@ final class LogFlusher {
         } catch (IOException e) {
             if (e == failure && !task.failedInFsync() && LogException.isTransient(e)) {
                 parts.dirty.directories.addAll(task.directories());
+                parts.dirty.sealed.addAll(
+                        0,
+                        task.sealed().stream().filter(parts.segments::isSealed).toList());
                 throw parts.health.failed(e, "flush");
             }
             throw parts.health.failedMidway(e, "flush");
+        } catch (RuntimeException | Error e) {
+            parts.health.interrupted(e, "flush");
+            throw e;
         }
     }
 

@@ -70,6 +70,37 @@ final class LogHealth {
         return fatal;
     }
 
+    /** An unchecked exception may have left the log half changed. The disk is not at fault, so recovery can open it again. */
+    void interrupted(Throwable cause, String operation) {
+        var _ = failedMidway(
+                new LogException(
+                        LogException.Category.CLOSED,
+                        "Cannot " + operation + " the log " + directory + ": " + cause,
+                        cause),
+                operation);
+    }
+
+    /** Makes a change after whose failure, whatever its type, only recovery can use the log's files again. */
+    void change(String operation, OptionalWrites.Write change) throws LogException {
+        try {
+            guard(operation, change);
+        } catch (LogException e) {
+            throw failedMidway(e, operation);
+        }
+    }
+
+    /** Like {@link #change}, for one that a shortage ends without harm. */
+    void guard(String operation, OptionalWrites.Write change) throws LogException {
+        try {
+            change.run();
+        } catch (IOException e) {
+            throw failed(e, operation);
+        } catch (RuntimeException | Error e) {
+            interrupted(e, operation);
+            throw e;
+        }
+    }
+
     static LogException translate(IOException e, String operation, Path directory) {
         return switch (e) {
             case LogException known -> known;

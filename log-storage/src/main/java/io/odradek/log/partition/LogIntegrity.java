@@ -149,8 +149,10 @@ public final class LogIntegrity {
         }
         parts.state.set(CONDITION, condition.code());
         parts.state.set(MISSING_OFFSETS, missingOffsets());
-        if (parts.state.has(ReplicaFact.UNSYNCED)) {
-            parts.disk.syncDirectory(parts.directory);
-        }
+        parts.writes.submit(() -> {
+            if (parts.state.isUnsynced()) {
+                parts.disk.syncDirectory(parts.directory);
+            }
+        });
     }
 }

@@ -110,7 +110,7 @@ final class LogReader {
                     ? null
                     : new HeldSegment(
                             segment.path(),
-                            segment.sharedFile().retain(),
+                            segment.log().readable(0).retain(),
                             size,
                             segment.baseOffset(),
                             Math.min(segment.nextOffset(), limitOffset),
@@ -249,7 +249,7 @@ final class LogReader {
         long next = end == segment.sizeInBytes()
                 ? segment.nextOffset()
                 : segment.offsetAt(end, Math.min(limitOffset, segment.nextOffset()));
-        return new LogSlice(segment.sharedFile().retain(), start, end - start, offset, next, epochs.copy());
+        return new LogSlice(segment.log().readable(start).retain(), start, end - start, offset, next, epochs.copy());
     }
 
     /**

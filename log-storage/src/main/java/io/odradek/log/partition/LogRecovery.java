@@ -1,7 +1,6 @@
 package io.odradek.log.partition;
 
 import io.odradek.log.io.Disk;
-import io.odradek.log.io.SharedFile;
 import io.odradek.log.journal.Journal;
 import io.odradek.log.segment.Segment;
 import io.odradek.log.segment.SegmentFiles;
@@ -76,7 +75,9 @@ final class LogRecovery {
         try {
             LogState opened = recovery.run();
             var _ = opened.segments.active().firstTimestamp(); // Loaded now, so that an append never has to read.
-            opened.segments.closeHandles();
+            if (opened.writes.isEmpty()) {
+                opened.segments.closeHandles();
+            }
             return opened;
         } catch (IOException | RuntimeException e) {
             recovery.abandon(e);
@@ -106,6 +107,7 @@ final class LogRecovery {
     /** Closes all files of a log that failed to open, because the caller may retry indefinitely. */
     private void abandon(Exception cause) {
         try {
+            parts.writes.close();
             parts.segments.closeHandles();
             if (detachedSegment != null) {
                 detachedSegment.closeHandles();
@@ -148,9 +150,9 @@ final class LogRecovery {
         parts.epochs.clampTo(end);
         parts.epochs.startAt(parts.offsets.logStart());
         parts.cleaned.open(info.cleanedTo(), parts.offsets.logStart(), end);
-        parts.clampCompactedByAll(end);
+        parts.clampFacts(end);
         if (parts.deleteStateAbove(end)) {
-            disk.syncDirectory(directory);
+            parts.disk.syncInOrder();
         }
         parts.truncation.makeDurable(parts.segments.active());
         if (!epochsVerified) {
@@ -167,6 +169,7 @@ final class LogRecovery {
             disk.syncDirectory(directory);
             syncParent();
         }
+        replay.finish();
         return parts;
     }
 
@@ -231,10 +234,9 @@ final class LogRecovery {
     private void startEmpty() throws IOException {
         if (replay.isNeeded()) {
             replay.deleteTickets();
-            disk.syncDirectory(directory);
         }
         long start = Math.max(0, logStart());
-        parts.segments.add(Segment.create(disk, directory, start, config.indexIntervalBytes()));
+        parts.segments.add(Segment.create(parts.writes, directory, start, config.indexIntervalBytes()));
         parts.integrity.persistFrom(LogCondition.TORN);
         if (newTopicId != null) {
             // Write it now, because most file systems then sync the segment's directory entry along with it.
@@ -254,6 +256,10 @@ final class LogRecovery {
      * offsets must not be reused.
      */
     private void restartAtStart() throws IOException {
+        scanned.forEach(Segment::discard);
+        parts.writes.drain();
+        parts.writes.defer(null);
+        parts.dirty.sealed.clear();
         LOG.info("Emptying {}: all remaining records are below its log start offset {}", directory, logStart());
         parts.deleteStateAbove(-1);
         while (parts.segments.count() > 0) {
@@ -272,8 +278,8 @@ final class LogRecovery {
         if (!hasValidIndexes(bases.last())) {
             return false;
         }
-        Segment active =
-                SegmentLoader.openTrusted(disk, directory, bases.last(), Long.MAX_VALUE, config.indexIntervalBytes());
+        Segment active = SegmentLoader.openTrusted(
+                parts.writes, directory, bases.last(), Long.MAX_VALUE, config.indexIntervalBytes());
         if (active == null) {
             return false;
         }
@@ -376,7 +382,7 @@ final class LogRecovery {
                 break;
             }
             var _ = OptionalWrites.tryWrite(segment::sealIndexes);
-            segment = SegmentLoader.openUntrusted(disk, directory, next, config.indexIntervalBytes());
+            segment = SegmentLoader.openUntrusted(parts.writes, directory, next, config.indexIntervalBytes());
         }
         parts.epochs.restore(
                 saved.entries(), scan.epochsFound(), parts.segments.active().nextOffset());
@@ -417,7 +423,8 @@ final class LogRecovery {
     /** Opens the segment to scan, positioned after its trusted part. */
     private Segment openFrom(long base, long trusted) throws IOException {
         if (trusted > base && hasValidIndexes(base)) {
-            Segment segment = SegmentLoader.openTrusted(disk, directory, base, trusted, config.indexIntervalBytes());
+            Segment segment =
+                    SegmentLoader.openTrusted(parts.writes, directory, base, trusted, config.indexIntervalBytes());
             if (segment != null && segment.nextOffset() == trusted) {
                 return segment;
             }
@@ -431,7 +438,7 @@ final class LogRecovery {
             ProducerReplay.restore(parts, base, nowMs);
             rebuildsTrustedIndexes = true;
         }
-        return SegmentLoader.openUntrusted(disk, directory, base, config.indexIntervalBytes());
+        return SegmentLoader.openUntrusted(parts.writes, directory, base, config.indexIntervalBytes());
     }
 
     private void addSealedBelow(long base) throws IOException {
@@ -465,6 +472,10 @@ final class LogRecovery {
      */
     private boolean makeDurable(long bytes, boolean truncated, long trusted) throws IOException {
         Segment active = parts.segments.active();
+        if (parts.writes.defers()) {
+            syncLater();
+            return true;
+        }
         boolean empty = active.sizeInBytes() == 0;
         if (empty && active.baseOffset() > 0) {
             // A killed process may have just created this segment. Records in it are durable only with its entry.
@@ -502,8 +513,22 @@ final class LogRecovery {
             return true;
         }
         replay.deleteTickets();
-        disk.syncDirectory(directory);
         return true;
+    }
+
+    /** The journal has what the segments lack, and keeps it until the queue has written it. */
+    private void syncLater() throws IOException {
+        LOG.warn(
+                "{}: the disk is full, so its latest records stay in the journal. Do not move this directory.",
+                directory);
+        for (Segment segment : scanned) {
+            long base = segment.baseOffset();
+            segment.log().sync();
+            segment.sync();
+            parts.writes.submit(() -> SegmentChecksums.rewrite(disk, directory, base));
+        }
+        disk.syncDirectory(directory);
+        replay.deleteTickets();
     }
 
     /**
@@ -512,9 +537,7 @@ final class LogRecovery {
      */
     private void sync(Segment segment) throws IOException {
         if (OptionalWrites.tryWrite(segment::sealIndexes)) {
-            for (SharedFile file : segment.filesForCheckpoint()) {
-                file.file().sync();
-            }
+            segment.sync();
             if (segment.baseOffset() < parts.segments.active().baseOffset()
                     || !checksums(segment.baseOffset()).isUpToDate()) {
                 SegmentChecksums.rewrite(disk, directory, segment.baseOffset());

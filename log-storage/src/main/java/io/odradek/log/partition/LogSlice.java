@@ -4,9 +4,12 @@ import io.odradek.log.io.DiskFile;
 import io.odradek.log.io.NonBlockingReader;
 import io.odradek.log.io.SharedFile;
 import io.odradek.log.segment.SegmentVerifier;
+import io.odradek.log.tail.LogFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.channels.WritableByteChannel;
+import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,6 +23,9 @@ public final class LogSlice implements ReadOutcome, AutoCloseable {
 
     /** A read into the heap passes through a direct buffer of its size, which the JDK then keeps for the thread. */
     private static final int COPY_CHUNK_BYTES = 256 << 10;
+
+    /** A socket may take only a part of a copy. */
+    private static final int SEND_CHUNK_BYTES = 64 << 10;
 
     private final SharedFile file;
     private final long position;
@@ -134,11 +140,24 @@ public final class LogSlice implements ReadOutcome, AutoCloseable {
      * slice must be copied.
      */
     public @Nullable FileChannel sendable() {
-        return file.file().sendable();
+        return file.file() instanceof LogFile log && !log.isWritten(position + sizeInBytes)
+                ? null
+                : file.file().sendable();
+    }
+
+    /** Sends a part of a slice that is not {@link #sendable}, and returns its length. Bytes in the log's tail are not copied. */
+    public int transferTo(int from, int length, WritableByteChannel target) throws IOException {
+        int sent = file.file() instanceof LogFile log ? log.sendFromTail(position + from, length, target) : -1;
+        return sent >= 0 ? sent : target.write(copy(from, Math.min(length, SEND_CHUNK_BYTES)));
     }
 
     DiskFile file() {
         return file.file();
+    }
+
+    /** The segment; null for a slice {@link #inMemory}. */
+    public @Nullable Path path() {
+        return file.path();
     }
 
     /** Where in its file the slice begins. */

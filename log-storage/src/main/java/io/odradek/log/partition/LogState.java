@@ -2,6 +2,7 @@ package io.odradek.log.partition;
 
 import io.odradek.log.journal.Journal;
 import io.odradek.log.segment.Segment;
+import io.odradek.log.tail.WriteQueue;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 final class LogState {
 
     final LogDisk disk;
+    final WriteQueue writes;
     final ReplicaStateFile state;
     final Path directory;
     final SegmentList segments;
@@ -51,15 +53,16 @@ final class LogState {
 
     LogState(LogDisk disk, Path directory, LogConfig config, @Nullable Journal journal) {
         this.disk = disk;
+        this.writes = disk.writes;
         this.state = disk.state;
         this.directory = directory;
         this.config = config;
         this.health = new LogHealth(directory);
         this.cleaned = new CleanerOffset(state);
         this.ticket = new JournalTicket(disk, directory, journal);
-        this.truncation = new PendingTruncation(disk, directory, ticket);
-        this.segments = new SegmentList(disk, directory);
-        this.storedStart = new StoredLogStart(state);
+        this.truncation = new PendingTruncation(disk, ticket);
+        this.segments = new SegmentList(writes, directory);
+        this.storedStart = new StoredLogStart(state, writes);
         this.snapshots = new ProducerSnapshotFiles(disk, directory);
     }
 
@@ -71,8 +74,10 @@ final class LogState {
     }
 
     /** The log now ends at {@code end}. */
-    void clampCompactedByAll(long end) throws IOException {
-        store(ReplicaFact.COMPACTED_BY_ALL, Math.min(end, state.get(ReplicaFact.COMPACTED_BY_ALL)));
+    void clampFacts(long end) throws IOException {
+        for (ReplicaFact fact : List.of(ReplicaFact.COMPACTED_BY_ALL, ReplicaFact.IMPORTED_TO)) {
+            store(fact, Math.min(end, state.get(fact)));
+        }
     }
 
     RecoveryMarks marks() {

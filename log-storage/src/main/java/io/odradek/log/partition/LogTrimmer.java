@@ -2,6 +2,7 @@ package io.odradek.log.partition;
 
 import io.odradek.log.batch.BatchFormat;
 import io.odradek.log.io.Invariants;
+import io.odradek.log.io.NonBlockingReader;
 import io.odradek.log.segment.Segment;
 import io.odradek.log.segment.SegmentFiles;
 import java.io.IOException;
@@ -37,16 +38,34 @@ final class LogTrimmer {
     /** See {@link PartitionLog#isReadyToTruncate}. */
     boolean isReadyFor(long offset) throws LogException {
         parts.health.requireUsable();
+        if (parts.writes.defers() && (!parts.writes.isEmpty() || parts.truncation.isPending())) {
+            parts.dirty.directories.add(parts.directory); // Makes the next flush drain the queue.
+            return false;
+        }
         if (parts.segments.active().baseOffset() < offset || !parts.mayVouchAbove(offset)) {
             return true;
         }
-        try {
+        parts.health.guard("prepare to truncate", () -> {
             begin(offset);
             // The next flush fsyncs the directory, because the truncation is pending.
             var _ = parts.deleteStateAbove(offset);
-            return false;
-        } catch (IOException e) {
-            throw parts.health.failed(e, "prepare to truncate");
+        });
+        return false;
+    }
+
+    /** See {@link PartitionLog#prefetchTruncation}. */
+    void prefetch(long offset) throws IOException {
+        parts.writes.requireProgress();
+        if (!parts.writes.isEmpty()) {
+            NonBlockingReader.defer(parts.directory, parts.writes::tryDrain);
+        }
+        if (offset < end() && offset >= parts.segments.baseOffset(0)) {
+            long end = parts.segments
+                    .get(Math.max(0, parts.segments.floor(offset - 1)), interval())
+                    .previewTruncation(offset);
+            if (!parts.producers.canRollBack(end)) {
+                ProducerReplay.prefetch(parts, end);
+            }
         }
     }
 
@@ -60,37 +79,38 @@ final class LogTrimmer {
             truncateFullyAndStartAt(offset);
             return end();
         }
-        try {
+        parts.health.guard("truncate", () -> {
+            parts.writes.drain(); // Producer snapshots are read by name.
             begin(offset);
-        } catch (IOException e) {
-            throw parts.health.failed(e, "truncate");
-        }
-        try {
+        });
+        parts.health.change("truncate", () -> {
             boolean losesMarks = parts.marks != null && !parts.marks.isAtOrBelow(offset);
             deleteSnapshotsAbove(offset, removesLastSegment(offset));
             while (removesLastSegment(offset)) {
-                removeLastSegment();
+                long base = parts.segments.removeLast();
+                // Keep the snapshot at the new log end offset.
+                parts.writes.submit(() -> SegmentFiles.delete(parts.disk, parts.directory, base, ""));
             }
+            parts.segments.activate(interval());
+            parts.dirty.sealed.removeIf(segment -> !parts.segments.isSealed(segment));
             parts.segments.active().truncateTo(offset);
             afterTruncation();
             if (losesMarks) {
                 parts.offsets.unverified(parts.segments.active().sizeInBytes());
             }
-            return end();
-        } catch (IOException e) {
-            throw parts.health.failedMidway(e, "truncate");
-        }
+        });
+        return end();
     }
 
-    /** The first segment is emptied instead: replacing it would make the event loop wait for an fsync. */
+    /** The first segment is emptied instead: replacing it would cost another fsync. */
     private boolean removesLastSegment(long offset) {
-        return parts.segments.count() > 1 && parts.segments.active().baseOffset() >= offset;
+        return parts.segments.count() > 1 && parts.segments.baseOffset(parts.segments.count() - 1) >= offset;
     }
 
     private void begin(long offset) throws IOException {
         parts.truncation.begin(parts.segments.active());
         if (parts.swap != null) {
-            parts.swap.withdraw();
+            parts.swap.withdrawInOrder();
             parts.swap = null;
         }
         parts.cleaned.beforeTruncate(offset);
@@ -104,16 +124,13 @@ final class LogTrimmer {
      */
     private void deleteSnapshotsAbove(long offset, boolean segmentsFollow) throws IOException {
         if (parts.deleteStateAbove(offset) && segmentsFollow) {
-            parts.disk.syncDirectory(parts.directory);
+            parts.disk.syncInOrder();
         }
     }
 
-    private void removeLastSegment() throws IOException {
-        long end = parts.segments.removeLast();
-        // Keep the snapshot at the new log end offset.
-        SegmentFiles.delete(parts.disk, parts.directory, end, "");
-        parts.segments.activate(interval(), end);
-        parts.dirty.sealed.remove(parts.segments.active());
+    private void deleteLastSegment() throws IOException {
+        long base = parts.segments.removeLast();
+        parts.writes.submit(() -> SegmentFiles.delete(parts.disk, parts.directory, base));
     }
 
     private void afterTruncation() throws IOException {
@@ -122,11 +139,13 @@ final class LogTrimmer {
             parts.storedStart.clear();
         }
         long base = parts.segments.active().baseOffset();
-        SegmentChecksums.read(parts.disk, parts.directory, base).truncated();
+        parts.writes.submit(
+                () -> SegmentChecksums.read(parts.disk, parts.directory, base).truncated());
+        var _ = parts.deleteStateAbove(end); // After a gap, the log ends below the offset that was asked for.
         parts.offsets.truncatedTo(end);
         parts.segments.truncated();
         parts.cleaned.beforeTruncate(end);
-        parts.clampCompactedByAll(end);
+        parts.clampFacts(end);
         parts.epochs.truncateTo(end);
         var _ = parts.segments.active().firstTimestamp(); // Loaded now, so that an append never has to read.
         // Roll back in memory if possible: after a leader change, followers truncate a few batches while producers
@@ -149,7 +168,7 @@ final class LogTrimmer {
     void restartWith(RestartIntent intent, boolean savesEpoch) throws LogException {
         parts.health.requireUsable();
         try {
-            intent.write(parts.disk, parts.directory);
+            parts.writes.submit(() -> intent.write(parts.disk, parts.directory));
         } catch (IOException e) {
             try {
                 RestartIntent.delete(parts.disk, parts.directory);
@@ -169,6 +188,7 @@ final class LogTrimmer {
         if (intent != null) {
             parts.unfinishedRestart = null;
             try {
+                parts.writes.defer(null);
                 // A killed process may have left it in the page cache only.
                 RestartIntent.makeDurable(parts.disk, parts.directory);
                 complete(intent, true);
@@ -179,68 +199,66 @@ final class LogTrimmer {
     }
 
     private void complete(RestartIntent intent, boolean savesEpoch) throws LogException {
-        try {
+        parts.health.change("restart", () -> {
             parts.storedStart.clear(); // Cancels the deletions in flight, which may write a snapshot.
             restart(intent.offset(), intent.start());
-            parts.snapshots.writeSynced(intent.offset(), intent.producers().duplicate());
-            parts.snapshots.loadAtMost(intent.offset(), parts.producers);
+            parts.snapshots.writeSynced(intent.offset(), intent.producers());
+            Invariants.check(
+                    ProducerSnapshot.decode(intent.producers().duplicate(), parts.producers),
+                    "a restart's producer state is unreadable");
+            parts.producers.restoredAt(intent.offset());
             parts.epochs.assign(intent.leaderEpoch(), intent.offset());
             if (savesEpoch && intent.leaderEpoch() >= 0) {
-                EpochCheckpoint.save(parts.disk, parts.directory, parts.epochs.entries());
+                List<EpochHistory.Entry> epochs = parts.epochs.entries();
+                parts.writes.submit(() -> EpochCheckpoint.save(parts.disk, parts.directory, epochs));
                 parts.epochs.markSaved(parts.epochs.version());
             }
             parts.truncation.makeDurable(parts.segments.active());
-            RestartIntent.delete(parts.disk, parts.directory);
+            parts.writes.submit(() -> RestartIntent.delete(parts.disk, parts.directory));
             parts.offsets.flushedTo(intent.offset());
-        } catch (IOException e) {
-            throw parts.health.failedMidway(e, "restart");
-        }
+        });
     }
 
     /** Empties the log: its segment begins at {@code offset}, and it is readable from {@code start}. */
     private void restart(long offset, long start) throws LogException {
         parts.health.requireUsable();
-        try {
-            begin(offset);
-        } catch (IOException e) {
-            throw parts.health.failed(e, "restart");
-        }
-        try {
+        parts.health.guard("restart", () -> begin(offset));
+        parts.health.change("restart", () -> {
             parts.ticket.abandon();
 
             boolean several = parts.segments.count() > 1;
             Segment last = parts.segments.active();
             boolean ahead = last.nextOffset() == last.baseOffset() && offset >= last.baseOffset();
-            if (start > 0 && start >= parts.offsets.logStart() && (!ahead || parts.storedStart.offset() >= 0)) {
+            if (start > 0
+                    && start >= parts.offsets.logStart()
+                    && (!ahead || parts.writes.defers() || parts.storedStart.offset() >= 0)) {
                 // A crash may neither bring back an older start nor forget this one.
-                parts.storedStart.advance(start, parts.storedStart.generation());
-                parts.disk.syncDirectory(parts.directory);
+                parts.writes.submit(() -> parts.storedStart.raise(start));
+                parts.disk.syncInOrder();
             } else {
                 parts.storedStart.clear();
             }
             deleteSnapshotsAbove(-1, several);
             while (parts.segments.count() > 1) {
-                SegmentFiles.delete(parts.disk, parts.directory, parts.segments.removeLast());
+                deleteLastSegment();
             }
             if (several) { // A crash must leave a prefix of the log, with its original start.
-                parts.disk.syncDirectory(parts.directory);
+                parts.disk.syncInOrder();
             }
-            SegmentFiles.delete(parts.disk, parts.directory, parts.segments.removeLast());
+            deleteLastSegment();
             if (several || !ahead) {
                 // After a crash, records must not reappear without their epochs, nor an old segment after the new one.
-                parts.disk.syncDirectory(parts.directory);
+                parts.disk.syncInOrder();
             }
             parts.dirty.sealed.clear();
             parts.epochs.clear();
-            EpochCheckpoint.delete(parts.disk, parts.directory);
-            parts.segments.add(Segment.create(parts.disk, parts.directory, offset, interval()));
+            parts.writes.submit(() -> EpochCheckpoint.delete(parts.disk, parts.directory));
+            parts.segments.add(Segment.create(parts.writes, parts.directory, offset, interval()));
             parts.producers.clear();
-            parts.clampCompactedByAll(offset);
+            parts.clampFacts(offset);
             parts.offsets.restartedAt(offset);
             parts.offsets.startedAt(start);
-        } catch (IOException e) {
-            throw parts.health.failedMidway(e, "restart");
-        }
+        });
     }
 
     /**
@@ -266,9 +284,9 @@ final class LogTrimmer {
         List<Long> deleted = new ArrayList<>();
         List<Segment> open = new ArrayList<>();
         if (offset > parts.offsets.logStart()) {
-            parts.offsets.startedAt(offset);
-            parts.epochs.startAt(offset);
-            try {
+            parts.health.change("advance the start of", () -> {
+                parts.offsets.startedAt(offset);
+                parts.epochs.startAt(offset);
                 if (offset == end()) {
                     // If not even a new file can be created, keep the active segment and delete the others.
                     var _ = OptionalWrites.tryWrite(() -> roll.rollToDelete(nowMs));
@@ -278,9 +296,7 @@ final class LogTrimmer {
                 }
                 parts.dirty.sealed.removeAll(open);
                 parts.snapshots.deleteBelow(parts.segments.baseOffset(0), deleted);
-            } catch (IOException e) {
-                throw parts.health.failedMidway(e, "advance the start of");
-            }
+            });
         }
         return new SegmentDeletion(parts, deleted, open, nowMs);
     }

@@ -25,7 +25,8 @@ final class OffsetGaps {
         }
         try {
             allowBelow(parts, Math.max(found, 2 * found + 1024));
-            parts.disk.syncDirectory(parts.directory);
+            parts.disk.syncInOrder();
+            parts.dirty.directories.add(parts.directory); // Keeps the journal from overtaking that fsync.
         } catch (IOException e) {
             throw parts.health.failed(e, "prepare an append to");
         }

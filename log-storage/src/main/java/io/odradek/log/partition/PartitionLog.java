@@ -9,7 +9,8 @@ import io.odradek.log.clean.ProducerTail;
 import io.odradek.log.io.Disk;
 import io.odradek.log.journal.Journal;
 import io.odradek.log.segment.AbortedTransaction;
-import io.odradek.log.segment.SegmentFiles;
+import io.odradek.log.tail.WriteQueue;
+import io.odradek.log.tail.WriteScheduler;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -27,6 +28,9 @@ import org.jspecify.annotations.Nullable;
  * <p>An append is atomic, and readable when the call returns. It is durable once {@link #flushedOffset} has passed it.
  * The category of a {@link LogException} gives the resulting state: {@code FULL} and {@code RETRIABLE} changed nothing,
  * and the others make the log unusable.
+ *
+ * <p>Changes block on the disk, unless the log {@linkplain #deferWrites defers its writes}. An unchecked exception within a
+ * change closes the log.
  *
  * <p>Reads, lookups, size queries and the retention and compaction checks may block on the disk. An event loop runs
  * them within {@link io.odradek.log.io.NonBlockingReader#tryRead}.
@@ -208,6 +212,7 @@ public final class PartitionLog {
     public ProducerTracker producersAt(long offset, long nowMs) throws LogException {
         parts.health.requireUsable();
         try {
+            parts.writes.drain();
             return ProducerReplay.stateAt(parts, offset, nowMs);
         } catch (IOException e) {
             throw parts.health.failed(e, "read the producer state of");
@@ -220,14 +225,13 @@ public final class PartitionLog {
      */
     public void adoptProducers(ProducerTracker producers, long nowMs) throws LogException {
         parts.health.requireUsable();
-        try {
+        parts.health.change("replace the producer state of", () -> {
             roll.roll(nowMs);
             parts.snapshots.writeSynced(logEndOffset(), producers.encode());
+            parts.writes.drain();
             parts.snapshots.loadAtMost(logEndOffset(), parts.producers);
             parts.dirty.directories.add(parts.directory);
-        } catch (IOException e) {
-            throw parts.health.failedMidway(e, "replace the producer state of");
-        }
+        });
     }
 
     /** The last batch of each producer, for one compaction of the remote log. */
@@ -363,9 +367,7 @@ public final class PartitionLog {
         try {
             long newestMs = segments.maxTimestamp(i, interval);
             if (newestMs < 0 || newestMs > nowMs) {
-                newestMs = parts.disk
-                        .writtenMs(SegmentFiles.of(parts.directory, segments.baseOffset(i), SegmentFiles.LOG))
-                        .orElse(nowMs);
+                newestMs = segments.writtenMs(i).orElse(nowMs);
             }
             return new SegmentSummary(
                     segments.baseOffset(i), segments.endOffset(i), segments.sizeInBytes(i, interval), newestMs);
@@ -466,10 +468,20 @@ public final class PartitionLog {
 
     /**
      * Returns whether {@link #truncateTo} can run without waiting for an fsync, which it needs if whole segments are
-     * removed. If not, this starts the preparation, and the next flush completes it. No records are removed.
+     * removed, or for queued writes. If not, this starts the preparation, and the next flush completes it. No records are removed.
      */
     public boolean isReadyToTruncate(long offset) throws LogException {
         return trim.isReadyFor(offset);
+    }
+
+    /** Reads what {@link #truncateTo} will read, and changes nothing. An event loop runs it as a non-blocking read. */
+    public void prefetchTruncation(long offset) throws LogException {
+        parts.health.requireUsable();
+        try {
+            trim.prefetch(offset);
+        } catch (IOException e) {
+            throw parts.health.failed(e, "prepare to truncate");
+        }
     }
 
     /**
@@ -501,6 +513,7 @@ public final class PartitionLog {
      */
     public void restartAt(long offset, int leaderEpoch, ProducerTracker producers) throws LogException {
         trim.restartWith(new RestartIntent(offset, offset, leaderEpoch, producers.encode()), !isFlushing());
+        parts.health.change("restart", parts.writes::drain);
     }
 
     /**
@@ -552,6 +565,32 @@ public final class PartitionLog {
     /** Whether a truncation waits for a flush. */
     public boolean isTruncationPending() {
         return parts.truncation.isPending();
+    }
+
+    // ------------------------------------------------------------------ deferred writes
+
+    /**
+     * From now on, changes wait in {@link #writes} for an I/O thread, and records in the log's tail. Only the methods that
+     * are documented to block still do. Call {@link #checkWrites} after each drain, and {@link WriteQueue#sweep} periodically.
+     *
+     * @param scheduler null to write at once again
+     */
+    public void deferWrites(@Nullable WriteScheduler scheduler) {
+        parts.writes.defer(scheduler);
+    }
+
+    public WriteQueue writes() {
+        return parts.writes;
+    }
+
+    /** The records below this offset are in the operating system's hands, and so survive the end of the process. */
+    public long writtenOffset() {
+        return Math.min(logEndOffset(), parts.writes.firstUnwrittenOffset());
+    }
+
+    /** Throws if a deferred write has failed. After a shortage, appends and flushes fail until a drain succeeds. */
+    public void checkWrites() throws LogException {
+        parts.health.guard("write to", parts.writes::requireProgress);
     }
 
     // ------------------------------------------------------------------ flush
@@ -715,9 +754,12 @@ public final class PartitionLog {
         parts.producers.removeIf(entry -> entry.isSettled(highWatermark) && entry.lastSeenMs() <= seenUpToMs);
     }
 
-    /** Releases the file handles and caches of an idle log. They are restored on demand. */
+    /** Releases the file handles and caches of an idle log, unless it has queued writes. They are restored on demand. */
     public void releaseHandles() throws LogException {
         parts.health.requireUsable();
+        if (!parts.writes.isEmpty() || (parts.writes.defers() && isFlushing())) {
+            return;
+        }
         helpers = null;
         parts.epochs.dropCachedCopy();
         try {
@@ -732,15 +774,19 @@ public final class PartitionLog {
 
     /**
      * Closes the log. A clean close first makes everything durable, so that the next open needs no recovery; if that
-     * fails, it throws and the shutdown is unclean.
+     * fails, it throws and the shutdown is unclean. Either kind blocks.
      */
     public void close(boolean clean) throws LogException {
         if (parts.health.isClosed()) {
             return;
         }
+        parts.writes.defer(null);
         if (clean) {
             parts.health.requireUsable();
             flusher.flushBeforeClose();
+        }
+        if (!parts.writes.tryDrain()) {
+            parts.ticket.keepEntries();
         }
         closeHandles("was closed");
     }
@@ -750,6 +796,7 @@ public final class PartitionLog {
         parts.storedStart.cancelAdvances();
         parts.state.close();
         try {
+            parts.writes.close();
             segments.closeHandles();
         } catch (IOException e) {
             throw LogHealth.translate(e, "close", parts.directory);

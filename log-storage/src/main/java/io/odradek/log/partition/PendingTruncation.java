@@ -2,10 +2,8 @@ package io.odradek.log.partition;
 
 import static io.odradek.log.partition.ReplicaFact.TRUNCATION_UNSYNCED;
 
-import io.odradek.log.io.SharedFile;
 import io.odradek.log.segment.Segment;
 import java.io.IOException;
-import java.nio.file.Path;
 
 /**
  * Tracks a truncation that is not durable yet. Until it is, a crash may bring the removed bytes back, so no new data
@@ -16,13 +14,13 @@ import java.nio.file.Path;
 final class PendingTruncation {
 
     private final LogDisk disk;
-    private final Path directory;
+
     private final JournalTicket ticket;
     private long count;
 
-    PendingTruncation(LogDisk disk, Path directory, JournalTicket ticket) {
+    PendingTruncation(LogDisk disk, JournalTicket ticket) {
         this.disk = disk;
-        this.directory = directory;
+
         this.ticket = ticket;
     }
 
@@ -47,14 +45,12 @@ final class PendingTruncation {
         disk.state.set(TRUNCATION_UNSYNCED, false);
     }
 
-    /** Fsyncs the truncation if it is pending. Blocks. */
+    /** Fsyncs the truncation if it is pending, before any later change of the log's files. */
     void makeDurable(Segment active) throws IOException {
         if (isPending()) {
-            for (SharedFile file : active.filesForCheckpoint()) {
-                file.file().sync();
-            }
+            active.sync();
             ticket.release(active);
-            disk.syncDirectory(directory);
+            disk.syncInOrder();
             markDurable();
         }
     }

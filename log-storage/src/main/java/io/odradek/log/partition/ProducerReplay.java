@@ -3,10 +3,14 @@ package io.odradek.log.partition;
 import io.odradek.log.batch.ProducerReset;
 import io.odradek.log.batch.RecordBatchView;
 import io.odradek.log.batch.TransactionMarker;
+import io.odradek.log.io.NonBlockingReader;
+import io.odradek.log.io.SharedFile;
 import io.odradek.log.segment.AbortedTransaction;
 import io.odradek.log.segment.HeaderScan;
 import io.odradek.log.segment.Segment;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +21,29 @@ final class ProducerReplay {
     /** Restores the log's producers as of {@code end}; returns the offset of the snapshot it began with, or -1. */
     static long restore(LogState parts, long end, long nowMs) throws IOException {
         return restore(parts, parts.producers, end, nowMs);
+    }
+
+    /** Within a non-blocking read, has an I/O thread read what {@link #restore} will need. */
+    static void prefetch(LogState parts, long end) throws IOException {
+        SegmentList segments = parts.segments;
+        long from = Math.max(segments.baseOffset(0), parts.snapshots.floor(end));
+        List<SharedFile> files = new ArrayList<>();
+        List<HeaderScan> scans = new ArrayList<>();
+        for (int i = segments.floor(from); i < segments.count() && segments.baseOffset(i) < end; i++) {
+            Segment segment = segments.get(i, parts.config.indexIntervalBytes());
+            int position = segment.positionOf(from);
+            scans.add(segment.headersFrom(position));
+            files.add(segment.log().shared());
+        }
+        NonBlockingReader.deferOnce(ProducerSnapshotFiles.path(parts.directory, from), files, () -> {
+            var _ = ProducerSnapshotFiles.read(parts.disk, parts.directory, from);
+            for (HeaderScan scan : scans) {
+                boolean more = true;
+                while (more) {
+                    more = scan.next() && scan.header().baseOffset() < end;
+                }
+            }
+        });
     }
 
     /** See {@link PartitionLog#producersAt}. */

@@ -18,14 +18,14 @@ final class ProducerSnapshotFiles {
 
     private static final int MAX_BYTES = 256 << 20;
 
-    private final Disk disk;
+    private final LogDisk disk;
     private final Path directory;
     private final SortedOffsets offsets = new SortedOffsets();
 
     /** Some were deleted, and a crash could still bring them back. */
     private boolean hasUnsyncedDeletions;
 
-    ProducerSnapshotFiles(Disk disk, Path directory) {
+    ProducerSnapshotFiles(LogDisk disk, Path directory) {
         this.disk = disk;
         this.directory = directory;
     }
@@ -58,6 +58,11 @@ final class ProducerSnapshotFiles {
 
     boolean has(long offset) {
         return offsets.contains(offset);
+    }
+
+    /** The latest one at or below {@code offset}, or -1. */
+    long floor(long offset) {
+        return offsets.floor(offset);
     }
 
     /**
@@ -94,29 +99,31 @@ final class ProducerSnapshotFiles {
 
     /** Writes a snapshot that is durable with the directory's next fsync. */
     void writeSynced(long offset, ByteBuffer bytes) throws IOException {
-        try (DiskFile file = disk.open(path(directory, offset), Disk.Mode.CREATE)) {
-            file.truncate(0);
-            file.write(bytes, 0);
-            file.sync();
-        }
+        disk.writes.submit(() -> write(disk, path(directory, offset), bytes, true));
         offsets.add(offset);
     }
 
     /** Writes a snapshot without an fsync. The checksum detects a torn one. */
     void writeAtRoll(long offset, ProducerStateTable table) throws IOException {
-        try (DiskFile file = disk.open(path(directory, offset), Disk.Mode.CREATE)) {
-            file.truncate(0);
-            file.write(ProducerSnapshot.encode(table), 0);
-        }
+        ByteBuffer bytes = ProducerSnapshot.encode(table);
+        OptionalWrites.Write write = () -> write(disk, path(directory, offset), bytes, false);
+        // In a queue, it must not hold up the deletion that would free space for it.
+        disk.writes.submit(disk.writes.defers() ? () -> OptionalWrites.unlessFull(write) : write::run);
         offsets.add(offset);
     }
 
     /** Writes a checkpoint's snapshot under a temporary name. Runs on the flushing thread. */
     static void prepare(Disk disk, Path directory, long offset, ByteBuffer bytes) throws IOException {
-        try (DiskFile file = disk.open(prepared(directory, offset), Disk.Mode.CREATE)) {
+        write(disk, prepared(directory, offset), bytes, true);
+    }
+
+    private static void write(Disk disk, Path path, ByteBuffer bytes, boolean fsync) throws IOException {
+        try (DiskFile file = disk.open(path, Disk.Mode.CREATE)) {
             file.truncate(0);
-            file.write(bytes, 0);
-            file.sync();
+            file.write(bytes.duplicate(), 0);
+            if (fsync) {
+                file.sync();
+            }
         }
     }
 
@@ -125,12 +132,12 @@ final class ProducerSnapshotFiles {
      * older snapshot.
      */
     void publish(long offset) throws IOException {
-        disk.rename(prepared(directory, offset), path(directory, offset));
+        disk.writes.submit(() -> disk.rename(prepared(directory, offset), path(directory, offset)));
         offsets.add(offset);
     }
 
     void discardPrepared(long offset) throws IOException {
-        disk.delete(prepared(directory, offset));
+        disk.deleteInOrder(prepared(directory, offset));
     }
 
     private static Path prepared(Path directory, long offset) {
@@ -138,7 +145,7 @@ final class ProducerSnapshotFiles {
     }
 
     private void delete(long at) throws IOException {
-        disk.delete(path(directory, at));
+        disk.deleteInOrder(path(directory, at));
         offsets.remove(at);
         hasUnsyncedDeletions = true;
     }

@@ -194,8 +194,7 @@ final class ProducerStateTable {
      * enough to reconstruct the earlier one; the log must then be replayed.
      */
     boolean rollBack(long end) {
-        if (lastMarker >= end
-                || !entries.values().stream().allMatch(e -> e.knownSince() >= end || e.canRollBack(end))) {
+        if (!canRollBack(end)) {
             return false;
         }
         entries.values().removeIf(e -> e.knownSince() >= end);
@@ -205,6 +204,10 @@ final class ProducerStateTable {
         }
         latest = null;
         return true;
+    }
+
+    boolean canRollBack(long end) {
+        return lastMarker < end && entries.values().stream().allMatch(e -> e.knownSince() >= end || e.canRollBack(end));
     }
 
     /** Restores an entry from a snapshot. */

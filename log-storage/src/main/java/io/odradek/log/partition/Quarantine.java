@@ -2,6 +2,7 @@ package io.odradek.log.partition;
 
 import io.odradek.log.io.Disk;
 import io.odradek.log.io.DiskFile;
+import io.odradek.log.journal.Journal;
 import io.odradek.log.segment.SegmentFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -76,11 +77,22 @@ public final class Quarantine {
             if (!expired && disk.usableBytes(logDirectory) >= freeBytesMin) {
                 return;
             }
+            if (!expired && disk.exists(entry.getValue().resolve(Journal.VISIBLE_NAME))) {
+                continue; // It is small, and a full disk is the usual reason for moving its partition.
+            }
             delete(disk, entry.getValue(), 2);
             LOG.info(
                     "Purged {}: {}",
                     entry.getValue(),
                     expired ? "log.quarantine.retention.ms has passed" : "the disk is nearly full");
+        }
+    }
+
+    /** Deletes a directory of {@link #createFor}. */
+    static void delete(Disk disk, Path target) throws IOException {
+        delete(disk, target, 1);
+        if (disk.list(parent(target)).isEmpty()) {
+            disk.delete(parent(target));
         }
     }
 

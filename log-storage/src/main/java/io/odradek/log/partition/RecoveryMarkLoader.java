@@ -119,7 +119,7 @@ record RecoveryMarkLoader(LogState parts, SegmentListing listing) {
 
     private @Nullable Segment open(RecoveryMark mark) throws IOException {
         Segment segment = SegmentLoader.openTrusted(
-                parts.disk, parts.directory, mark.baseOffset(), mark.endOffset(), parts.config.indexIntervalBytes());
+                parts.writes, parts.directory, mark.baseOffset(), mark.endOffset(), parts.config.indexIntervalBytes());
         if (segment != null && segment.sizeInBytes() == mark.tail().end()) {
             parts.producers.clear();
             Invariants.check(

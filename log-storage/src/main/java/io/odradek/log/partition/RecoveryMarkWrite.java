@@ -4,16 +4,18 @@ import io.odradek.log.io.Disk;
 import io.odradek.log.io.DiskFile;
 import io.odradek.log.io.SharedFile;
 import io.odradek.log.segment.Segment;
+import io.odradek.log.tail.LogFile;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The last step of a flush that writes a {@link RecoveryMark}. Created on the event loop, with all its files open, so
+ * The last step of a flush that writes a {@link RecoveryMark}. Its files are opened in the order of the log's changes, so
  * that a truncation which deletes the mark's file meanwhile cannot be undone by {@link #run} on an I/O thread.
  */
 final class RecoveryMarkWrite {
@@ -30,8 +32,8 @@ final class RecoveryMarkWrite {
     /** The segment, and its indexes in the order of {@link RecoveryMark#INDEXES}. Most have no transaction index. */
     private final List<SharedFile> sources;
 
-    private final int[] indexEnds = new int[RecoveryMark.INDEXES.size()];
-    private final DiskFile file;
+    private final int[] indexEnds;
+    private final LogFile file;
     private int writtenBytes;
 
     /**
@@ -52,10 +54,9 @@ final class RecoveryMarkWrite {
         this.producers = producers;
         this.target = target;
         this.sources = active.filesForCheckpoint();
-        for (int i = 1; i < sources.size(); i++) {
-            indexEnds[i - 1] = (int) sources.get(i).file().size();
-        }
-        this.file = disk.open(target.path, Disk.Mode.CREATE);
+        this.indexEnds = Arrays.copyOf(active.indexFileBytes(), RecoveryMark.INDEXES.size());
+        this.file = LogFile.open(parts.writes, target.path, Disk.Mode.CREATE);
+        var _ = file.opened();
         sources.forEach(SharedFile::retain);
     }
 
@@ -66,11 +67,12 @@ final class RecoveryMarkWrite {
             if (mark != null) {
                 ByteBuffer bytes = mark.encode();
                 int size = bytes.remaining();
-                if (file.size() > target.position) {
-                    file.truncate(target.position);
+                DiskFile marks = file.handle();
+                if (marks.size() > target.position) {
+                    marks.truncate(target.position);
                 }
-                file.write(bytes, target.position);
-                file.sync();
+                marks.write(bytes, target.position);
+                marks.sync();
                 writtenBytes = size;
             }
         });
@@ -124,7 +126,7 @@ final class RecoveryMarkWrite {
     }
 
     void release() throws IOException {
-        try (Closeable _ = file::close) {
+        try (Closeable _ = file.shared()::release) {
             for (SharedFile source : sources) {
                 source.release();
             }

@@ -192,7 +192,7 @@ final class RecoveryMarks {
     }
 
     private void delete(Path file) throws IOException {
-        parts.disk.delete(file);
+        parts.disk.deleteInOrder(file);
         files.remove(file);
         parts.snapshots.noteUnsyncedDeletion();
     }

@@ -87,7 +87,7 @@ final class RecoveryScan {
             return problem.message();
         }
         long offset = view.baseOffset();
-        if (offset < segment.nextOffset() || view.lastOffset() - segment.baseOffset() > Integer.MAX_VALUE) {
+        if (offset < segment.nextOffset() || !segment.canHold(view.lastOffset())) {
             return "Found a batch with base offset " + offset + " where offset " + segment.nextOffset()
                     + " was expected";
         }

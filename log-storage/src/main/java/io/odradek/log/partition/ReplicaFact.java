@@ -8,7 +8,7 @@ enum ReplicaFact {
     MISSING_OFFSETS("missing.offsets", 0, 0),
     /** The records below it were deleted on purpose; -1 until the log has a second segment or its first deletion. */
     LOG_START("log.start", -1, -1),
-    /** Apache Kafka wrote the segments below it, and its compaction leaves gaps between them; -1 for none. */
+    /** Apache Kafka wrote the segments below it or their originals, and its compaction leaves gaps between them; -1 for none. */
     IMPORTED_TO("imported.to", -1, -1),
     /** Below it, compaction here or on a leader may have left gaps between batches. */
     GAPS_BELOW("gaps.below", 0, Long.MAX_VALUE),

@@ -4,24 +4,34 @@ import static io.odradek.log.partition.ReplicaFact.UNSYNCED;
 
 import io.odradek.log.io.Disk;
 import io.odradek.log.io.DiskFile;
+import io.odradek.log.tail.WriteQueue;
 import java.io.IOException;
 import java.nio.file.Path;
 
 /**
- * The one writer of a log's {@link ReplicaState}. A change goes to the page cache at once, and becomes durable with the
- * next fsync of the log's directory, like the creation or deletion of a file. Thread-safe; no fsync holds the lock.
+ * The one writer of a log's {@link ReplicaState}. A change goes to the page cache, and becomes durable with the
+ * next fsync of the log's directory, like the creation or deletion of a file. Thread-safe, except for {@link #get} and
+ * {@link #set}, which are confined to the log and never take the lock. No fsync holds it.
  */
 final class ReplicaStateFile {
     private final Disk disk;
     private final Path directory;
+    private final WriteQueue writes;
+
+    /** What the file has. */
     private volatile ReplicaState state = ReplicaState.INITIAL;
+
+    /** What it will have once the log's queue is drained. It lacks the facts that were {@linkplain #write written} directly. */
+    private ReplicaState submitted = ReplicaState.INITIAL;
+
     private long changes;
     /** Whether the page cache may lack the state, or take it for durable although its fsync has failed. */
     private boolean mustRewrite;
 
     private boolean closed;
 
-    ReplicaStateFile(Disk disk, Path directory) {
+    ReplicaStateFile(Disk disk, Path directory, WriteQueue writes) {
+        this.writes = writes;
         this.disk = disk;
         this.directory = directory;
     }
@@ -29,11 +39,20 @@ final class ReplicaStateFile {
     /** Starts from this state. If it is {@link ReplicaFact#UNSYNCED}, the next fsync of the directory writes the file. */
     synchronized void open(ReplicaState found) {
         state = found;
-        mustRewrite = has(UNSYNCED);
+        submitted = found;
+        mustRewrite = isUnsynced();
     }
 
     long get(ReplicaFact fact) {
+        return submitted.get(fact);
+    }
+
+    long written(ReplicaFact fact) {
         return state.get(fact);
+    }
+
+    boolean isUnsynced() {
+        return written(UNSYNCED) != 0;
     }
 
     boolean has(ReplicaFact flag) {
@@ -45,9 +64,19 @@ final class ReplicaStateFile {
     }
 
     /** Returns whether the value has changed. It has not if this throws. */
-    synchronized boolean set(ReplicaFact fact, long value) throws IOException {
-        if (closed || value == get(fact)) {
+    boolean set(ReplicaFact fact, long value) throws IOException {
+        if (value == get(fact)) {
             return false;
+        }
+        writes.submit(() -> write(fact, value));
+        submitted = submitted.with(fact, value);
+        return true;
+    }
+
+    /** Changes the file, bypassing the queue. Blocks. */
+    synchronized void write(ReplicaFact fact, long value) throws IOException {
+        if (closed || value == written(fact)) {
+            return;
         }
         ReplicaState next = state.with(fact, value);
         if (fact.needsFsync()) {
@@ -58,12 +87,11 @@ final class ReplicaStateFile {
             file.write(next.encode(), 0);
         }
         state = next;
-        return true;
     }
 
     /** Fsyncs the file, if it has changed, and then the log's directory. Blocks. */
     void syncWithDirectory() throws IOException {
-        if (!has(UNSYNCED)) {
+        if (!isUnsynced()) {
             disk.syncDirectory(directory);
             return;
         }
@@ -71,7 +99,7 @@ final class ReplicaStateFile {
         disk.syncDirectory(directory);
         synchronized (this) {
             if (synced == changes) {
-                var _ = OptionalWrites.tryWrite(() -> set(UNSYNCED, false));
+                var _ = OptionalWrites.tryWrite(() -> write(UNSYNCED, 0));
             }
         }
     }

@@ -51,6 +51,9 @@ final class RetentionChecker {
         if (retention.maxAgeMs() < 0) {
             return false;
         }
+        if (segments.sizeInBytes(i, config.indexIntervalBytes()) == 0) {
+            return true; // It stands for a gap in the offsets.
+        }
         long newestMs = newestTimestampMs(segments, i, nowMs, config.indexIntervalBytes());
         LongPredicate expiredWith =
                 headerMs -> retention.isTooOld(config.delivery().dueMs(newestMs, headerMs), nowMs);
@@ -75,8 +78,7 @@ final class RetentionChecker {
             return oldestMaxTimestampMs;
         }
         long stamped = segments.maxTimestamp(i, indexIntervalBytes);
-        long newest =
-                stamped < 0 ? segments.get(i, indexIntervalBytes).writtenMs().orElse(nowMs) : stamped;
+        long newest = stamped < 0 ? segments.writtenMs(i).orElse(nowMs) : stamped;
         if (sealed) {
             oldestBase = base;
             oldestEnd = end;

@@ -2,7 +2,6 @@ package io.odradek.log.partition;
 
 import io.odradek.log.io.Disk;
 import io.odradek.log.io.DiskFile;
-import io.odradek.log.io.SharedFile;
 import io.odradek.log.segment.Segment;
 import io.odradek.log.segment.SegmentFiles;
 import io.odradek.log.segment.SegmentLoader;
@@ -31,7 +30,10 @@ record SealedSegmentCheck(LogState parts, long logStart, long importedTo, long n
         checksums.verifyFirstBatch(parts.integrity);
         verifyEnd(base, next, checksums);
         boolean abortsMatch = checksums.matchesTransactionIndex();
-        parts.segments.addUnopened(base);
+        parts.segments.addUnopened(
+                base,
+                !abortsMatch
+                        || parts.disk.exists(SegmentFiles.of(parts.directory, base, SegmentFiles.TRANSACTION_INDEX)));
         parts.segments.endOfUnopened(next);
         if (indexed && abortsMatch) {
             return;
@@ -93,9 +95,7 @@ record SealedSegmentCheck(LogState parts, long logStart, long importedTo, long n
         Segment segment = parts.segments.get(parts.segments.count() - 1, parts.config.indexIntervalBytes());
         segment.clearAborted();
         ProducerReplay.run(parts, producers, base, next, nowMs, segment::aborted);
-        for (SharedFile file : segment.filesForCheckpoint()) {
-            file.file().sync();
-        }
+        segment.sync();
         parts.disk.syncDirectory(parts.directory);
         parts.segments.closeHandles();
     }

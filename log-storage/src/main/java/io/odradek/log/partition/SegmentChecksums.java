@@ -180,7 +180,7 @@ final class SegmentChecksums {
         return fields[COMPACTED_BYTES] < 0 || fields[COMPACTED_BYTES] == bytes;
     }
 
-    /** Runs on the event loop, so it fsyncs only where the old content would report corruption, not just rebuild an index. */
+    /** Fsyncs only where the old content would report corruption, not just rebuild an index. */
     void truncated() throws IOException {
         if (size(path(SegmentFiles.LOG)) == 0) {
             disk.delete(path(SegmentFiles.CHECKSUMS));

@@ -1,6 +1,8 @@
 package io.odradek.log.partition;
 
+import io.odradek.log.io.DiskFullException;
 import io.odradek.log.segment.Segment;
+import io.odradek.log.segment.SegmentFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -21,6 +23,10 @@ public final class SegmentDeletion {
     private final int generation;
     private final long logStart;
     private final long firstBase;
+
+    /** Whether the queue may hold changes that reuse or rename the files of these segments. */
+    private final boolean mustFollowQueue;
+
     private final @Nullable FirstSnapshot firstSnapshot;
 
     /**
@@ -35,6 +41,7 @@ public final class SegmentDeletion {
         this.logStart = log.offsets.logStart();
         this.baseOffsets = baseOffsets;
         this.open = open;
+        this.mustFollowQueue = log.truncation.isPending() || log.swap != null;
         this.firstBase = log.segments.baseOffset(0);
         this.firstSnapshot = baseOffsets.isEmpty() || log.producers.size() == 0
                 ? null
@@ -57,8 +64,12 @@ public final class SegmentDeletion {
 
     /** Also persists the new log start, even if it {@link #isEmpty}. Call it once, on any one thread. */
     public void run() throws IOException {
-        for (Segment segment : open) {
-            segment.closeHandles();
+        try {
+            drainQueue();
+        } finally {
+            for (Segment segment : open) {
+                segment.closeHandles();
+            }
         }
         if (disk.state.isClosed()) {
             // The directory's name may belong to another log by now. Opening this one again deletes what is below its
@@ -69,5 +80,31 @@ public final class SegmentDeletion {
             firstSnapshot.secure(baseOffsets, firstBase);
         }
         storedStart.deleteBelow(logStart, generation, disk, directory, baseOffsets);
+    }
+
+    /** Freeing space must not wait for writes that need it. Only the segment that becomes the first must exist. */
+    private void drainQueue() throws IOException {
+        try {
+            disk.writes.drain();
+        } catch (DiskFullException full) {
+            if (mustFollowQueue) {
+                throw full;
+            }
+            OptionalWrites.unlessFull(() -> storedStart.deleteBelow(logStart, generation, disk, directory, List.of()));
+            open.forEach(Segment::discard);
+            OptionalWrites.unlessFull(disk.writes::drain);
+            if (!exists(firstBase)) {
+                int superseded = 0;
+                while (superseded + 1 < baseOffsets.size() && exists(baseOffsets.get(superseded + 1))) {
+                    superseded++;
+                }
+                storedStart.deleteBelow(logStart, generation, disk, directory, baseOffsets.subList(0, superseded));
+                disk.writes.drain();
+            }
+        }
+    }
+
+    private boolean exists(long baseOffset) throws IOException {
+        return disk.exists(SegmentFiles.of(directory, baseOffset, SegmentFiles.LOG));
     }
 }

@@ -9,10 +9,13 @@ import io.odradek.log.partition.LogReader.AbortedSummary;
 import io.odradek.log.segment.Segment;
 import io.odradek.log.segment.SegmentFiles;
 import io.odradek.log.segment.SegmentLoader;
+import io.odradek.log.tail.WriteQueue;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -39,13 +42,20 @@ final class SegmentList {
         @Nullable
         DeliveryScan deliveries;
 
-        // Whether an I/O thread has prefetched the segment's files, and its failure, if any. Both apply to one open
-        // only.
-        volatile boolean prefetched;
-        volatile @Nullable IOException prefetchFailure;
+        /** Set while the segment is being loaded. */
+        volatile @Nullable Load load;
 
-        /** Whether the offset and time indexes match their checksums; null until they were compared. */
-        volatile @Nullable Boolean indexesValid = true;
+        /** The queue may still have to give its files their names. */
+        boolean swapped;
+
+        /** The time of the last append if that was deferred, or else -1. */
+        long appendedMs = -1;
+
+        /** The file's modification time, once an I/O thread has read it. */
+        volatile @Nullable OptionalLong writtenMs;
+
+        /** Whether the offset and time indexes are known to match their checksums. */
+        volatile boolean indexesValid = true;
 
         Entry(long baseOffset, @Nullable Segment segment) {
             this.baseOffset = baseOffset;
@@ -53,13 +63,23 @@ final class SegmentList {
         }
     }
 
-    private final Disk disk;
+    /** The result of loading a sealed segment. */
+    private static final class Load {
+        volatile @Nullable Segment segment;
+        volatile @Nullable IOException failure;
+
+        boolean isDone() {
+            return segment != null || failure != null;
+        }
+    }
+
+    private final WriteQueue writes;
     private final Path directory;
     private final List<Entry> entries = new ArrayList<>(1);
     private long endOfUnopened;
 
-    SegmentList(Disk disk, Path directory) {
-        this.disk = disk;
+    SegmentList(WriteQueue writes, Path directory) {
+        this.writes = writes;
         this.directory = directory;
     }
 
@@ -101,43 +121,60 @@ final class SegmentList {
         return active;
     }
 
-    /** Opens a sealed segment if need be. */
+    /** Loads a sealed segment if need be; for a non-blocking read, on an I/O thread. */
     Segment get(int i, int indexIntervalBytes) throws IOException {
         Entry entry = entries.get(i);
-        Segment segment = entry.segment;
-        if (segment == null) {
-            awaitFiles(entry);
-            rebuildIfCorrupt(entry, indexIntervalBytes);
-            segment = NonBlockingReader.allowBlocking(() ->
-                    SegmentLoader.openSealed(disk, directory, entry.baseOffset, endOffset(i), indexIntervalBytes));
-            entry.segment = segment;
+        if (entry.segment != null) {
+            return entry.segment;
         }
+        Load load = Objects.requireNonNullElseGet(entry.load, Load::new);
+        entry.load = load;
+        if (!load.isDone()) {
+            long end = endOffset(i);
+            Runnable task = () -> load(entry, load, end, indexIntervalBytes);
+            // Otherwise a walk over many segments would use up its retries, and open the rest on the event loop.
+            NonBlockingReader.noteReached(entry.baseOffset);
+            NonBlockingReader.defer(directory, task);
+            task.run();
+        }
+        entry.load = null;
+        Segment segment = load.segment;
+        if (segment == null) {
+            throw Objects.requireNonNull(load.failure);
+        }
+        entry.segment = segment;
+        entry.swapped = false;
         return segment;
     }
 
-    /** Verifies both indexes once per process, at the segment's first use instead of at startup. */
-    private boolean hasValidIndexes(Entry entry) throws IOException {
-        Boolean valid = entry.indexesValid;
-        if (valid == null) {
-            valid = SegmentChecksums.read(disk, directory, entry.baseOffset).matchesLookupIndexes();
-            entry.indexesValid = valid;
-        }
-        return valid;
-    }
-
-    private void rebuildIfCorrupt(Entry entry, int indexIntervalBytes) throws IOException {
-        if (!hasValidIndexes(entry)) {
-            entry.indexesValid = NonBlockingReader.allowBlocking(() -> {
-                rebuild(entry.baseOffset, indexIntervalBytes);
-                return true;
+    /** On any thread. No queued change runs meanwhile, and the log cancels the load before it submits one for this segment. */
+    private void load(Entry entry, Load load, long end, int indexIntervalBytes) {
+        try {
+            if (entry.swapped) {
+                writes.drain();
+            }
+            writes.runExclusively(() -> {
+                if (load.equals(entry.load) && !load.isDone()) {
+                    rebuildIfCorrupt(entry, indexIntervalBytes);
+                    load.segment =
+                            SegmentLoader.openSealed(writes, directory, entry.baseOffset, end, indexIntervalBytes);
+                }
             });
+        } catch (IOException e) {
+            load.failure = e;
         }
     }
 
-    private void rebuild(long baseOffset, int indexIntervalBytes) throws IOException {
-        LOG.warn("{}: rebuilding the corrupt indexes of segment {}", directory, baseOffset);
-        SegmentLoader.rebuildIndexes(disk, directory, baseOffset, indexIntervalBytes);
-        SegmentChecksums.rewrite(disk, directory, baseOffset);
+    /** Verifies both indexes once per process, at the segment's first use instead of at startup. */
+    private void rebuildIfCorrupt(Entry entry, int indexIntervalBytes) throws IOException {
+        Disk disk = writes.disk();
+        if (!entry.indexesValid
+                && !SegmentChecksums.read(disk, directory, entry.baseOffset).matchesLookupIndexes()) {
+            LOG.warn("{}: rebuilding the corrupt indexes of segment {}", directory, entry.baseOffset);
+            SegmentLoader.rebuildIndexes(disk, directory, entry.baseOffset, indexIntervalBytes);
+            SegmentChecksums.rewrite(disk, directory, entry.baseOffset);
+        }
+        entry.indexesValid = true;
     }
 
     /** The last segment's indexes were just rebuilt. */
@@ -145,42 +182,36 @@ final class SegmentList {
         entries.getLast().indexesValid = true;
     }
 
-    /** Defers a non-blocking read until an I/O thread has prefetched the segment's files. */
-    private void awaitFiles(Entry entry) throws IOException {
-        if (!entry.prefetched) {
-            // Otherwise a walk over many segments would use up its retries, and open the rest on the event loop.
-            NonBlockingReader.noteReached(entry.baseOffset);
-            NonBlockingReader.defer(() -> prefetch(entry));
+    /** A segment's modification time; empty if the disk does not record it. */
+    OptionalLong writtenMs(int i) throws IOException {
+        Entry entry = entries.get(i);
+        Path path = SegmentFiles.of(directory, entry.baseOffset, SegmentFiles.LOG);
+        if (entry.appendedMs >= 0) {
+            return OptionalLong.of(entry.appendedMs);
         }
-        @Nullable IOException failure = entry.prefetchFailure;
-        entry.prefetched = false;
-        entry.prefetchFailure = null;
-        if (failure != null) {
-            throw failure;
+        if (entry.writtenMs == null) {
+            NonBlockingReader.deferOnce(path, List.of(), () -> {
+                OptionalWrites.unlessFull(writes::drain);
+                entry.writtenMs = modifiedMs(path);
+            });
         }
+        OptionalLong known = entry.writtenMs;
+        return known != null && writes.defers() ? known : modifiedMs(path);
     }
 
-    /** On an I/O thread. */
-    private void prefetch(Entry entry) {
-        try {
-            SegmentLoader.prefetch(disk, directory, entry.baseOffset);
-            var _ = hasValidIndexes(entry);
-        } catch (IOException e) {
-            entry.prefetchFailure = e;
-        }
-        entry.prefetched = true;
+    private OptionalLong modifiedMs(Path path) throws IOException {
+        return writes.disk().exists(path) ? writes.disk().writtenMs(path) : OptionalLong.empty();
+    }
+
+    /** Records were appended to the active segment. */
+    void appended(long nowMs) {
+        entries.getLast().appendedMs = writes.defers() ? nowMs : -1;
     }
 
     /** Returns the cached summary of a segment's aborted transactions without opening it; null if there is none. */
     @Nullable
-    AbortedSummary aborts(int i) throws IOException {
-        Entry entry = entries.get(i);
-        if (entry.aborts == null
-                && entry.segment == null
-                && !disk.exists(SegmentFiles.of(directory, entry.baseOffset, SegmentFiles.TRANSACTION_INDEX))) {
-            entry.aborts = AbortedSummary.NONE;
-        }
-        return entry.aborts;
+    AbortedSummary aborts(int i) {
+        return entries.get(i).aborts;
     }
 
     /**
@@ -199,7 +230,7 @@ final class SegmentList {
     DeliveryScan deliveries(int i) {
         Entry entry = entries.get(i);
         if (entry.deliveries == null) {
-            entry.deliveries = new DeliveryScan(disk, SegmentFiles.of(directory, entry.baseOffset, SegmentFiles.LOG));
+            entry.deliveries = new DeliveryScan(writes, SegmentFiles.of(directory, entry.baseOffset, SegmentFiles.LOG));
         }
         return entry.deliveries;
     }
@@ -280,6 +311,7 @@ final class SegmentList {
         long baseOffset = old.getFirst().baseOffset;
         old.clear();
         entries.add(first, new Entry(baseOffset, null));
+        entries.get(first).swapped = true;
         return removed;
     }
 
@@ -299,10 +331,11 @@ final class SegmentList {
     }
 
     /** Adds a sealed segment without opening it. */
-    void addUnopened(long baseOffset) {
+    void addUnopened(long baseOffset, boolean mayHaveAborts) {
         check(baseOffset);
         entries.add(new Entry(baseOffset, null));
-        entries.getLast().indexesValid = null;
+        entries.getLast().indexesValid = false;
+        entries.getLast().aborts = mayHaveAborts ? null : AbortedSummary.NONE;
     }
 
     void add(Segment segment) {
@@ -325,6 +358,7 @@ final class SegmentList {
      */
     long removeFirst(List<Segment> open) {
         Entry entry = entries.removeFirst();
+        entry.load = null;
         if (entry.segment != null) {
             open.add(entry.segment);
         }
@@ -339,6 +373,7 @@ final class SegmentList {
     }
 
     private static long closeEntry(Entry entry) throws IOException {
+        entry.load = null;
         if (entry.segment != null) {
             entry.segment.closeHandles();
         }
@@ -346,14 +381,17 @@ final class SegmentList {
     }
 
     /** Makes the last segment the active one, opening it if necessary. */
-    void activate(int indexIntervalBytes, long endOffset) throws IOException {
+    void activate(int indexIntervalBytes) throws IOException {
         Entry entry = entries.getLast();
         entry.summary = null;
         entry.aborts = null;
-        if (entry.segment == null) {
-            rebuildIfCorrupt(entry, indexIntervalBytes);
-            entry.segment = SegmentLoader.openSealed(disk, directory, entry.baseOffset, endOffset, indexIntervalBytes);
-        }
+        var _ = get(entries.size() - 1, indexIntervalBytes);
+    }
+
+    /** Whether this is one of the log's sealed segments, and open. */
+    boolean isSealed(Segment segment) {
+        int i = floor(segment.baseOffset());
+        return i >= 0 && i + 1 < entries.size() && segment.equals(entries.get(i).segment);
     }
 
     /** Closes the file handles of every segment. They are reopened on demand. */
@@ -372,6 +410,9 @@ final class SegmentList {
             Segment segment = entry.segment;
             if (segment != null && !except.contains(segment)) {
                 entry.summary = summarize(i, segment);
+                if (segment.aborted().count() == 0) {
+                    entry.aborts = AbortedSummary.NONE;
+                }
                 segment.closeHandles();
                 entry.segment = null;
             }

@@ -91,7 +91,7 @@ final class SegmentListing {
         found = FormatMigration.absorbMarkers(disk, directory, files, found);
         parts.state.open(found);
         parts.integrity.worsen(found.condition());
-        if (parts.state.has(ReplicaFact.UNSYNCED)) {
+        if (parts.state.isUnsynced()) {
             parts.dirty.directories.add(directory);
         }
     }

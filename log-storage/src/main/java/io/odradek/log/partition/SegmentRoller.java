@@ -1,7 +1,10 @@
 package io.odradek.log.partition;
 
+import io.odradek.log.io.Fsync;
 import io.odradek.log.segment.Segment;
+import io.odradek.log.segment.SegmentFiles;
 import java.io.IOException;
+import java.nio.file.Path;
 
 /**
  * Decides when a log's active segment is too large or too old, and rolls a new one. Confined to its log.
@@ -25,20 +28,46 @@ final class SegmentRoller {
         return activeSinceMs;
     }
 
-    /** Returns whether this append requires a new segment. */
-    boolean isDue(int bytes, long lastOffset, long maxTimestamp, long nowMs) throws IOException {
+    /** Starts a new segment if the active one cannot take these batches, of which the first has the given offsets. */
+    void rollIfDue(int bytes, long baseOffset, long lastOffset, long maxTimestamp, long nowMs) throws IOException {
         Segment active = parts.segments.active();
+        if (lastOffset - active.nextOffset() > Integer.MAX_VALUE) {
+            rollOverGap(baseOffset, nowMs);
+        } else if (!active.canHold(lastOffset) || isFullOrOld(active, bytes, maxTimestamp, nowMs)) {
+            roll(nowMs);
+        }
+    }
+
+    private boolean isFullOrOld(Segment active, int bytes, long maxTimestamp, long nowMs) throws IOException {
         if (active.sizeInBytes() == 0) {
-            return lastOffset - active.baseOffset() > Integer.MAX_VALUE;
+            return false;
         }
         if ((long) active.sizeInBytes() + bytes > parts.config.segmentBytes()
-                || active.hasFullIndex(parts.config.indexBytes())
-                || lastOffset - active.baseOffset() > Integer.MAX_VALUE) {
+                || active.hasFullIndex(parts.config.indexBytes())) {
             return true;
         }
         long first = active.firstTimestamp();
         long age = first >= 0 && maxTimestamp >= 0 ? maxTimestamp - first : nowMs - activeSinceMs;
         return age > parts.config.segmentMs() - jitterMs(active);
+    }
+
+    /**
+     * Starts a segment above the log's end, after a gap that no segment can span. Only Apache Kafka's compaction leaves one.
+     * Recovery cannot tell it from lost records, so all that precede it must be durable first.
+     */
+    private void rollOverGap(long base, long nowMs) throws IOException {
+        Segment old = parts.segments.active();
+        parts.truncation.makeDurable(old);
+        for (int i = Math.max(0, parts.segments.floor(parts.offsets.flushed() - 1)); i < parts.segments.count(); i++) {
+            Path segment = SegmentFiles.of(parts.directory, parts.segments.baseOffset(i), SegmentFiles.LOG);
+            parts.writes.submit(() -> Fsync.byPath(parts.disk, segment));
+        }
+        old.sealIndexes();
+        parts.disk.syncInOrder();
+        parts.store(ReplicaFact.IMPORTED_TO, base);
+        parts.disk.syncInOrder();
+        startSegment(old, base, nowMs);
+        var _ = OptionalWrites.tryWrite(() -> writeSnapshot(base));
     }
 
     /** A hash of the segment's name, so that it needs no state and a restart does not change it. */
@@ -68,7 +97,7 @@ final class SegmentRoller {
             parts.truncation.makeDurable(old);
             old.sealIndexes();
             writeSnapshot(old.nextOffset());
-            startSegment(old, nowMs);
+            startSegment(old, old.nextOffset(), nowMs);
         }
     }
 
@@ -81,7 +110,7 @@ final class SegmentRoller {
         if (old.nextOffset() > old.baseOffset()) {
             parts.truncation.makeDurable(old);
             var _ = OptionalWrites.tryWrite(() -> writeSnapshot(old.nextOffset()));
-            startSegment(old, nowMs);
+            startSegment(old, old.nextOffset(), nowMs);
         }
     }
 
@@ -93,10 +122,10 @@ final class SegmentRoller {
         }
     }
 
-    private void startSegment(Segment old, long nowMs) throws IOException {
-        parts.storedStart.storeIfAbsent(parts.segments.baseOffset(0));
-        Segment fresh =
-                Segment.create(parts.disk, parts.directory, old.nextOffset(), parts.config.indexIntervalBytes());
+    private void startSegment(Segment old, long base, long nowMs) throws IOException {
+        long first = parts.segments.baseOffset(0);
+        parts.writes.submit(() -> parts.storedStart.storeIfAbsent(first));
+        Segment fresh = Segment.create(parts.writes, parts.directory, base, parts.config.indexIntervalBytes());
         parts.segments.add(fresh);
         parts.dirty.sealed.add(old);
         parts.dirty.directories.add(parts.directory);

@@ -20,25 +20,26 @@ import java.util.regex.Pattern;
  * {@link #settle} fsyncs the directory and only then removes the marker; while the marker exists, {@link #recover}
  * completes the swap after a crash.
  *
- * <p>Renames happen only on the log's event loop; the fsyncs run on I/O threads.
+ * <p>The renames go through the log's queue, and so keep their order with a truncation.
  */
 final class SegmentSwap {
 
     private static final String SUFFIX = ".swap";
     private static final Pattern ANNOUNCEMENT = Pattern.compile("(\\d{20})-(\\d{20})\\.swap");
 
-    private final Disk disk;
+    private final LogDisk disk;
     private final Path directory;
     private final List<Long> bases;
     private final Path announcement;
-    private boolean renamed;
+    private volatile boolean announced;
+    private volatile boolean renamed;
     private volatile boolean withdrawn;
 
     /**
      * @param bases the base offsets of the old segments; the new one takes the first
      * @param end the end offset of the last old segment
      */
-    SegmentSwap(Disk disk, Path directory, List<Long> bases, long end) {
+    SegmentSwap(LogDisk disk, Path directory, List<Long> bases, long end) {
         this.disk = disk;
         this.directory = directory;
         this.bases = List.copyOf(bases);
@@ -46,36 +47,52 @@ final class SegmentSwap {
                 directory.resolve(String.format(Locale.ROOT, "%020d-%020d%s", bases.getFirst(), end, SUFFIX));
     }
 
+    /** Commits the swap, unless it was withdrawn. Blocks. */
     void announce() throws IOException {
-        disk.open(announcement, Disk.Mode.CREATE).close();
+        disk.writes.runExclusively(() -> {
+            if (!withdrawn) {
+                disk.open(announcement, Disk.Mode.CREATE).close();
+                announced = true;
+            }
+        });
+        disk.syncDirectory(directory);
     }
 
+    boolean isAnnounced() {
+        return announced;
+    }
+
+    /** Confined to the log. */
     void rename() throws IOException {
         renamed = true;
         for (long base : bases) {
-            Path log = SegmentFiles.of(directory, base, SegmentFiles.LOG);
-            disk.rename(log, log.resolveSibling(log.getFileName() + SegmentFiles.DELETED));
-            disk.delete(SegmentFiles.of(directory, base, SegmentFiles.OFFSET_INDEX));
-            disk.delete(SegmentFiles.of(directory, base, SegmentFiles.TIME_INDEX));
-            disk.delete(SegmentFiles.of(directory, base, SegmentFiles.TRANSACTION_INDEX));
-            disk.delete(SegmentFiles.of(directory, base, SegmentFiles.CHECKSUMS));
+            rename(base, SegmentFiles.LOG, SegmentFiles.LOG + SegmentFiles.DELETED);
+            disk.writes.submit(() -> SegmentFiles.delete(disk, directory, base, ""));
         }
-        Path aborts =
-                SegmentFiles.of(directory, bases.getFirst(), SegmentFiles.TRANSACTION_INDEX + SegmentFiles.CLEANED);
-        if (disk.exists(aborts)) {
-            disk.rename(aborts, SegmentFiles.of(directory, bases.getFirst(), SegmentFiles.TRANSACTION_INDEX));
-        }
+        long first = bases.getFirst();
+        Path aborts = SegmentFiles.of(directory, first, SegmentFiles.TRANSACTION_INDEX + SegmentFiles.CLEANED);
+        disk.writes.submit(() -> {
+            if (disk.exists(aborts)) {
+                disk.rename(aborts, SegmentFiles.of(directory, first, SegmentFiles.TRANSACTION_INDEX));
+            }
+        });
         for (String kind : List.of(SegmentFiles.TIME_INDEX, SegmentFiles.OFFSET_INDEX, SegmentFiles.LOG)) {
-            Path path = SegmentFiles.of(directory, bases.getFirst(), kind);
-            disk.rename(path.resolveSibling(path.getFileName() + SegmentFiles.CLEANED), path);
+            rename(first, kind + SegmentFiles.CLEANED, kind);
         }
+    }
+
+    private void rename(long base, String from, String to) throws IOException {
+        disk.writes.submit(
+                () -> disk.rename(SegmentFiles.of(directory, base, from), SegmentFiles.of(directory, base, to)));
     }
 
     /** Makes the swap durable and deletes the old files. Runs on an I/O thread after {@link #rename}. */
     void settle() throws IOException {
-        if (!withdrawn) {
-            SegmentChecksums.writeCompacted(disk, directory, bases.getFirst());
-        }
+        disk.writes.runExclusively(() -> {
+            if (!withdrawn) {
+                SegmentChecksums.writeCompacted(disk, directory, bases.getFirst());
+            }
+        });
         disk.syncDirectory(directory);
         for (long base : bases) {
             disk.delete(SegmentFiles.of(directory, base, SegmentFiles.LOG + SegmentFiles.DELETED));
@@ -95,6 +112,12 @@ final class SegmentSwap {
         }
         disk.delete(announcement);
         disk.syncDirectory(directory);
+    }
+
+    /** Like {@link #withdraw}, through the log's queue. Confined to the log. */
+    void withdrawInOrder() throws IOException {
+        withdrawn = true;
+        disk.writes.submit(this::withdraw);
     }
 
     /**

@@ -4,6 +4,7 @@ import static io.odradek.log.partition.ReplicaFact.LOG_START;
 
 import io.odradek.log.io.Disk;
 import io.odradek.log.segment.SegmentFiles;
+import io.odradek.log.tail.WriteQueue;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -17,29 +18,37 @@ import java.util.List;
  */
 final class StoredLogStart {
     private final ReplicaStateFile state;
-    private int generation;
+    private final WriteQueue writes;
 
-    StoredLogStart(ReplicaStateFile state) {
+    /** Only the log changes it, without the lock, which is held during writes. */
+    private volatile int generation;
+
+    StoredLogStart(ReplicaStateFile state, WriteQueue writes) {
+        this.writes = writes;
         this.state = state;
     }
 
     /** -1 if none is stored. */
     long offset() {
-        return state.get(LOG_START);
+        return state.written(LOG_START);
     }
 
-    synchronized int generation() {
+    int generation() {
         return generation;
     }
 
     synchronized void storeIfAbsent(long offset) throws IOException {
         if (offset() < 0) {
-            state.set(LOG_START, offset);
+            state.write(LOG_START, offset);
         }
     }
 
     void advance(long offset, int ofGeneration) throws IOException {
-        runIfCurrent(ofGeneration, () -> state.set(LOG_START, Math.max(offset, offset())));
+        runIfCurrent(ofGeneration, () -> raise(offset));
+    }
+
+    synchronized void raise(long offset) throws IOException {
+        state.write(LOG_START, Math.max(offset, offset()));
     }
 
     /** Makes {@code offset} durable, and deletes these segments below it, oldest first. Blocks. */
@@ -60,21 +69,28 @@ final class StoredLogStart {
         }
     }
 
-    /** The log restarts, or ends below its start. */
-    synchronized void clear() throws IOException {
-        generation++;
-        state.set(LOG_START, -1);
+    /** The log restarts, or ends below its start. Confined to the log. */
+    void clear() throws IOException {
+        cancelAdvances();
+        writes.submit(this::erase);
     }
 
-    /** Runs a short write unless the generation has changed; it cannot change meanwhile. Returns whether it ran. */
+    private synchronized void erase() throws IOException {
+        state.write(LOG_START, -1);
+    }
+
+    /** Runs a short write unless the generation has changed. The writes of a later one follow it. Returns whether it ran. */
     synchronized boolean runIfCurrent(int ofGeneration, OptionalWrites.Write write) throws IOException {
-        if (ofGeneration == generation) {
+        boolean current = ofGeneration == generation;
+        if (current) {
             write.run();
         }
-        return ofGeneration == generation;
+        return current;
     }
 
-    synchronized void cancelAdvances() {
-        generation++;
+    /** Confined to the log. */
+    void cancelAdvances() {
+        int next = generation + 1;
+        generation = next;
     }
 }

@@ -4,7 +4,8 @@ import io.odradek.log.io.Disk;
 import io.odradek.log.io.DiskFile;
 import io.odradek.log.io.Invariants;
 import io.odradek.log.io.NonBlockingReader;
-import io.odradek.log.io.SharedFile;
+import io.odradek.log.tail.LogFile;
+import io.odradek.log.tail.WriteQueue;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -22,42 +23,40 @@ final class IndexFile {
     private static final int TAIL_BYTES = 4096;
     private static final int PAGE_ENTRIES = 256;
 
-    /** The largest page of the offset and time indexes. */
-    static final int PAGE_BYTES_MAX = PAGE_ENTRIES * TimeIndex.ENTRY_BYTES;
-
-    private final Disk disk;
+    private final WriteQueue writes;
 
     /** Computed when the file is opened, because stored paths would be 10 % of an idle log's memory. */
     private final Supplier<Path> path;
 
     private final int entryBytes;
-    private @Nullable SharedFile file;
+    private @Nullable LogFile file;
     private int written;
     private @Nullable ByteBuffer tail;
     private @Nullable ByteBuffer page;
     private int pageFirst;
 
     /** {@code written} entries are in the file already. */
-    private IndexFile(Disk disk, Supplier<Path> path, int entryBytes, int written) {
-        this.disk = disk;
+    private IndexFile(WriteQueue writes, Supplier<Path> path, int entryBytes, int written) {
+        this.writes = writes;
         this.path = path;
         this.entryBytes = entryBytes;
         this.written = written;
     }
 
     /** For a file whose size is known. It is opened on demand; a new one is created by the first {@link #writeTail}. */
-    static IndexFile unopened(Disk disk, Supplier<Path> path, int entryBytes, int written) {
-        return new IndexFile(disk, path, entryBytes, written);
+    static IndexFile unopened(WriteQueue writes, Supplier<Path> path, int entryBytes, int written) {
+        return new IndexFile(writes, path, entryBytes, written);
     }
 
     /** Opens an existing file. A missing file has no entries, and a torn last entry is ignored. */
-    static IndexFile existing(Disk disk, Supplier<Path> path, int entryBytes) throws IOException {
-        IndexFile entries = new IndexFile(disk, path, entryBytes, 0);
+    static IndexFile existing(WriteQueue writes, Supplier<Path> path, int entryBytes) throws IOException {
+        IndexFile entries = new IndexFile(writes, path, entryBytes, 0);
         try {
-            SharedFile shared = new SharedFile(disk.open(path.get(), Disk.Mode.READ_WRITE));
-            entries.file = shared;
-            entries.written = (int) (shared.file().size() / entryBytes);
+            LogFile opened = LogFile.open(writes, path.get(), Disk.Mode.READ_WRITE);
+            entries.file = opened;
+            entries.written = (int) (opened.size() / entryBytes);
         } catch (NoSuchFileException missing) {
+            entries.closeHandle();
             return entries;
         } catch (IOException e) {
             entries.closeHandle();
@@ -72,6 +71,10 @@ final class IndexFile {
 
     int count() {
         return written + (tail == null ? 0 : tail.position() / entryBytes);
+    }
+
+    int bytes() {
+        return count() * entryBytes;
     }
 
     /** Returns the buffer for one more entry; the caller must put exactly one. */
@@ -99,10 +102,11 @@ final class IndexFile {
     /** Writes the buffered entries, creating the file if necessary. Does not fsync. */
     void writeTail() throws IOException {
         ByteBuffer buffered = tail;
-        DiskFile target = open().file();
+        LogFile target = open();
+        var _ = target.opened();
         if (buffered != null && buffered.position() > 0) {
             int entries = buffered.position() / entryBytes;
-            target.write(buffered.duplicate().flip(), (long) written * entryBytes);
+            target.append(buffered.duplicate().flip(), (long) written * entryBytes, Long.MAX_VALUE);
             written += entries;
         }
         tail = null;
@@ -165,13 +169,14 @@ final class IndexFile {
         }
         int first = entry - entry % PAGE_ENTRIES;
         int entries = Math.min(PAGE_ENTRIES, written - first);
-        NonBlockingReader.beforeRead(open(), (long) first * entryBytes, entries * entryBytes);
+        long position = (long) first * entryBytes;
+        NonBlockingReader.beforeRead(open().readable(position), position, entries * entryBytes);
         ByteBuffer fresh = cached == null ? ByteBuffer.allocate(PAGE_ENTRIES * entryBytes) : cached;
         page = null;
         fresh.clear().limit(entries * entryBytes);
-        DiskFile source = open().file();
+        DiskFile source = open();
         while (fresh.hasRemaining()) {
-            if (source.read(fresh, (long) first * entryBytes + fresh.position()) < 0) {
+            if (source.read(fresh, position + fresh.position()) < 0) {
                 throw new EOFException(path() + " ends before its entry " + entry);
             }
         }
@@ -191,7 +196,7 @@ final class IndexFile {
         tail = null;
         page = null;
         if (entries < written || file != null) {
-            open().file().truncate((long) entries * entryBytes);
+            open().truncate((long) entries * entryBytes);
         }
         written = Math.min(written, entries);
     }
@@ -201,22 +206,27 @@ final class IndexFile {
     }
 
     /** The open file, opening or creating it if need be; the caller does not own it. */
-    SharedFile open() throws IOException {
-        SharedFile shared = file;
-        if (shared == null) {
-            shared = new SharedFile(disk.open(path(), Disk.Mode.CREATE));
-            file = shared;
+    LogFile open() throws IOException {
+        if (file == null) {
+            file = LogFile.open(writes, path(), Disk.Mode.CREATE);
         }
-        return shared;
+        return file;
+    }
+
+    /** See {@link LogFile#discard}. */
+    void discard() {
+        if (file != null) {
+            file.discard();
+        }
     }
 
     /** Releases the handle and the cached page, which are reloaded on demand. Buffered entries are kept. */
     void closeHandle() throws IOException {
-        SharedFile shared = file;
+        LogFile open = file;
         file = null;
         page = null;
-        if (shared != null) {
-            shared.release();
+        if (open != null) {
+            open.shared().release();
         }
     }
 }

@@ -1,7 +1,7 @@
 package io.odradek.log.segment;
 
-import io.odradek.log.io.Disk;
 import io.odradek.log.io.Invariants;
+import io.odradek.log.tail.WriteQueue;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.function.Supplier;
@@ -22,14 +22,14 @@ final class OffsetIndex {
         this.entries = entries;
     }
 
-    static OffsetIndex unopened(Disk disk, Path directory, long baseOffset, String suffix, int entries) {
+    static OffsetIndex unopened(WriteQueue writes, Path directory, long baseOffset, String suffix, int entries) {
         Supplier<Path> path = () -> SegmentFiles.of(directory, baseOffset, SegmentFiles.OFFSET_INDEX + suffix);
-        return new OffsetIndex(baseOffset, IndexFile.unopened(disk, path, ENTRY_BYTES, entries));
+        return new OffsetIndex(baseOffset, IndexFile.unopened(writes, path, ENTRY_BYTES, entries));
     }
 
-    static OffsetIndex existing(Disk disk, Path directory, long baseOffset) throws IOException {
+    static OffsetIndex existing(WriteQueue writes, Path directory, long baseOffset) throws IOException {
         Supplier<Path> path = () -> SegmentFiles.of(directory, baseOffset, SegmentFiles.OFFSET_INDEX);
-        return new OffsetIndex(baseOffset, IndexFile.existing(disk, path, ENTRY_BYTES));
+        return new OffsetIndex(baseOffset, IndexFile.existing(writes, path, ENTRY_BYTES));
     }
 
     IndexFile entries() {

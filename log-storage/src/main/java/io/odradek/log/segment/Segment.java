@@ -4,10 +4,11 @@ import io.odradek.log.batch.BatchFormat;
 import io.odradek.log.batch.RecordBatchView;
 import io.odradek.log.batch.TransactionMarker;
 import io.odradek.log.io.Disk;
-import io.odradek.log.io.DiskFile;
 import io.odradek.log.io.Invariants;
 import io.odradek.log.io.NonBlockingReader;
 import io.odradek.log.io.SharedFile;
+import io.odradek.log.tail.LogFile;
+import io.odradek.log.tail.WriteQueue;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -15,20 +16,19 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
  * One log segment: a file of record batches with its indexes. Confined to its log's event loop.
  * {@link SegmentLoader} opens existing segments.
  *
- * <p>An append has two steps: {@link #write} adds the bytes to the file, and {@link #index} makes them part of the
+ * <p>An append has two steps: {@link #write} adds the bytes to the file or its tail, and {@link #index} makes them part of the
  * segment. A failed write changes nothing, except that it may leave bytes after {@link #sizeInBytes}, which
  * {@link #truncateToValidSize} removes. An unused segment holds no open file.
  */
 public final class Segment {
 
-    private final Disk disk;
+    private WriteQueue writes;
     private final Path directory;
     private final long baseOffset;
     private final String suffix;
@@ -38,7 +38,7 @@ public final class Segment {
     private @Nullable Path path;
     private @Nullable RecentBatches recent;
     private @Nullable SegmentIndexes indexes;
-    private @Nullable SharedFile file;
+    private @Nullable LogFile file;
 
     /** Valid while {@link #indexes} is null. */
     private IndexSizes indexSizes = IndexSizes.EMPTY;
@@ -57,34 +57,34 @@ public final class Segment {
 
     private int bytesSinceIndexEntry;
 
-    private Segment(Disk disk, Path directory, long baseOffset, int indexIntervalBytes, boolean existing, String suffix)
+    private Segment(
+            WriteQueue writes, Path directory, long baseOffset, int indexIntervalBytes, boolean existing, String suffix)
             throws IOException {
-        this.disk = disk;
+        this.writes = writes;
         this.directory = directory;
         this.baseOffset = baseOffset;
         this.indexIntervalBytes = indexIntervalBytes;
         this.suffix = suffix;
         this.nextOffset = baseOffset;
         this.offsetOfMaxTimestamp = baseOffset;
-        this.indexes = existing ? SegmentIndexes.existing(disk, directory, baseOffset) : null;
+        this.indexes = existing ? SegmentIndexes.existing(writes, directory, baseOffset) : null;
     }
 
     /** Creates the segment's log file; the directory is not synced. */
-    public static Segment create(Disk disk, Path directory, long baseOffset, int indexIntervalBytes)
+    public static Segment create(WriteQueue writes, Path directory, long baseOffset, int indexIntervalBytes)
             throws IOException {
-        return create(disk, directory, baseOffset, indexIntervalBytes, "");
+        return create(writes, directory, baseOffset, indexIntervalBytes, "");
     }
 
     /** Creates a segment with {@code suffix} appended to every file name. */
-    public static Segment create(Disk disk, Path directory, long baseOffset, int indexIntervalBytes, String suffix)
+    public static Segment create(
+            WriteQueue writes, Path directory, long baseOffset, int indexIntervalBytes, String suffix)
             throws IOException {
-        Segment segment = new Segment(disk, directory, baseOffset, indexIntervalBytes, false, suffix);
+        Segment segment = new Segment(writes, directory, baseOffset, indexIntervalBytes, false, suffix);
         return segment.openOrClose(() -> {
-            SharedFile file = new SharedFile(disk.open(segment.path(), Disk.Mode.CREATE));
+            LogFile file = LogFile.open(writes, segment.path(), Disk.Mode.CREATE);
             segment.file = file;
-            if (file.file().size() > 0) {
-                file.file().truncate(0); // left over from a roll that failed half way
-            }
+            file.create();
             segment.offsetIndex().entries().truncate(0);
             segment.timeIndex().entries().truncate(0);
         });
@@ -113,13 +113,14 @@ public final class Segment {
     // ------------------------------------------------------------------ for SegmentLoader
 
     /** Opens the indexes of an existing segment. The segment is empty until the caller has loaded it. */
-    static Segment existing(Disk disk, Path directory, long baseOffset, int indexIntervalBytes) throws IOException {
-        return new Segment(disk, directory, baseOffset, indexIntervalBytes, true, "");
+    static Segment existing(WriteQueue writes, Path directory, long baseOffset, int indexIntervalBytes)
+            throws IOException {
+        return new Segment(writes, directory, baseOffset, indexIntervalBytes, true, "");
     }
 
     private SegmentIndexes indexes() {
         if (indexes == null) {
-            indexes = SegmentIndexes.unopened(disk, directory, baseOffset, suffix, indexSizes);
+            indexes = SegmentIndexes.unopened(writes, directory, baseOffset, suffix, indexSizes);
         }
         return indexes;
     }
@@ -146,6 +147,13 @@ public final class Segment {
         recent = null;
     }
 
+    /** Hands a segment that was loaded on another thread to its log. */
+    void handOver(WriteQueue ofLog) throws IOException {
+        closeHandles();
+        Invariants.check(indexes == null, "a loaded segment has unwritten index entries");
+        writes = ofLog;
+    }
+
     // ------------------------------------------------------------------ state
 
     public long baseOffset() {
@@ -154,6 +162,11 @@ public final class Segment {
 
     public long nextOffset() {
         return nextOffset;
+    }
+
+    /** Whether the indexes can store this offset, which they do as 31 bits above the base offset. */
+    public boolean canHold(long offset) {
+        return offset - baseOffset <= Integer.MAX_VALUE;
     }
 
     public int sizeInBytes() {
@@ -171,11 +184,6 @@ public final class Segment {
 
     public long maxTimestamp() {
         return maxTimestamp;
-    }
-
-    /** Returns the file's modification time; empty if the disk does not record it. */
-    public OptionalLong writtenMs() throws IOException {
-        return disk.writtenMs(path());
     }
 
     /** Whether another entry could make an index larger than that. */
@@ -211,27 +219,49 @@ public final class Segment {
         return known;
     }
 
-    /** The open log file; the caller does not own it. */
+    /** The log file, for a task that first drains the log's queue. The caller does not own it. */
     public SharedFile sharedFile() throws IOException {
-        SharedFile shared = file;
-        if (shared == null) {
-            shared = new SharedFile(disk.open(path(), Disk.Mode.READ_WRITE));
-            file = shared;
-        }
-        return shared;
+        return log().opened();
     }
 
-    private DiskFile log() throws IOException {
-        return sharedFile().file();
+    /** The log file; the caller does not own it. */
+    public LogFile log() throws IOException {
+        if (file == null) {
+            file = LogFile.open(writes, path(), Disk.Mode.READ_WRITE);
+        }
+        return file;
     }
 
     /** Writes the buffered index entries, and returns the files that must be fsynced to make the segment durable. */
     public List<SharedFile> filesForCheckpoint() throws IOException {
+        var _ = sharedFile();
+        return sealedFiles().stream().map(LogFile::shared).toList();
+    }
+
+    /** Makes the segment and its indexes durable, before any later change of the log's files. */
+    public void sync() throws IOException {
+        for (LogFile each : sealedFiles()) {
+            each.syncInOrder();
+        }
+    }
+
+    /** The sizes of the indexes, in the order of {@link #filesForCheckpoint}. */
+    public int[] indexFileBytes() {
+        return indexes().files().stream().mapToInt(IndexFile::bytes).toArray();
+    }
+
+    /** Skips the queued writes of a segment that is being deleted. */
+    public void discard() {
+        if (file != null) {
+            file.discard();
+        }
+        indexes().files().forEach(IndexFile::discard);
+    }
+
+    private List<LogFile> sealedFiles() throws IOException {
         sealIndexes();
-        List<SharedFile> files = new ArrayList<>(List.of(
-                sharedFile(),
-                offsetIndex().entries().open(),
-                timeIndex().entries().open()));
+        List<LogFile> files = new ArrayList<>(List.of(
+                log(), offsetIndex().entries().open(), timeIndex().entries().open()));
         TransactionIndex aborted = indexes().aborted;
         if (aborted != null) {
             files.addAll(aborted.seal());
@@ -243,7 +273,7 @@ public final class Segment {
     public TransactionIndex aborted() throws IOException {
         TransactionIndex known = indexes().aborted;
         if (known == null) {
-            known = TransactionIndex.existing(disk, directory, baseOffset);
+            known = TransactionIndex.existing(writes, directory, baseOffset);
             indexes().aborted = known;
         }
         return known;
@@ -267,9 +297,9 @@ public final class Segment {
         aborted().prepareAppend();
     }
 
-    private void writeIfFull(IndexFile index) throws IOException {
+    private static void writeIfFull(IndexFile index) throws IOException {
         if (index.isTailFull()) {
-            log().writeOut();
+
             index.writeTail();
         }
     }
@@ -285,7 +315,7 @@ public final class Segment {
 
     /** Writes the remaining bytes of {@code batches} at the end of the file, without changing the segment's state. */
     public void write(ByteBuffer batches) throws IOException {
-        log().write(batches, size);
+        log().append(batches, size, nextOffset);
     }
 
     /** After a failed {@link #write}: removes what it may have left behind. */
@@ -300,6 +330,8 @@ public final class Segment {
                 "a batch's offsets are below the segment's end",
                 batch.baseOffset(),
                 nextOffset);
+        Invariants.check(
+                canHold(batch.lastOffset()), "an offset does not fit its segment", batch.lastOffset(), baseOffset);
         int position = size;
         if (recent == null) {
             recent = new RecentBatches();
@@ -330,12 +362,9 @@ public final class Segment {
         nextOffset = batch.nextOffset();
     }
 
-    /**
-     * Completes the time index and writes the buffered index entries, without an fsync. The batches come first, so that the
-     * end of the process cannot leave an index or the next segment ahead of them.
-     */
+    /** Completes the time index and writes the buffered index entries, without an fsync. */
     public void sealIndexes() throws IOException {
-        log().writeOut();
+
         timeIndex().maybeAppend(maxTimestamp, offsetOfMaxTimestamp);
         offsetIndex().entries().writeTail();
         timeIndex().entries().writeTail();
@@ -410,7 +439,7 @@ public final class Segment {
 
     /** A scan of the headers from a batch boundary to the segment's end. */
     public HeaderScan headersFrom(int position) throws IOException {
-        return new HeaderScan(sharedFile(), position, size);
+        return new HeaderScan(log().readable(position), position, size);
     }
 
     /** The transaction marker in the control batch at {@code position}, if it is one. */
@@ -429,7 +458,7 @@ public final class Segment {
     }
 
     private ByteBuffer readFully(long position, int bytes) throws IOException {
-        NonBlockingReader.beforeRead(sharedFile(), position, bytes);
+        NonBlockingReader.beforeRead(log().readable(position), position, bytes);
         ByteBuffer buffer = ByteBuffer.allocate(bytes);
         while (buffer.hasRemaining()) {
             if (log().read(buffer, position + buffer.position()) < 0) {
@@ -487,11 +516,30 @@ public final class Segment {
         return nextOffset;
     }
 
+    /** Reads what {@link #truncateTo} will read, and returns the end offset after it. */
+    public long previewTruncation(long offset) throws IOException {
+        int keepBytes = positionOf(offset);
+        int kept = offsetIndex().entriesBelow(keepBytes);
+        var _ = timeIndex().entriesBelow(keepBytes == 0 ? baseOffset : offset);
+        var _ = aborted().entriesBelow(offset);
+        HeaderScan first = headersFrom(0);
+        boolean found = false;
+        while (!found && first.next()) {
+            found = first.header().recordCount() > 0;
+        }
+        long end = baseOffset;
+        HeaderScan last = headersFrom(kept == 0 ? 0 : offsetIndex().position(kept - 1));
+        while (last.next() && last.position() < keepBytes) {
+            end = last.header().nextOffset();
+        }
+        return end;
+    }
+
     // ------------------------------------------------------------------ closing
 
     /** Closes the file handles and drops the caches. They are restored on demand. */
     public void closeHandles() throws IOException {
-        SharedFile shared = file;
+        SharedFile shared = file == null ? null : file.shared();
         SegmentIndexes open = indexes;
         file = null;
         path = null;

@@ -1,9 +1,10 @@
 package io.odradek.log.segment;
 
-import io.odradek.log.io.Disk;
+import io.odradek.log.tail.WriteQueue;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The three indexes of a segment that is in use. An unused segment keeps only their {@link IndexSizes}. Not thread-safe. */
@@ -21,21 +22,22 @@ final class SegmentIndexes {
     }
 
     /** Performs no I/O. */
-    static SegmentIndexes unopened(Disk disk, Path directory, long baseOffset, String suffix, IndexSizes sizes) {
+    static SegmentIndexes unopened(
+            WriteQueue writes, Path directory, long baseOffset, String suffix, IndexSizes sizes) {
         var indexes = new SegmentIndexes(
-                OffsetIndex.unopened(disk, directory, baseOffset, suffix, sizes.offsetEntries()),
-                TimeIndex.unopened(disk, directory, baseOffset, suffix, sizes));
+                OffsetIndex.unopened(writes, directory, baseOffset, suffix, sizes.offsetEntries()),
+                TimeIndex.unopened(writes, directory, baseOffset, suffix, sizes));
         if (sizes.abortedEntries() != IndexSizes.NOT_LOADED) {
-            indexes.aborted = TransactionIndex.unopened(disk, directory, baseOffset, suffix, sizes.abortedEntries());
+            indexes.aborted = TransactionIndex.unopened(writes, directory, baseOffset, suffix, sizes.abortedEntries());
         }
         return indexes;
     }
 
     /** Opens the offset and time indexes of an existing segment. */
-    static SegmentIndexes existing(Disk disk, Path directory, long baseOffset) throws IOException {
-        OffsetIndex offsets = OffsetIndex.existing(disk, directory, baseOffset);
+    static SegmentIndexes existing(WriteQueue writes, Path directory, long baseOffset) throws IOException {
+        OffsetIndex offsets = OffsetIndex.existing(writes, directory, baseOffset);
         try {
-            return new SegmentIndexes(offsets, TimeIndex.existing(disk, directory, baseOffset));
+            return new SegmentIndexes(offsets, TimeIndex.existing(writes, directory, baseOffset));
         } catch (IOException e) {
             offsets.entries().closeHandle();
             throw e;
@@ -54,6 +56,13 @@ final class SegmentIndexes {
                 aborted == null ? IndexSizes.NOT_LOADED : aborted.count(),
                 times.lastTimestamp(),
                 times.lastOffset());
+    }
+
+    /** The offset index, the time index, and the transaction index if it is loaded. */
+    List<IndexFile> files() {
+        return aborted == null
+                ? List.of(offsets.entries(), times.entries())
+                : List.of(offsets.entries(), times.entries(), aborted.entries());
     }
 
     /** A failure to close one file does not leave the others open. */

@@ -2,11 +2,8 @@ package io.odradek.log.segment;
 
 import io.odradek.log.batch.RecordBatchView;
 import io.odradek.log.io.Disk;
-import io.odradek.log.io.DiskFile;
-import io.odradek.log.io.SharedFile;
+import io.odradek.log.tail.WriteQueue;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
@@ -19,43 +16,29 @@ public final class SegmentLoader {
     private SegmentLoader() {}
 
     /**
-     * Opens a segment that ends at {@code endOffset} (known from the next segment's name), trusting
-     * its indexes if they are there.
+     * Loads a segment that ends at {@code endOffset} (known from the next segment's name), trusting
+     * its indexes if they are there. It bypasses the log's queue and leaves no file open, so any thread may call it.
      */
-    public static Segment openSealed(Disk disk, Path directory, long baseOffset, long endOffset, int indexIntervalBytes)
+    public static Segment openSealed(
+            WriteQueue ofLog, Path directory, long baseOffset, long endOffset, int indexIntervalBytes)
             throws IOException {
-        Segment segment = Segment.existing(disk, directory, baseOffset, indexIntervalBytes);
+        Segment segment = Segment.existing(new WriteQueue(ofLog.disk()), directory, baseOffset, indexIntervalBytes);
         return segment.openOrClose(() -> {
             segment.setEnd(segment.fileSize(), endOffset);
             if (!indexesArePlausible(segment)) {
-                rebuild(disk, directory, segment);
+                rebuild(ofLog.disk(), directory, segment);
                 segment.setEnd(segment.sizeInBytes(), endOffset);
             }
             segment.loadMaxTimestamp();
+            var _ = segment.aborted();
+            segment.handOver(ofLog);
         });
-    }
-
-    /**
-     * Prefetches what {@link #openSealed} reads into the operating system's caches: the directory entries and the ends
-     * of the indexes. It changes nothing, so it is safe on any thread, whatever happens to the segment meanwhile.
-     */
-    public static void prefetch(Disk disk, Path directory, long baseOffset) throws IOException {
-        ByteBuffer end = ByteBuffer.allocate(IndexFile.PAGE_BYTES_MAX);
-        for (String suffix : SegmentFiles.OWN) {
-            try (DiskFile file = disk.open(SegmentFiles.of(directory, baseOffset, suffix), Disk.Mode.READ)) {
-                if (!suffix.equals(SegmentFiles.LOG)) {
-                    var _ = file.read(end.clear(), Math.max(0, file.size() - end.capacity()));
-                }
-            } catch (NoSuchFileException e) {
-                // Most segments have no transaction index. Opening the segment reports any other missing file.
-            }
-        }
     }
 
     /** Rebuilds the offset and time indexes of a sealed segment. */
     public static void rebuildIndexes(Disk disk, Path directory, long baseOffset, int indexIntervalBytes)
             throws IOException {
-        Segment segment = Segment.existing(disk, directory, baseOffset, indexIntervalBytes);
+        Segment segment = Segment.existing(new WriteQueue(disk), directory, baseOffset, indexIntervalBytes);
         segment.openOrClose(() -> rebuild(disk, directory, segment)).closeHandles();
     }
 
@@ -66,8 +49,9 @@ public final class SegmentLoader {
      * boundary at the expected position; the caller must then use {@link #openUntrusted}.
      */
     public static @Nullable Segment openTrusted(
-            Disk disk, Path directory, long baseOffset, long trustedOffset, int indexIntervalBytes) throws IOException {
-        Segment segment = Segment.existing(disk, directory, baseOffset, indexIntervalBytes);
+            WriteQueue writes, Path directory, long baseOffset, long trustedOffset, int indexIntervalBytes)
+            throws IOException {
+        Segment segment = Segment.existing(writes, directory, baseOffset, indexIntervalBytes);
         boolean[] restored = {false};
         segment.openOrClose(() -> restored[0] = restore(segment, trustedOffset, segment.fileSize()));
         if (restored[0]) {
@@ -78,9 +62,9 @@ public final class SegmentLoader {
     }
 
     /** Opens a segment without trusting any of its data. It starts empty and must be scanned. */
-    public static Segment openUntrusted(Disk disk, Path directory, long baseOffset, int indexIntervalBytes)
+    public static Segment openUntrusted(WriteQueue writes, Path directory, long baseOffset, int indexIntervalBytes)
             throws IOException {
-        Segment segment = Segment.existing(disk, directory, baseOffset, indexIntervalBytes);
+        Segment segment = Segment.existing(writes, directory, baseOffset, indexIntervalBytes);
         return segment.openOrClose(() -> {
             segment.offsetIndex().truncate(0);
             segment.timeIndex().truncate(0);
@@ -119,9 +103,7 @@ public final class SegmentLoader {
         if (segment.sizeInBytes() != end) {
             throw new CorruptSegmentException(segment.path(), segment.sizeInBytes());
         }
-        for (SharedFile shared : segment.filesForCheckpoint()) {
-            shared.file().sync();
-        }
+        segment.sync();
         disk.syncDirectory(directory);
     }
 
@@ -129,7 +111,7 @@ public final class SegmentLoader {
     private static boolean mayFollow(Segment segment, RecordBatchView batch) {
         return batch.baseOffset() >= segment.nextOffset()
                 && batch.lastOffsetDelta() >= 0
-                && batch.lastOffset() - segment.baseOffset() <= Integer.MAX_VALUE;
+                && segment.canHold(batch.lastOffset());
     }
 
     private static boolean restore(Segment segment, long trustedOffset, int fileSize) throws IOException {

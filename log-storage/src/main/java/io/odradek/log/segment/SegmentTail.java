@@ -2,6 +2,7 @@ package io.odradek.log.segment;
 
 import io.odradek.log.io.Disk;
 import io.odradek.log.io.DiskFile;
+import io.odradek.log.tail.WriteQueue;
 import java.io.IOException;
 import java.nio.file.Path;
 
@@ -14,7 +15,7 @@ import java.nio.file.Path;
 public record SegmentTail(long position, long nextOffset) {
     /** Scans from the last entry of the offset index. Reads a few kilobytes, but is only as reliable as that entry. */
     public static SegmentTail fromIndex(Disk disk, Path directory, long baseOffset, DiskFile log) throws IOException {
-        OffsetIndex index = OffsetIndex.existing(disk, directory, baseOffset);
+        OffsetIndex index = OffsetIndex.existing(new WriteQueue(disk), directory, baseOffset);
         try {
             return from(index.count() == 0 ? 0 : index.position(index.count() - 1), baseOffset, log);
         } finally {

@@ -1,6 +1,6 @@
 package io.odradek.log.segment;
 
-import io.odradek.log.io.Disk;
+import io.odradek.log.tail.WriteQueue;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.function.Supplier;
@@ -24,17 +24,17 @@ final class TimeIndex {
         this.entries = entries;
     }
 
-    static TimeIndex unopened(Disk disk, Path directory, long baseOffset, String suffix, IndexSizes sizes) {
+    static TimeIndex unopened(WriteQueue writes, Path directory, long baseOffset, String suffix, IndexSizes sizes) {
         Supplier<Path> path = () -> SegmentFiles.of(directory, baseOffset, SegmentFiles.TIME_INDEX + suffix);
-        TimeIndex index = new TimeIndex(baseOffset, IndexFile.unopened(disk, path, ENTRY_BYTES, sizes.timeEntries()));
+        TimeIndex index = new TimeIndex(baseOffset, IndexFile.unopened(writes, path, ENTRY_BYTES, sizes.timeEntries()));
         index.lastTimestamp = sizes.lastTimestamp();
         index.lastOffset = sizes.lastTimestampOffset();
         return index;
     }
 
-    static TimeIndex existing(Disk disk, Path directory, long baseOffset) throws IOException {
+    static TimeIndex existing(WriteQueue writes, Path directory, long baseOffset) throws IOException {
         Supplier<Path> path = () -> SegmentFiles.of(directory, baseOffset, SegmentFiles.TIME_INDEX);
-        TimeIndex index = new TimeIndex(baseOffset, IndexFile.existing(disk, path, ENTRY_BYTES));
+        TimeIndex index = new TimeIndex(baseOffset, IndexFile.existing(writes, path, ENTRY_BYTES));
         try {
             index.loadLast();
         } catch (IOException e) {

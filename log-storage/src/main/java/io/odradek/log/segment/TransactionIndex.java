@@ -1,7 +1,7 @@
 package io.odradek.log.segment;
 
-import io.odradek.log.io.Disk;
-import io.odradek.log.io.SharedFile;
+import io.odradek.log.tail.LogFile;
+import io.odradek.log.tail.WriteQueue;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -24,13 +24,13 @@ public final class TransactionIndex {
         this.entries = entries;
     }
 
-    static TransactionIndex unopened(Disk disk, Path directory, long baseOffset, String suffix, int entries) {
+    static TransactionIndex unopened(WriteQueue writes, Path directory, long baseOffset, String suffix, int entries) {
         return new TransactionIndex(
-                IndexFile.unopened(disk, () -> path(directory, baseOffset, suffix), ENTRY_BYTES, entries));
+                IndexFile.unopened(writes, () -> path(directory, baseOffset, suffix), ENTRY_BYTES, entries));
     }
 
-    static TransactionIndex existing(Disk disk, Path directory, long baseOffset) throws IOException {
-        return new TransactionIndex(IndexFile.existing(disk, () -> path(directory, baseOffset, ""), ENTRY_BYTES));
+    static TransactionIndex existing(WriteQueue writes, Path directory, long baseOffset) throws IOException {
+        return new TransactionIndex(IndexFile.existing(writes, () -> path(directory, baseOffset, ""), ENTRY_BYTES));
     }
 
     private static Path path(Path directory, long baseOffset, String suffix) {
@@ -39,6 +39,10 @@ public final class TransactionIndex {
 
     public int count() {
         return entries.count();
+    }
+
+    IndexFile entries() {
+        return entries;
     }
 
     public AbortedTransaction get(int entry) throws IOException {
@@ -78,6 +82,10 @@ public final class TransactionIndex {
      * their order is not trusted.
      */
     void truncateTo(long offset) throws IOException {
+        entries.truncate(entriesBelow(offset));
+    }
+
+    int entriesBelow(long offset) throws IOException {
         int keep = 0;
         long last = -1;
         while (keep < count()) {
@@ -88,7 +96,7 @@ public final class TransactionIndex {
             last = next;
             keep++;
         }
-        entries.truncate(keep);
+        return keep;
     }
 
     /** Writes the buffered entries to the file once the buffer is full. */
@@ -99,7 +107,7 @@ public final class TransactionIndex {
     }
 
     /** Writes all buffered entries, and returns the file to fsync, if there is one. */
-    List<SharedFile> seal() throws IOException {
+    List<LogFile> seal() throws IOException {
         if (count() == 0 && !entries.isOpen()) {
             return List.of();
         }

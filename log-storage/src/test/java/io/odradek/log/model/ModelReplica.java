@@ -11,6 +11,7 @@ import io.odradek.log.partition.FlushTask;
 import io.odradek.log.partition.LogCondition;
 import io.odradek.log.partition.LogConfig;
 import io.odradek.log.partition.LogIntegrity;
+import io.odradek.log.partition.ManualWrites;
 import io.odradek.log.partition.OpenInfo;
 import io.odradek.log.partition.PartitionLog;
 import java.io.IOException;
@@ -26,6 +27,7 @@ final class ModelReplica {
     final SimDisk disk;
     final LogModel history = new LogModel();
     private final LogConfig config;
+    private final @Nullable ManualWrites writes;
     PartitionLog log;
     long highWatermark;
 
@@ -44,10 +46,13 @@ final class ModelReplica {
         void run() throws IOException;
     }
 
-    ModelReplica(SimDisk disk, LogConfig config, long nowMs) throws IOException {
+    /** @param defers whether its writes wait for the next flush, deletion or compaction step */
+    ModelReplica(SimDisk disk, LogConfig config, long nowMs, boolean defers) throws IOException {
+        this.writes = defers ? new ManualWrites() : null;
         this.disk = disk;
         this.config = config;
         log = PartitionLog.create(disk, DIRECTORY, new UUID(1, 1), config, saved, nowMs);
+        log.deferWrites(writes);
     }
 
     /** Other operations may happen before {@link #endFlush}. */
@@ -137,6 +142,7 @@ final class ModelReplica {
     }
 
     void kill(long nowMs) throws IOException {
+        log.writes().drain();
         long end = log.logEndOffset();
         disk.kill();
         disk.crashAtOperation(crashAt);
@@ -169,6 +175,7 @@ final class ModelReplica {
                 () -> "an undamaged log is " + integrity.condition() + ": " + integrity.findings());
         assertTrue(log.logEndOffset() >= durable, () -> "flushed to " + durable + ", recovered " + log);
         integrity.confirm();
+        log.deferWrites(writes);
         durable = log.flushedOffset();
         highWatermark = Math.clamp(info.durableOffset(), log.logStartOffset(), log.logEndOffset());
     }

@@ -124,7 +124,7 @@ final class ModelRun {
                 1000);
         workload = new ModelWorkload(random, delayMs);
         for (int left = random.nextInt(1, 4); left > 0; left--) {
-            replicas.add(new ModelReplica(new SimDisk(random.split()), config, nowMs));
+            replicas.add(new ModelReplica(new SimDisk(random.split()), config, nowMs, random.nextBoolean()));
         }
         leader = replicas.getFirst();
         tieredFromStep = tiered ? Math.max(0, random.nextInt(-STEPS, STEPS)) : -1;
@@ -274,7 +274,7 @@ final class ModelRun {
             case RETENTION -> retain();
             case ELECT -> elect(replica);
             case REASSIGN -> {
-                var added = new ModelReplica(new SimDisk(random.split()), config, nowMs);
+                var added = new ModelReplica(new SimDisk(random.split()), config, nowMs, random.nextBoolean());
                 added.producersFrom = tier == null ? Long.MAX_VALUE : 0;
                 replicas.set(replicas.indexOf(replica), added);
             }

@@ -35,7 +35,7 @@ final class ScriptedLog {
 
     ScriptedLog(DeliveryRules delivery, long diskSeed) throws IOException {
         var config = new LogConfig(1 << 30, SEGMENT_MS, 100, BatchRules.DEFAULT, Long.MAX_VALUE, 0, delivery);
-        replica = new ModelReplica(new SimDisk(new SplittableRandom(diskSeed)), config, nowMs);
+        replica = new ModelReplica(new SimDisk(new SplittableRandom(diskSeed)), config, nowMs, false);
     }
 
     PartitionLog log() {

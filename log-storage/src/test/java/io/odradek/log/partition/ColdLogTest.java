@@ -199,7 +199,7 @@ final class ColdLogTest {
         disk.dropCaches();
         assertEquals(expected, retryUntilDone(() -> log.aborted(from, from + 1), () -> {}));
         assertEquals(List.of(), blockingReads);
-        assertTrue(attempts < 5, "only the first segment and the marker's are opened again: " + attempts);
+        assertTrue(attempts <= 5, "only the first segment and the marker's are loaded and read again: " + attempts);
     }
 
     @Test

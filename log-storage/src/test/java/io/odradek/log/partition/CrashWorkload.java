@@ -12,7 +12,7 @@ import io.odradek.log.io.Disk;
 import io.odradek.log.io.SimDisk;
 import io.odradek.log.journal.Journal;
 import io.odradek.log.journal.JournalConfig;
-import io.odradek.log.tail.TailBufferDisk;
+import io.odradek.log.tail.TailMemory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -57,11 +57,6 @@ final class CrashWorkload {
     private final SimDisk disk;
 
     private final Disk device;
-
-    /** The disk as the log and the journal of the current process see it. */
-    private Disk files;
-
-    private @Nullable Runnable sweep;
 
     private final RandomGenerator random;
     private final CheckpointFile recoveryPoints;
@@ -124,7 +119,7 @@ final class CrashWorkload {
                 done.accept(write.getAsBoolean());
             }
         };
-        this.files = device;
+
         this.journalBytes = journalBytes;
         this.disk = disk;
         this.random = random;
@@ -177,11 +172,8 @@ final class CrashWorkload {
         maintenanceTasks.clear();
         inFlight = null;
         ended = LogException.Category.FAILED;
-        sweep = null;
-        // The smaller budget allows 2 KiB, so that the buffer wraps, fills up, and refuses large batches.
-        files = new TailBufferDisk(
-                device, processes % 2 == 0 ? 1 << 24 : 1 << 16, journalBytes > 0, next -> sweep = next);
-        var opened = new Journal(files, ROOT);
+
+        var opened = new Journal(device, ROOT);
         journal = opened;
         openLog();
         opened.begin(new JournalConfig(journalBytes, ++processes << 32), maintenanceTasks::add, e -> {
@@ -199,8 +191,12 @@ final class CrashWorkload {
         if (marking && journalBytes == 0) {
             info = info.withDeferredFsync();
         }
-        log = PartitionLog.open(files, ROOT.resolve("t-0"), config, info, journal, 0);
+        log = PartitionLog.open(device, ROOT.resolve("t-0"), config, info, journal, 0);
         log.whenUnusable(e -> ended = e.category());
+        if (journalBytes > 0) {
+            // With the smaller budget, the tail keeps no written bytes.
+            log.deferWrites(new ManualWrites(new TailMemory(processes % 2 == 0 ? 1 << 24 : 1 << 11)));
+        }
     }
 
     /** Takes effect when the log is next opened. */
@@ -238,14 +234,12 @@ final class CrashWorkload {
         }
     }
 
-    /** Writes the buffered bytes to the segments. */
-    void sweep() {
+    /** Applies the queued writes. */
+    void sweep() throws LogException {
         note("sweep");
-        Runnable due = sweep;
-        sweep = null;
-        if (due != null) {
-            due.run();
-        }
+        var _ = log().writes().tryDrain();
+        var _ = log().writes().sweep();
+        log().checkWrites();
     }
 
     private void complete(FlushTask task) throws LogException {
@@ -307,6 +301,9 @@ final class CrashWorkload {
         AppendOutcome outcome = log().appendAsLeader(batch.build(), epoch, 0);
         assertInstanceOf(AppendOutcome.Appended.class, outcome, outcome::toString);
         assertEquals(end(), log().logEndOffset());
+        if (abandoned != null) {
+            sweep(); // The model knows one truncation at a time.
+        }
         settled();
     }
 
@@ -519,6 +516,7 @@ final class CrashWorkload {
             disk.closeAll();
             open();
         }
+        sweep();
         complete(log().beginFlush());
         adoptAndCheck();
     }

@@ -221,8 +221,8 @@ final class ReplicaStateTest {
 
     @Test
     void aLaterDataFormatIsRefused() throws IOException {
-        WholeFile.replace(disk, ROOT.resolve("data-format"), StateSector.encode(Map.of("format", 5L)));
+        WholeFile.replace(disk, ROOT.resolve("data-format"), StateSector.encode(Map.of("format", 6L)));
         String message = assertThrows(IOException.class, this::upgrade).getMessage();
-        assertTrue(String.valueOf(message).startsWith("/logs has data format 5"), message);
+        assertTrue(String.valueOf(message).startsWith("/logs has data format 6"), message);
     }
 }

@@ -16,6 +16,11 @@ public final class MemoryRegion extends AbstractReferenceCounted implements Read
     /** Returns a part of the region, which is used at once. */
     public interface Source {
         ByteBuffer part(int from, int length) throws IOException;
+
+        /** Returns how many of these bytes the target has taken. */
+        default int send(int from, int length, WritableByteChannel target) throws IOException {
+            return target.write(part(from, length));
+        }
     }
 
     private final Source source;
@@ -58,7 +63,7 @@ public final class MemoryRegion extends AbstractReferenceCounted implements Read
 
     @Override
     public long transferTo(WritableByteChannel target, long position) throws IOException {
-        int written = target.write(part(position, chunkBytes));
+        int written = source.send((int) position, (int) Math.min(chunkBytes, size - position), target);
         transferred += Math.max(0, written);
         return written;
     }

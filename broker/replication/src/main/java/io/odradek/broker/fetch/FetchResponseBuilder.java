@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -170,7 +171,11 @@ final class FetchResponseBuilder {
         } else if (coldRecords.isEmpty()) {
             call.responder().reply(build());
         } else {
-            sessions.io().execute(() -> {
+            List<Executor> threads = coldRecords.stream()
+                    .map(cold -> sessions.io().of(cold.records.path()))
+                    .distinct()
+                    .toList();
+            (threads.size() == 1 ? threads.getFirst() : sessions.io()).execute(() -> {
                 try {
                     coldRecords.forEach(this::verify);
                 } finally {

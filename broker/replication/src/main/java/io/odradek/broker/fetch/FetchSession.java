@@ -310,7 +310,7 @@ abstract sealed class FetchSession implements FetchWatch.Subscriber permits Cons
             part.read(sessions.replicas(index), budget, responseEmpty);
             return true;
         } catch (PageCacheMissException miss) {
-            sessions.io().execute(() -> {
+            sessions.io().of(miss.path()).execute(() -> {
                 miss.prefetch();
                 shard().execute(() -> readOnOwningShard(round, index, part, budget, responseEmpty));
             });

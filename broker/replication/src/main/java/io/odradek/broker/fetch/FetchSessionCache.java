@@ -9,6 +9,7 @@ import io.odradek.broker.replica.PartitionShards;
 import io.odradek.broker.replica.ReplicaManager;
 import io.odradek.broker.replica.ShardReplicas;
 import io.odradek.broker.replica.request.FetchWatch;
+import io.odradek.broker.replica.store.LogDirThreads;
 import io.odradek.config.TopicKeys;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.TopicImage;
@@ -24,7 +25,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -42,7 +42,7 @@ public final class FetchSessionCache {
     private final ReplicaManager service;
     private final MetadataView metadata;
     private final RandomGenerator random;
-    private final Executor io;
+
     private final int consumersMax;
     private final int bytesMax;
     private final Map<Integer, FetchSession> byId = new LinkedHashMap<>(16, 0.75f, true);
@@ -60,7 +60,6 @@ public final class FetchSessionCache {
             ReplicaManager service,
             MetadataView metadata,
             RandomGenerator random,
-            Executor io,
             int consumersMax,
             int bytesMax) {
         this.index = index;
@@ -70,13 +69,13 @@ public final class FetchSessionCache {
         this.service = service;
         this.metadata = metadata;
         this.random = random;
-        this.io = io;
+
         this.consumersMax = consumersMax;
         this.bytesMax = bytesMax;
     }
 
-    Executor io() {
-        return io;
+    LogDirThreads io() {
+        return service.io();
     }
 
     ConversionExecutor conversions() {

@@ -9,12 +9,16 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.channels.WritableByteChannel;
+import java.nio.file.Path;
 import java.util.function.IntPredicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Record batches of a log in a fetch response. Small slices are copied from memory or the page cache into the response buffer,
  * which takes one system call instead of two. Large slices use zero-copy transfer from file to socket
- * ({@code sendfile}), as do all slices while the budget for copies is used up. Remote records are sent from the cache instead.
+ * ({@code sendfile}), as do all slices while the budget for copies is used up. Remote records are sent from the cache instead,
+ * and unwritten ones from the log's tail.
  *
  * <p>Segments are not memory-mapped for sending over TLS: that is no faster than reading them, and a concurrent
  * truncation would crash the process.
@@ -48,6 +52,11 @@ final class SliceRecords implements OutboundRecords {
     /** The requested fetch offset. */
     long firstOffset() {
         return slice.firstOffset();
+    }
+
+    @Nullable
+    Path path() {
+        return slice.path();
     }
 
     /** Closes the slice without sending it. */
@@ -89,7 +98,7 @@ final class SliceRecords implements OutboundRecords {
             released = true;
             return file != null
                     ? new ZeroCopySliceRegion(file, slice)
-                    : new MemoryRegion(slice::copy, bytes, 64 << 10, () -> LogSlices.close(slice));
+                    : new MemoryRegion(new SliceSource(slice), bytes, 256 << 10, () -> LogSlices.close(slice));
         }
         ByteBuf buffer = PooledByteBufAllocator.DEFAULT.directBuffer(bytes);
         boolean copied = false;
@@ -102,6 +111,18 @@ final class SliceRecords implements OutboundRecords {
             if (!copied) {
                 buffer.release();
             }
+        }
+    }
+
+    private record SliceSource(LogSlice slice) implements MemoryRegion.Source {
+        @Override
+        public ByteBuffer part(int from, int length) throws IOException {
+            return slice.copy(from, length);
+        }
+
+        @Override
+        public int send(int from, int length, WritableByteChannel target) throws IOException {
+            return slice.transferTo(from, length, target);
         }
     }
 }

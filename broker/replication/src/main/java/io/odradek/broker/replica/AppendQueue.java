@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Takes produced batches and transaction markers to their partition's log in arrival order. A batch's schemas are
- * validated from its arrival on. Once it is first, it is recompressed, waits for the recovery budget, and goes to
+ * validated from its arrival on. Once it is first, it is recompressed, waits for room in the tail and the recovery budget, and goes to
  * {@link LeaderAppender}. If that has to ask the transaction coordinator, only the batches of the same producer wait for
  * the answer, which may depend on a marker behind it.
  *
@@ -122,7 +122,7 @@ final class AppendQueue {
             complete(PartitionAppendResult.failed(
                     ErrorCode.REQUEST_TIMED_OUT,
                     "The records were not written within the request's timeout. They waited for earlier records, for"
-                            + " the transaction coordinator, or for the disk to catch up with log.recovery.max.bytes.",
+                            + " the transaction coordinator, or for the disk to catch up (see log.recovery.max.bytes).",
                     -1,
                     -1));
             @Nullable SequencedSet<Write> queue = queues.get(key);

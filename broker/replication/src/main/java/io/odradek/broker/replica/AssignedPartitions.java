@@ -298,10 +298,11 @@ final class AssignedPartitions implements SuspendableReplicas {
             }
             case LogOpenResult.Ready(PartitionLog opened, long watermark)
             when integrity.hasLostRecordsInUse(assigned, opened) -> {
-                ShardIoScheduler.closeUnflushed(opened);
                 var cause = new LogException(
                         LogException.Category.CORRUPT, opened + " has lost records in its recovery", null);
-                onLogOpened(key, assigned, new LogOpenResult.Failed(cause, watermark));
+                context.disk()
+                        .closeUnflushed(
+                                opened, () -> onLogOpened(key, assigned, new LogOpenResult.Failed(cause, watermark)));
             }
             case LogOpenResult.Ready(PartitionLog opened, long watermark) ->
                 resume(key, assigned, opened, integrity.onOpened(key, assigned, opened, watermark));
@@ -421,11 +422,8 @@ final class AssignedPartitions implements SuspendableReplicas {
         });
     }
 
-    private static void close(HostedPartition hosted, Runnable callback) {
-        hosted.close(() -> {
-            ShardIoScheduler.closeUnflushed(hosted.log());
-            callback.run();
-        });
+    private void close(HostedPartition hosted, Runnable callback) {
+        hosted.close(() -> context.disk().closeUnflushed(hosted.log(), callback));
     }
 
     // ------------------------------------------------------------------ suspension

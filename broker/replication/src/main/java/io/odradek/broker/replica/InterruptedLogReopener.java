@@ -13,7 +13,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Opens a log again, through recovery, after a shortage has interrupted a change to it. Meanwhile the replica is
+ * Opens a log again, through recovery, after a shortage or a bug has interrupted a change to it. Meanwhile the replica is
  * reported as unreadable, so that the others go on without it. Confined to its event loop.
  */
 final class InterruptedLogReopener {
@@ -59,12 +59,9 @@ final class InterruptedLogReopener {
         control.execute(() -> store.checkpoints().update(List.of(checkpoint)));
         Runnable open = replicas.suspend(hosted);
         integrity.onInterrupted(assigned, hosted);
-        hosted.close(() -> {
-            ShardIoScheduler.closeUnflushed(hosted.log());
-            // Queued segment deletions must end first. The pause keeps a lasting shortage from causing a busy loop.
-            context.disk().afterDeletions(() -> {
-                Shard.Timer _ = context.loop().schedule(open, ShardIoScheduler.RETRY_NANOS);
-            });
-        });
+        ShardIoScheduler disk = context.disk();
+        // Queued segment deletions must end first. The pause keeps a lasting shortage from causing a busy loop.
+        hosted.close(() -> disk.closeUnflushed(
+                hosted.log(), () -> disk.afterDeletions(hosted.log().directory(), () -> disk.retryLater(open))));
     }
 }

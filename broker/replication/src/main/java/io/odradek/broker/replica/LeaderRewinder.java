@@ -2,7 +2,6 @@ package io.odradek.broker.replica;
 
 import io.odradek.broker.replica.partition.HostedPartition;
 import io.odradek.broker.replica.partition.ShardContext;
-import io.odradek.broker.replica.partition.ShardIoScheduler;
 import io.odradek.broker.replica.rules.PartitionKey;
 import io.odradek.broker.replica.store.LogCheckpoint;
 import io.odradek.broker.replica.store.SuspendedLogWorker;
@@ -92,8 +91,8 @@ record LeaderRewinder(ShardContext context, SuspendableReplicas replicas, Suspen
                                     hosted.access().name(),
                                     offset,
                                     LogException.reason(failure));
-                            ShardIoScheduler.closeUnflushed(log);
-                            Shard.Timer _ = context.loop().schedule(reopen, ShardIoScheduler.RETRY_NANOS);
+                            context.disk()
+                                    .closeUnflushed(log, () -> context.disk().retryLater(reopen));
                         }
                     }));
         });

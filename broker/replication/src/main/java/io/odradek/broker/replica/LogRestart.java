@@ -3,7 +3,6 @@ package io.odradek.broker.replica;
 import io.odradek.broker.remote.rebuild.RestartPoint;
 import io.odradek.broker.replica.partition.HostedPartition;
 import io.odradek.broker.replica.partition.ShardContext;
-import io.odradek.broker.replica.partition.ShardIoScheduler;
 import io.odradek.broker.replica.store.LogCheckpoint;
 import io.odradek.broker.replica.store.SuspendedLogWorker;
 import io.odradek.common.history.EventKind;
@@ -11,7 +10,6 @@ import io.odradek.common.history.HistorySubject;
 import io.odradek.controller.image.event.Cause;
 import io.odradek.log.partition.LogException;
 import io.odradek.log.partition.PartitionLog;
-import io.odradek.log.shard.Shard;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -119,7 +117,6 @@ final class LogRestart {
                 hosted.access().name(),
                 plan.point.offset(),
                 LogException.reason(failure));
-        ShardIoScheduler.closeUnflushed(log);
-        Shard.Timer _ = context.loop().schedule(reopen, ShardIoScheduler.RETRY_NANOS);
+        context.disk().closeUnflushed(log, () -> context.disk().retryLater(reopen));
     }
 }

@@ -4,10 +4,10 @@ import io.odradek.broker.metadata.ControlTransport;
 import io.odradek.broker.metadata.UsageTracker;
 import io.odradek.broker.net.peer.PeerTransport;
 import io.odradek.broker.remote.TierServices;
+import io.odradek.broker.replica.store.LogDirThreads;
 import io.odradek.common.history.HistorySink;
 import io.odradek.log.io.Disk;
 import io.odradek.log.shard.Shard;
-import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -25,7 +25,7 @@ public record ReplicaContext(
         Disk disk,
         PartitionShards shards,
         Shard control,
-        Executor io,
+        LogDirThreads io,
         ControlTransport transport,
         PeerTransport peers,
         HistorySink events,

@@ -15,12 +15,15 @@ import io.odradek.broker.replica.partition.HostedPartition;
 import io.odradek.broker.replica.producer.ProducerEvictor;
 import io.odradek.broker.replica.rules.PartitionKey;
 import io.odradek.broker.replica.schedule.RecoveryBudget;
+import io.odradek.broker.replica.store.ByLogDir;
 import io.odradek.broker.replica.store.LogCheckpoint;
 import io.odradek.broker.replica.store.LogDirAssignmentReporter;
 import io.odradek.broker.replica.store.LogDirAssignments;
 import io.odradek.broker.replica.store.LogDirFailureHandler;
 import io.odradek.broker.replica.store.LogDirScanner;
+import io.odradek.broker.replica.store.LogDirSpace;
 import io.odradek.broker.replica.store.LogDirStatus;
+import io.odradek.broker.replica.store.LogDirThreads;
 import io.odradek.broker.replica.store.LogDirectories;
 import io.odradek.broker.replica.store.LogDirectory;
 import io.odradek.broker.replica.store.LogStore;
@@ -49,21 +52,17 @@ import io.odradek.log.batch.BatchRules;
 import io.odradek.log.io.Disk;
 import io.odradek.log.partition.PartitionLog;
 import io.odradek.log.shard.Shard;
-import io.odradek.log.tail.TailBufferDisk;
 import io.odradek.wire.api.ErrorCode;
 import java.io.IOException;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -86,8 +85,10 @@ public final class ReplicaManager implements MetadataListener {
     /** Converted records that wait to be sent may use this fraction (1/n) of the heap. */
     private static final int CONVERSION_HEAP_DIVISOR = 8;
 
-    /** The same for the latest bytes of segments. */
-    private static final int TAIL_HEAP_DIVISOR = 32;
+    /** The logs' tails may use as much direct memory as this fraction of the heap. */
+    private static final int TAIL_HEAP_DIVISOR = 16;
+
+    private static final long SPACE_REVIEW_NANOS = 500_000_000;
 
     private static final long QUARANTINE_CHECK_NANOS = 30_000_000_000L;
 
@@ -97,7 +98,8 @@ public final class ReplicaManager implements MetadataListener {
     private final HistorySink events;
     private final @Nullable TierServices tier;
     private final Shard control;
-    private final Executor io;
+    private final LogDirThreads io;
+    private final ByLogDir<LogDirSpace> spaces;
     private final LogDirStatus directories;
     private final ServedOffsetWriter servedOffsets;
     private final LogStore store;
@@ -118,7 +120,6 @@ public final class ReplicaManager implements MetadataListener {
 
     private ReplicaManager(
             ReplicaContext context,
-            Disk disk,
             ConfiguredLogDirs dirs,
             List<LogDirectory> found,
             ReplicaSettings settings,
@@ -130,6 +131,15 @@ public final class ReplicaManager implements MetadataListener {
         this.tier = context.tier();
         this.control = context.control();
         this.io = context.io();
+        List<Path> paths = found.stream().map(LogDirectory::path).toList();
+        this.spaces = new ByLogDir<>(
+                paths,
+                path -> new LogDirSpace(
+                        context.disk(),
+                        path,
+                        context.io().of(path),
+                        settings.heapBytes() / TAIL_HEAP_DIVISOR / paths.size()));
+        Disk disk = new ReservedSpaceDisk(context.disk(), spaces);
         ControlTransport transport = context.transport();
         this.reports = new LogDirAssignmentReporter(
                 transport, control, settings.rules().brokerId(), () -> brokerEpoch);
@@ -157,10 +167,8 @@ public final class ReplicaManager implements MetadataListener {
                 new ReplicationQuotas(control, settings.quotaWindows(), settings.quotaWindowNanos(), topics.configs());
         ReplicaSettings perShard = settings.perShard(shards.count());
         long recoveryBytes = topics.configs().ofThisBroker(ClusterImage.EMPTY, LogKeys.RECOVERY_MAX_BYTES);
-        Map<Path, RecoveryBudget> recoveryBudgets = new HashMap<>();
-        for (LogDirectory directory : found) {
-            recoveryBudgets.put(directory.path(), new RecoveryBudget(recoveryBytes, shards.count(), found.size()));
-        }
+        var recoveryBudgets =
+                new ByLogDir<>(paths, _ -> new RecoveryBudget(recoveryBytes, shards.count(), found.size()));
         var producers = new ProducerEvictor(settings.producerBudget(), control, this::gatherProducers);
         for (Shard shard : shards.shards()) {
             replicas.add(new ShardReplicas(
@@ -175,7 +183,8 @@ public final class ReplicaManager implements MetadataListener {
                     replicaReports,
                     integrityStats,
                     producers,
-                    recoveryBudgets));
+                    recoveryBudgets,
+                    spaces));
         }
         this.cleaner = new LogCleaner(
                 CleanerSettings.of(topics.configs(), ClusterImage.EMPTY).fit(settings.heapBytes()),
@@ -198,15 +207,12 @@ public final class ReplicaManager implements MetadataListener {
     public static ReplicaManager start(
             ReplicaContext context, ConfiguredLogDirs dirs, ReplicaSettings settings, TopicConfigs configs)
             throws IOException {
-        var tails = new TailBufferDisk(
-                context.disk(),
-                settings.heapBytes() / TAIL_HEAP_DIVISOR,
-                settings.journal().bytesMax() > 0,
-                sweep -> scheduleSweep(context, sweep));
+
         // The scan may rewrite records in place, which the reserve must not refuse.
-        List<LogDirectory> found = LogDirScanner.scan(tails, dirs, context.io());
-        var service = new ReplicaManager(
-                context, new ReservedSpaceDisk(tails), dirs, found, settings, new TopicSettings.Source(configs));
+        List<LogDirectory> found = LogDirScanner.scan(context.disk(), dirs, context.io());
+        var service = new ReplicaManager(context, dirs, found, settings, new TopicSettings.Source(configs));
+        service.spaces.all().forEach(LogDirSpace::measure);
+        service.schedulePeriodic(SPACE_REVIEW_NANOS, service::reviewFreeSpace);
         service.store.finishDeletions();
         service.store.retained().scan();
         service.store.startup().start(settings.journal(), settings.rules().durability());
@@ -352,6 +358,21 @@ public final class ReplicaManager implements MetadataListener {
         return shards;
     }
 
+    public LogDirThreads io() {
+        return io;
+    }
+
+    /** Blocks. */
+    public void measureFreeSpace() throws IOException {
+        for (LogDirSpace space : spaces.all()) {
+            space.measureFreeSpace();
+        }
+    }
+
+    private void reviewFreeSpace() {
+        store.directories().online().forEach(path -> spaces.of(path).review());
+    }
+
     /** The sink of the replicas' state changes. */
     public HistorySink events() {
         return events;
@@ -435,6 +456,7 @@ public final class ReplicaManager implements MetadataListener {
      *     after startup
      */
     private void applyDelta(ClusterImage newImage, ImageDelta delta, boolean incremental) {
+        store.formats().onMetadata(newImage);
         int self = settings.rules().brokerId();
         if (PartitionUpdateCollector.changesBrokerConfigs(delta, self)) {
             configure(newImage);
@@ -488,15 +510,6 @@ public final class ReplicaManager implements MetadataListener {
                     }
                 },
                 cleaner.backoffNanos());
-    }
-
-    private static void scheduleSweep(ReplicaContext context, Runnable sweep) {
-        Shard control = context.control();
-        try {
-            control.execute(() -> control.schedule(() -> context.io().execute(sweep), TailBufferDisk.SWEEP_NANOS));
-        } catch (RejectedExecutionException stopped) {
-            // The logs are closed, and the journal has whatever could not be written.
-        }
     }
 
     /** Repeats until this service is closed. */
@@ -594,7 +607,7 @@ public final class ReplicaManager implements MetadataListener {
             List<HostedPartition> hosted, List<PartitionLog> unclaimed, boolean clean, Runnable callback) {
         Stream<PartitionLog> logs = Stream.concat(hosted.stream().map(HostedPartition::log), unclaimed.stream());
         boolean interrupted = store.directories().hasInterruptedLogs();
-        var _ = ParallelLogCloser.closeAll(logs, clean, io).thenAccept(closedCleanly -> {
+        var _ = ParallelLogCloser.closeAll(logs, clean, io::of).thenAccept(closedCleanly -> {
             boolean allClean = closedCleanly && !interrupted;
             store.journals().close(allClean);
             if (allClean) {

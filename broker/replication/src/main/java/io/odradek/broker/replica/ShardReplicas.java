@@ -31,6 +31,7 @@ import io.odradek.broker.replica.request.FetchWatch;
 import io.odradek.broker.replica.request.PartitionAppendResult;
 import io.odradek.broker.replica.request.PartitionReadResult;
 import io.odradek.broker.replica.request.ShardAppendRequest;
+import io.odradek.broker.replica.rules.Durability;
 import io.odradek.broker.replica.rules.PartitionKey;
 import io.odradek.broker.replica.schedule.CheckpointScheduler;
 import io.odradek.broker.replica.schedule.IdleReplicaSweeper;
@@ -38,9 +39,12 @@ import io.odradek.broker.replica.schedule.OpenLogCache;
 import io.odradek.broker.replica.schedule.RecoveryBudget;
 import io.odradek.broker.replica.schedule.RecoveryMarkScheduler;
 import io.odradek.broker.replica.schedule.ReplicaTicker;
+import io.odradek.broker.replica.schedule.TailWriter;
 import io.odradek.broker.replica.stats.ReplicaStats;
 import io.odradek.broker.replica.stats.ShardTraffic;
+import io.odradek.broker.replica.store.ByLogDir;
 import io.odradek.broker.replica.store.LogCheckpoint;
+import io.odradek.broker.replica.store.LogDirSpace;
 import io.odradek.broker.replica.store.LogDirectory;
 import io.odradek.broker.replica.store.LogStore;
 import io.odradek.broker.replica.throttle.ReplicationQuotas;
@@ -53,7 +57,6 @@ import io.odradek.log.io.PageCacheMissException;
 import io.odradek.log.shard.Shard;
 import io.odradek.wire.api.ErrorCode;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -84,7 +87,7 @@ public final class ShardReplicas {
     private final TieredReplicas tiers;
     private final AssignedPartitions partitions;
     private final AppendQueue appends;
-    private final RetentionCheck retention;
+    private final ByLogDir<RetentionCheck> retention;
     private final LogDirMoveQueue moves;
     private final LogScrubber scrubber;
     private final InterBrokerRequestSender verificationCalls;
@@ -102,9 +105,10 @@ public final class ShardReplicas {
             ReplicaReportQueue reports,
             IntegrityStats stats,
             ProducerEvictor producers,
-            Map<Path, RecoveryBudget> recoveryBudgets) {
+            ByLogDir<RecoveryBudget> recoveryBudgets,
+            ByLogDir<LogDirSpace> spaces) {
         PeerTransport peers = ground.peers();
-        var disk = new ShardIoScheduler(loop, ground.io(), store.deletions(), store.directories(), store.journals());
+        var disk = new ShardIoScheduler(loop, ground.io(), store.directories(), store.journals());
         this.context = new ShardContext(
                 loop,
                 new EndOfIterationQueue(loop, disk, this::endIteration),
@@ -113,12 +117,12 @@ public final class ShardReplicas {
                 settings.rules(),
                 ground.events(),
                 ground.usage());
-        Map<Path, RecoveryMarkScheduler> marks = new HashMap<>();
-        recoveryBudgets.forEach((directory, budget) -> marks.put(directory, new RecoveryMarkScheduler(loop, budget)));
+        boolean writesAtOnce = context.durability() == Durability.PAGE_CACHE;
         this.maintenance = new ShardMaintenance(
                 new ReplicaTicker(loop),
                 new CheckpointScheduler(loop),
-                log -> Objects.requireNonNull(marks.get(log.directory().getParent())),
+                recoveryBudgets.map((_, budget) -> new RecoveryMarkScheduler(loop, budget)),
+                spaces.map((path, space) -> new TailWriter(loop, ground.io().of(path), space, writesAtOnce)),
                 new OpenLogCache(loop, settings.openLogsMax()),
                 new IdleReplicaSweeper(loop, settings.idle()),
                 new ShardCompactionCandidates(loop));
@@ -149,7 +153,7 @@ public final class ShardReplicas {
         this.partitions = new AssignedPartitions(
                 context, maintenance, shared, store, ground.control(), fetchers, repairs, integrity, tiers);
         this.appends = new AppendQueue(loop, partitions, conversions, traffic);
-        this.retention = new RetentionCheck(disk);
+        this.retention = spaces.map((path, _) -> new RetentionCheck(disk, path));
         this.moves = new LogDirMoveQueue(
                 context, partitions, store.futures(), throttles.alterLogDirs().newShardThrottle(loop));
         this.scrubber =
@@ -424,7 +428,7 @@ public final class ShardReplicas {
 
     /** Enforces retention on every leader, and expires idle producer ids on every replica. */
     void enforceRetention() {
-        retention.start(partitions.all());
+        retention.all().forEach(check -> check.start(partitions.all()));
         expireProducers();
     }
 

@@ -14,6 +14,7 @@ import io.odradek.broker.replica.ReplicaSettings;
 import io.odradek.broker.replica.request.DeleteRecordsSink;
 import io.odradek.broker.replica.request.ShardAppendRequest;
 import io.odradek.broker.replica.rules.PartitionKey;
+import io.odradek.broker.replica.store.LogDirThreads;
 import io.odradek.broker.support.ManualShard;
 import io.odradek.common.history.HistorySink;
 import io.odradek.config.node.BrokerConfig;
@@ -75,7 +76,7 @@ final class TwoShardBroker {
                 disk,
                 shards,
                 local,
-                this::io,
+                new LogDirThreads(local, this::io),
                 new FakeTransport(),
                 (host, _, _, _) -> {
                     throw new AssertionError("a leader connects to " + host);
@@ -92,7 +93,7 @@ final class TwoShardBroker {
                 ReplicaSettings.of(config, 1, incarnation, "PLAINTEXT", new HostLimits(100, 1 << 30, 1L << 30)),
                 TopicConfigs.ofBroker(config.given(), 1));
         view.addListener(service);
-        sessions = new FetchSessionCache(0, service, view, new SplittableRandom(2), this::io, 100, 1 << 20);
+        sessions = new FetchSessionCache(0, service, view, new SplittableRandom(2), 100, 1 << 20);
         publish(List.of());
     }
 

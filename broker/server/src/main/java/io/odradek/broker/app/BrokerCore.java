@@ -50,6 +50,7 @@ import io.odradek.broker.replica.PartitionShards;
 import io.odradek.broker.replica.ReplicaContext;
 import io.odradek.broker.replica.ReplicaManager;
 import io.odradek.broker.replica.ReplicaSettings;
+import io.odradek.broker.replica.store.LogDirThreads;
 import io.odradek.broker.schemas.store.TopicSchemaLog;
 import io.odradek.broker.share.SharePartitionConfig;
 import io.odradek.broker.share.SharePartitionManager;
@@ -151,6 +152,7 @@ public final class BrokerCore {
      * @param shards the event loops that own partitions and connections
      * @param control the event loop that owns node-wide state
      * @param io runs blocking disk I/O
+     * @param newIoPool creates more such threads, for one of several log directories
      * @param probeIo runs the disk probe, and nothing else
      * @param random must be thread-safe
      * @param events receives the state changes
@@ -162,6 +164,7 @@ public final class BrokerCore {
             List<Shard> shards,
             Shard control,
             Executor io,
+            Supplier<Executor> newIoPool,
             Executor probeIo,
             ControlTransport transport,
             PeerTransport peers,
@@ -229,7 +232,7 @@ public final class BrokerCore {
         view.addListener(replicas);
         this.tierMaintenance = tier == null ? null : openTierMaintenance(tier);
         this.backups = tier == null ? null : openBackups(tier);
-        this.fetchSessions = DataApis.sessions(replicas, view, config, env.io(), env.random());
+        this.fetchSessions = DataApis.sessions(replicas, view, config, env.random());
         this.controllers = ApiHandlerFactory.ControllerClients.of(
                 identity.clusterId(),
                 plan.nodeId(),
@@ -294,7 +297,7 @@ public final class BrokerCore {
                 disk,
                 new PartitionShards(env.shards()),
                 env.control(),
-                env.io(),
+                new LogDirThreads(env.control(), env.io(), identity.logDirs().keySet(), env.newIoPool()),
                 env.transport(),
                 peers,
                 env.events(),

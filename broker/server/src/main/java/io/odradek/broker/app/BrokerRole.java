@@ -113,6 +113,7 @@ final class BrokerRole implements AutoCloseable {
     private final Map<String, Integer> ports = new HashMap<>();
     private final Shards shards;
     private final Disk disk;
+    private final List<ThreadPoolExecutor> ioPools = new ArrayList<>();
     private final ThreadPoolExecutor io;
     private final ThreadPoolExecutor probeIo = IoPool.named("odradek-disk-probe-", 1);
     private final ValidationLimits validationLimits = ValidationLimits.of(
@@ -175,6 +176,7 @@ final class BrokerRole implements AutoCloseable {
             transport = quorum.connect(shards.control(), config, embedding.control());
         }
         io = IoPool.of(config.get(NetKeys.IO_THREADS));
+        ioPools.add(io);
         port = new SocketServer(shards, socketServerSettings(config), networkMetrics);
         Optional<HostLimits> limits = embedding == null ? limits() : Optional.empty();
         limits.ifPresent(known -> port.limitOpenFiles(known.openFiles()));
@@ -188,6 +190,10 @@ final class BrokerRole implements AutoCloseable {
                             shards.all(),
                             shards.control(),
                             io,
+                            () -> {
+                                ioPools.add(IoPool.of(io.getCorePoolSize()));
+                                return ioPools.getLast();
+                            },
                             probeIo,
                             transport,
                             new PeerClient(
@@ -211,7 +217,7 @@ final class BrokerRole implements AutoCloseable {
             core.replicas()
                     .startValidation(new SchemaValidation(
                             shards.control(), validationPool, validationLimits, System::nanoTime, schemas::validator));
-            core.view().addListener(new DynamicConfigUpdater(core.configs(), plan, io, port));
+            core.view().addListener(new DynamicConfigUpdater(core.configs(), plan, ioPools, port));
             core.view().addListener(new IpQuotaUpdater(port));
             KeystoreRotation rotation = nodeTls.rotation(core.view(), plan.nodeId());
             caughtUp = MetadataCatchUp.of(core.view(), plan.nodeId(), core.incarnationId())
@@ -486,7 +492,7 @@ final class BrokerRole implements AutoCloseable {
         port.close();
         transport.close();
         shards.close();
-        io.shutdown();
+        ioPools.forEach(ThreadPoolExecutor::shutdown);
         probeIo.shutdown();
         validationPool.shutdown();
     }

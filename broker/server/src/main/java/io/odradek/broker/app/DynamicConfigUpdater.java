@@ -9,17 +9,18 @@ import io.odradek.config.node.NodeTopology;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.ImageDelta;
 import io.odradek.controller.image.config.TopicConfigs;
+import java.util.List;
 import java.util.concurrent.ThreadPoolExecutor;
 
 /** Applies dynamic broker configs to the socket server's connection limits and to the I/O thread pool. */
 final class DynamicConfigUpdater implements MetadataListener {
     private final TopicConfigs configs;
-    private final ThreadPoolExecutor io;
+    private final List<ThreadPoolExecutor> io;
     private final SocketServer port;
     private final NodeTopology plan;
     private final IpConnectionLimitResolver addresses;
 
-    DynamicConfigUpdater(TopicConfigs configs, NodeTopology plan, ThreadPoolExecutor io, SocketServer port) {
+    DynamicConfigUpdater(TopicConfigs configs, NodeTopology plan, List<ThreadPoolExecutor> io, SocketServer port) {
         this.configs = configs;
         this.io = io;
         this.port = port;
@@ -49,6 +50,6 @@ final class DynamicConfigUpdater implements MetadataListener {
                     configs.ofThisBroker(image, BrokerKeys.ofListener(listener.name(), NetKeys.CONNECTIONS)),
                     configs.ofThisBroker(image, BrokerKeys.ofListener(listener.name(), NetKeys.CONNECTION_RATE)));
         }
-        IoPool.resize(io, configs.ofThisBroker(image, NetKeys.IO_THREADS));
+        io.forEach(pool -> IoPool.resize(pool, configs.ofThisBroker(image, NetKeys.IO_THREADS)));
     }
 }

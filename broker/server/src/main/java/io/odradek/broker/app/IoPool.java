@@ -1,17 +1,16 @@
 package io.odradek.broker.app;
 
-import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * Creates the thread pools for blocking disk I/O. Their threads are never interrupted, because that would close the
- * file channels in use.
+ * file channels in use. A queue has no limit of its own, because an event loop could neither wait nor run the task: each
+ * belongs to a log or an in-flight request, which are limited.
  */
 final class IoPool {
-    /** When the queue is full, the submitting event loop runs the task itself, which provides backpressure. */
-    private static final int MAX_QUEUED_TASKS = 10_000;
 
     private IoPool() {}
 
@@ -26,12 +25,12 @@ final class IoPool {
                 threads,
                 30,
                 TimeUnit.SECONDS,
-                new ArrayBlockingQueue<>(MAX_QUEUED_TASKS),
+                new LinkedBlockingQueue<>(),
                 task -> Thread.ofPlatform()
                         .name(prefix + number.incrementAndGet())
                         .daemon(true)
                         .unstarted(task),
-                new ThreadPoolExecutor.CallerRunsPolicy());
+                new ThreadPoolExecutor.DiscardPolicy());
         pool.allowCoreThreadTimeOut(true);
         return pool;
     }

@@ -13,6 +13,7 @@ import io.odradek.broker.net.peer.PeerClient;
 import io.odradek.broker.replica.partition.PartitionAccess;
 import io.odradek.broker.replica.rules.Durability;
 import io.odradek.broker.replica.rules.PartitionKey;
+import io.odradek.broker.replica.store.LogDirThreads;
 import io.odradek.common.history.HistorySink;
 import io.odradek.config.node.BrokerConfig;
 import io.odradek.config.node.ConfiguredLogDirs;
@@ -64,7 +65,7 @@ final class TestBroker {
                 disk,
                 new PartitionShards(shards),
                 loops.control(),
-                io,
+                new LogDirThreads(loops.control(), io),
                 control,
                 new PeerClient(loops, "broker-" + id),
                 HistorySink.NONE,
@@ -90,7 +91,7 @@ final class TestBroker {
                         new HandlerRegistry(DataApis.handlers(
                                 replicas,
                                 view,
-                                DataApis.sessions(replicas, view, config, io, new SplittableRandom(id)),
+                                DataApis.sessions(replicas, view, config, new SplittableRandom(id)),
                                 TopicConfigs.ofBroker(config.given(), id),
                                 disk,
                                 io)))

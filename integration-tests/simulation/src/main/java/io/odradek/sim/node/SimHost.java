@@ -70,9 +70,6 @@ public final class SimHost {
             new IdleSettings(0, 200_000_000),
             new IdleSettings(2, 1_000_000_000));
 
-    /** The methods in which an event loop may block on the disk. Each runs only after a failure. */
-    private static final Set<String> MAY_BLOCK = Set.of("truncateTo", "rebuild");
-
     private final SimEnvironment world;
     private final HostPlan plan;
     private final SplittableRandom random;
@@ -120,15 +117,10 @@ public final class SimHost {
     }
 
     private void onBlockingRead(Path file) {
-        if (current != null && current.shards.stream().anyMatch(Shard::inShard) && !mayBlock()) {
+        if (current != null && current.shards.stream().anyMatch(Shard::inShard)) {
             world.fail(new IllegalStateException(
                     "An event loop of node %d blocked on a read of %s".formatted(id(), file)));
         }
-    }
-
-    private static boolean mayBlock() {
-        return StackWalker.getInstance()
-                .walk(frames -> frames.anyMatch(frame -> MAY_BLOCK.contains(frame.getMethodName())));
     }
 
     static int idOf(String hostName) {
@@ -485,6 +477,7 @@ public final class SimHost {
                             shards,
                             control,
                             io(4),
+                            () -> io(4),
                             io(1),
                             new SimControlTransport(
                                     world.streams(), world.bugs(), id(), process, control, plan.controllers()),
@@ -515,7 +508,11 @@ public final class SimHost {
         private Disk withAsyncWrites(Disk device) {
             Executor kernel = io(1);
             boolean enabled = (id() + startCount) % 2 == 0;
-            return new AsyncWriteDisk(device) {
+            Disk guarded = world.bugs().mayBlockOnReads()
+                    ? device
+                    : new LoopGuardDisk(
+                            device, () -> control.inShard() || shards.stream().anyMatch(Shard::inShard), world::fail);
+            return new AsyncWriteDisk(guarded) {
                 @Override
                 protected boolean canStart() {
                     return enabled && shards.stream().anyMatch(Shard::inShard);

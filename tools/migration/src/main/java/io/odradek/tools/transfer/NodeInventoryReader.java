@@ -88,7 +88,7 @@ record NodeInventoryReader(OverlayDisk disk, SourceNode old, TransferFindings fi
                                     + " --config Apache Kafka's.")
                             .formatted(directory));
         }
-        if (!node.apache() && disk.exists(directory.resolve(Journal.NAME))) {
+        if (!node.apache() && new Journal(disk, directory).hasFile()) {
             throw new CommandException(
                     ("%s already holds Odradek data: --from must be Apache Kafka's server.properties, and"
                                     + " --config Odradek's.")

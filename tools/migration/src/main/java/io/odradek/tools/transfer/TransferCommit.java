@@ -10,6 +10,7 @@ import io.odradek.log.dir.ServedOffset;
 import io.odradek.log.dir.TransferFiles;
 import io.odradek.log.io.DirectoryLock;
 import io.odradek.log.io.Disk;
+import io.odradek.log.io.SpaceReserve;
 import io.odradek.log.journal.Journal;
 import io.odradek.log.partition.CheckpointFile;
 import io.odradek.log.partition.CheckpointFile.Partition;
@@ -55,6 +56,7 @@ record TransferCommit(Disk disk, TargetNode node, PrintWriter out) {
             ".served-offset.copy",
             ServedOffset.COPY,
             FormatMigration.FORMAT_FILE,
+            SpaceReserve.FILE,
             ".disk-probe",
             HistoryFormat.DIRECTORY,
             ".metadata-history",
@@ -166,6 +168,7 @@ record TransferCommit(Disk disk, TargetNode node, PrintWriter out) {
         for (Path directory : old.directories()) {
             if (!needsJournal(directory)) {
                 disk.delete(directory.resolve(Journal.NAME));
+                disk.delete(directory.resolve(Journal.VISIBLE_NAME));
             }
             for (String name : BOOKKEEPING) {
                 TargetDirectories.deleteTree(disk, directory.resolve(name));

@@ -215,21 +215,6 @@ final class MirrorLog {
         }
     }
 
-    /** Appends the source's batches, or the first of them. Returns the refusal, if the log rejects them. */
-    Optional<AppendOutcome.Rejected> append(ByteBuffer batches) {
-        var cursor = new BatchCursor(batches);
-        if (cursor.next()
-                && cursor.view().lastOffset() - end() > SPAN_MAX
-                && !skipTo(cursor.view().baseOffset())) {
-            return Optional.empty();
-        }
-        int limit = cursor.position();
-        while (cursor.next() && cursor.view().lastOffset() - end() <= SPAN_MAX) {
-            limit = cursor.position();
-        }
-        return write(batches.slice(batches.position(), limit - batches.position()));
-    }
-
     /** Moves the log end towards {@code offset} with {@link ProducerReset}s, and returns whether it is there. */
     boolean skipTo(long offset) {
         for (int i = 0; i < RESETS_PER_CALL && end() < offset; i++) {
@@ -262,12 +247,13 @@ final class MirrorLog {
     }
 
     private void writeOwn(ByteBuffer batch) {
-        write(batch).ifPresent(rejected -> {
+        append(batch).ifPresent(rejected -> {
             throw new IllegalStateException("The log rejected a control batch: " + rejected.message());
         });
     }
 
-    private Optional<AppendOutcome.Rejected> write(ByteBuffer batches) {
+    /** Returns the refusal, if the log rejects the batches. */
+    Optional<AppendOutcome.Rejected> append(ByteBuffer batches) {
         try {
             if (hosted.asLeader().appendMirrored(batches) instanceof AppendOutcome.Rejected rejected) {
                 return Optional.of(rejected);

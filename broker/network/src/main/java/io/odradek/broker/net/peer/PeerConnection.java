@@ -158,6 +158,9 @@ final class PeerConnection extends ChannelInboundHandlerAdapter implements PeerL
             }
         } catch (BadFrameException | MalformedMessageException | UnsupportedVersionException e) {
             fail("the peer sent a malformed response: " + e.getMessage());
+        } catch (RuntimeException e) {
+            // Also outside the pipeline: a stream must not continue after a response that was only partly applied.
+            exceptionCaught(context, e);
         }
     }
 

@@ -265,7 +265,7 @@ final class ReplicaFetcher implements ReplicaFetcherConnection.FetchListener, Fo
             @Nullable PartitionFetchState partition = partitions.get(key);
             if (partition != null
                     && !partition.paused()
-                    && !partition.partition().log().isTruncationPending() // Reported once the truncation is flushed.
+                    && !partition.partition().awaitsTruncation()
                     && partition.pendingUpdate() != PartitionFetchState.PendingUpdate.NOTHING
                     && (partition.pendingUpdate() != PartitionFetchState.PendingUpdate.START
                             || quota.mayStart(key, partition))) {
@@ -295,10 +295,9 @@ final class ReplicaFetcher implements ReplicaFetcherConnection.FetchListener, Fo
                 .lastFetchedEpoch(start ? new ReplicaLogAdapter(replicaLog).latestEpoch() : -1)
                 .logStartOffset(partition.partition().asFollower().reportedLogStart())
                 .partitionMaxBytes(start ? quota.bytesMax(partition) : 0)
-                // Under the page-cache policy this is the log end offset, so that a leader with the sync policy does
+                // Under the page-cache policy this is the written offset, so that a leader with the sync policy does
                 // not wait for an fsync that never comes.
-                .flushedOffset(
-                        context.durability().durableOffset(replicaLog.logEndOffset(), replicaLog.flushedOffset()))
+                .flushedOffset(context.durability().durableOffset(new ReplicaLogAdapter(replicaLog)))
                 .build();
     }
 
@@ -425,13 +424,22 @@ final class ReplicaFetcher implements ReplicaFetcherConnection.FetchListener, Fo
         int size = 0;
         if (data.records() instanceof ByteRecords(var bytes) && bytes.hasRemaining()) {
             size = bytes.remaining();
+            if (data.logStartOffset() > partition.log().logStartOffset()) {
+                // On a full disk, the append needs the space that this frees.
+                partition
+                        .asFollower()
+                        .updateLeaderOffsets(state.leaderEpoch(), data.highWatermark(), data.logStartOffset());
+            }
+            if (partition.lacksTailMemory()) {
+                awaitBudget(key, state);
+                return;
+            }
             if (!partition.asFollower().appendFromLeader(bytes)) {
                 pause(key, state, ErrorCode.CORRUPT_MESSAGE);
                 return;
             }
             // A lagging follower may get its next chunk only after this report, which must not wait for an fsync.
-            if (context.durability() == Durability.PAGE_CACHE
-                    || partition.log().logEndOffset() < data.highWatermark()) {
+            if (context.durability() == Durability.SYNC && partition.log().logEndOffset() < data.highWatermark()) {
                 progress(key);
             }
         }
@@ -440,10 +448,14 @@ final class ReplicaFetcher implements ReplicaFetcherConnection.FetchListener, Fo
         partition.cleanedByAll(CompactionProgress.of(data));
         partition.asFollower().storeCleanedByAll();
         if (size > 0 && partition.mustDelayAppend()) {
-            state.pause();
-            interrupt(key);
-            partition.delayAppend(() -> resumeWithinBudget(key, state));
+            awaitBudget(key, state);
         }
+    }
+
+    private void awaitBudget(PartitionKey key, PartitionFetchState state) {
+        state.pause();
+        interrupt(key);
+        state.partition().delayAppend(() -> resumeWithinBudget(key, state));
     }
 
     private void resumeWithinBudget(PartitionKey key, PartitionFetchState state) {

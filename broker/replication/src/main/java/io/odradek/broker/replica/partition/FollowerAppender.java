@@ -4,6 +4,7 @@ import io.odradek.broker.remote.PartitionTier;
 import io.odradek.broker.remote.RecallProgress;
 import io.odradek.broker.remote.rebuild.FollowerRestart;
 import io.odradek.broker.replica.producer.ProducerLimit;
+import io.odradek.broker.replica.rules.Durability;
 import io.odradek.broker.replica.rules.EpochEnd;
 import io.odradek.broker.replica.rules.PartitionKey;
 import io.odradek.broker.replica.rules.PartitionReplica;
@@ -11,6 +12,8 @@ import io.odradek.broker.replica.schedule.FlushSchedule;
 import io.odradek.broker.replica.schedule.IdleReplicaSweeper;
 import io.odradek.broker.replica.schedule.ManagedReplica;
 import io.odradek.broker.replica.stats.TopicTraffic;
+import io.odradek.log.io.NonBlockingReader;
+import io.odradek.log.io.PageCacheMissException;
 import io.odradek.log.partition.AppendOutcome;
 import io.odradek.log.partition.LogException;
 import io.odradek.log.partition.PartitionLog;
@@ -38,6 +41,8 @@ public final class FollowerAppender implements IdleReplicaSweeper.Part {
     private final PartitionReplica replica;
     private long leaderHighWatermark;
     private boolean throttled;
+    private @Nullable NonBlockingReader truncationReader;
+    private boolean prefetching;
 
     FollowerAppender(
             ManagedReplica host,
@@ -72,6 +77,7 @@ public final class FollowerAppender implements IdleReplicaSweeper.Part {
 
     void onRoleEnded() {
         leaderHighWatermark = 0;
+        truncationReader = null;
     }
 
     /** The records that this replica lacks up to the leader's last reported high watermark; empty unless it follows. */
@@ -88,7 +94,7 @@ public final class FollowerAppender implements IdleReplicaSweeper.Part {
 
     /** The log end offset that a follower reports as its progress. */
     public long acknowledgeable() {
-        return flushes.acknowledgeable();
+        return context.durability() == Durability.SYNC ? log.logEndOffset() : flushes.acknowledgeable();
     }
 
     /**
@@ -131,7 +137,7 @@ public final class FollowerAppender implements IdleReplicaSweeper.Part {
 
     /**
      * Truncates after the leader has reported a diverging epoch. Returns false if nothing can be truncated now. If a
-     * flush must come first, the follower fetches again once it is done.
+     * read or a flush must come first, the follower fetches again once it is done.
      */
     public boolean truncate(EpochEnd leaderEnd) throws LogException {
         long before = log.logEndOffset();
@@ -149,6 +155,9 @@ public final class FollowerAppender implements IdleReplicaSweeper.Part {
             shared.truncations().forget(access);
             return true;
         }
+        if (!isPrefetched(target)) {
+            return true;
+        }
         if (!log.isReadyToTruncate(target)) {
             host.flush();
             return true;
@@ -161,6 +170,29 @@ public final class FollowerAppender implements IdleReplicaSweeper.Part {
         context.eventLogger().truncation(access, before, ordered ? 0 : lost);
         host.afterStateChange();
         return log.logEndOffset() < before;
+    }
+
+    private boolean isPrefetched(long target) throws LogException {
+        NonBlockingReader reader = truncationReader == null ? new NonBlockingReader() : truncationReader;
+        truncationReader = null;
+        try {
+            return reader.tryRead(() -> {
+                log.prefetchTruncation(target);
+                return true;
+            });
+        } catch (PageCacheMissException miss) {
+            truncationReader = reader;
+            prefetching = true;
+            context.disk().prefetch(miss, () -> {
+                prefetching = false;
+                shared.onProgress().accept(key);
+            });
+            return false;
+        }
+    }
+
+    boolean isPrefetching() {
+        return prefetching;
     }
 
     /**
@@ -211,6 +243,6 @@ public final class FollowerAppender implements IdleReplicaSweeper.Part {
     /** Whether no quota is configured, and the log has what the leader has committed. */
     @Override
     public boolean isIdle() {
-        return !throttled && leaderHighWatermark <= log.logEndOffset();
+        return !throttled && !prefetching && leaderHighWatermark <= log.logEndOffset();
     }
 }

@@ -16,10 +16,12 @@ import io.odradek.broker.replica.schedule.FlushSchedule;
 import io.odradek.broker.replica.schedule.IdleReplicaSweeper;
 import io.odradek.broker.replica.schedule.ManagedReplica;
 import io.odradek.broker.replica.schedule.RecoveryMarkScheduler;
+import io.odradek.broker.replica.schedule.TailWriter;
 import io.odradek.broker.replica.stats.ReplicaStats;
 import io.odradek.broker.replica.stats.TopicTraffic;
 import io.odradek.broker.replica.store.LogCheckpoint;
 import io.odradek.broker.replica.throttle.ThrottledReplicas;
+import io.odradek.controller.image.CoordinatorTopics;
 import io.odradek.controller.image.PartitionImage;
 import io.odradek.log.clean.CleanRules;
 import io.odradek.log.io.NonBlockingReader;
@@ -43,10 +45,14 @@ import org.jspecify.annotations.Nullable;
  * {@link IdleReplicaSweeper} deactivates it. An inactive replica still changes roles, and stays in fetch sessions and the ISR.
  */
 public final class HostedPartition extends ManagedReplica
-        implements FetchWatch.WatchedReplica, IdleReplicaSweeper.Deactivatable, RecoveryMarkScheduler.MarkableLog {
+        implements FetchWatch.WatchedReplica,
+                IdleReplicaSweeper.Deactivatable,
+                RecoveryMarkScheduler.MarkableLog,
+                TailWriter.Owner {
     private final ShardContext context;
     private final ShardMaintenance maintenance;
     private final RecoveryMarkScheduler marks;
+    private final TailWriter.Log writer;
     private final ReplicaServices shared;
     private final PartitionAccess access;
     private final PartitionKey key;
@@ -79,7 +85,9 @@ public final class HostedPartition extends ManagedReplica
             long watermark) {
         this.context = context;
         this.maintenance = maintenance;
-        this.marks = maintenance.marks().apply(log);
+        this.marks = maintenance.marks().of(log.directory());
+        this.writer =
+                maintenance.tails().of(log.directory()).newLog(this, log.writes(), CoordinatorTopics.contains(topic));
         this.shared = shared;
         this.key = key;
         this.log = log;
@@ -208,7 +216,7 @@ public final class HostedPartition extends ManagedReplica
      */
     public void start(Consumer<LogException> onInterrupted) {
         log.whenUnusable(cause -> onLogFailed(cause, onInterrupted));
-        log.beforeFileOpen(this::beforeFileOpen);
+        log.deferWrites(writer);
         maintenance.files().opened(this);
         marks.appended(this);
         maintenance.idle().add(this);
@@ -226,7 +234,7 @@ public final class HostedPartition extends ManagedReplica
         if (closed) {
             return true;
         }
-        if (!activity.isIdle()) {
+        if (!activity.isIdle() || !log.writes().isEmpty()) {
             return false;
         }
         activity = ReplicaActivity.Idle.IDLE;
@@ -461,11 +469,9 @@ public final class HostedPartition extends ManagedReplica
         }
     }
 
-    /**
-     * Counts the log among those with open files, whatever opens one, and has them closed once it is idle. I/O threads
-     * close their files themselves.
-     */
-    private void beforeFileOpen() {
+    /** Counts the log among those with open files, whatever opens one, and has them closed once it is idle. */
+    @Override
+    public void beforeFileOpen() {
         if (context.loop().inShard() && !filesOpen && !closed) {
             maintenance.files().opening(this);
             maintenance.idle().add(this);
@@ -484,6 +490,10 @@ public final class HostedPartition extends ManagedReplica
         }
         if (log.needsFlush()) {
             flush();
+            return false;
+        }
+        if (!log.writes().isEmpty()) {
+            writer.schedule(!log.writes().hasFailed());
             return false;
         }
         try {
@@ -533,7 +543,48 @@ public final class HostedPartition extends ManagedReplica
         return log.isRecoveryMarkPending() && log.isFlushing();
     }
 
-    /** Whether produced or fetched records must wait, because the {@code RecoveryBudget} is used up. */
+    @Override
+    public boolean isTailFull() {
+        return !closed && writer.isFull();
+    }
+
+    /** Whether the tails of its log directory have used up their memory. */
+    public boolean lacksTailMemory() {
+        return writer.lacksMemory();
+    }
+
+    /** Whether a follower must not fetch, because a truncation waits for the disk. It reports its progress afterwards. */
+    public boolean awaitsTruncation() {
+        return log.isTruncationPending() || (activity instanceof ActiveParts parts && parts.follower.isPrefetching());
+    }
+
+    @Override
+    public void onWritten() {
+        marks.written();
+        try {
+            log.checkWrites();
+        } catch (LogException e) {
+            if (e.isTransient() && activity instanceof ActiveParts parts) {
+                parts.acks.onWriteFailed();
+            }
+            return;
+        }
+        maintenance.files().flushed();
+        if (context.durability() == Durability.PAGE_CACHE) {
+            onMoreDurable();
+        }
+    }
+
+    private void onMoreDurable() {
+        if (activity instanceof ActiveParts parts) {
+            parts.acks.onFlushed();
+        }
+        replica.logChanged(context.now());
+        afterStateChange();
+        shared.onProgress().accept(key);
+    }
+
+    /** Whether produced or fetched records must wait, because the tail is full or the {@code RecoveryBudget} is used up. */
     public boolean mustDelayAppend() {
         return marks.mustDelay(this);
     }
@@ -545,17 +596,18 @@ public final class HostedPartition extends ManagedReplica
 
     /** See {@link RecoveryMarkScheduler#delay}. */
     public void delayAppend(Runnable retry) {
+        if (!log.writes().isEmpty()) {
+            writer.schedule(true);
+        }
         marks.delay(this, retry);
     }
 
     /** Called after a completed fsync. */
     private void onFlushed() {
         marks.flushed(this);
-        active().acks.onFlushed();
+        marks.written();
         active().deleter.resumeLocalDeletion();
-        replica.logChanged(context.now());
-        afterStateChange();
-        shared.onProgress().accept(key);
+        onMoreDurable();
         if (replica.leader() == PartitionImage.NO_LEADER) {
             shared.corruptionListener().flushedWithoutLeader(access);
         }
@@ -666,7 +718,7 @@ public final class HostedPartition extends ManagedReplica
         maintenance.idle().forget(this);
     }
 
-    /** Takes the replica offline; {@code callback} runs once no flush and no compaction is in flight. */
+    /** Takes the replica offline; {@code callback} runs once no flush and no compaction is in flight. From then on, the log's calls block. */
     public void close(Runnable callback) {
         if (!closed) {
             shared.traffic().removePartition(topic());
@@ -684,6 +736,10 @@ public final class HostedPartition extends ManagedReplica
         if (cleaner != null) {
             cleaner.requestStop();
         }
-        activity.close(cleaner == null ? callback : () -> cleaner.stop(callback));
+        Runnable handOver = () -> {
+            log.deferWrites(null);
+            callback.run();
+        };
+        activity.close(cleaner == null ? handOver : () -> cleaner.stop(handOver));
     }
 }

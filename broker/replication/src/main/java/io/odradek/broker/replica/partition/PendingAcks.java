@@ -27,7 +27,7 @@ final class PendingAcks implements IdleReplicaSweeper.Part {
 
     private final OffsetWaiters<Unflushed> awaitingFsyncThenCommit = new OffsetWaiters<>();
 
-    /** With {@code acks=all} it waits for the fsync of {@code flush.messages}, then for the high watermark. */
+    /** With {@code acks=all} it waits for its write or the fsync of {@code flush.messages}, then for the high watermark. */
     private record Unflushed(long end, PendingAck pendingAck) {}
 
     PendingAcks(PartitionAccess partition, Durability durability, FlushSchedule flushes) {
@@ -84,17 +84,31 @@ final class PendingAcks implements IdleReplicaSweeper.Part {
     }
 
     void onFlushed() {
+        long stored = durability == Durability.SYNC
+                ? log.flushedOffset()
+                : Math.max(log.flushedOffset(), flushes.acknowledgeable());
         if (!awaitingFsyncThenCommit.isEmpty()) {
-            awaitingFsyncThenCommit.release(log.flushedOffset(), this::awaitCommit);
+            awaitingFsyncThenCommit.release(stored, this::awaitCommit);
         }
-        awaitingFsync.release(log.flushedOffset(), PendingAck::succeed);
+        awaitingFsync.release(stored, PendingAck::succeed);
     }
 
     /** Fails all waiting requests: the next leader decides whether their records survive. */
     void onRoleEnded() {
+        failAll(ErrorCode.NOT_LEADER_OR_FOLLOWER, null);
+    }
+
+    /** The error tells a producer that the outcome is unknown: the records stay in the log, and are written when possible. */
+    void onWriteFailed() {
+        failAll(
+                ErrorCode.REQUEST_TIMED_OUT,
+                "The leader has accepted the records, but lacks disk space or file descriptors to write them.");
+    }
+
+    private void failAll(ErrorCode error, @Nullable String message) {
         awaitingFsyncThenCommit.releaseAll(this::awaitCommit);
-        failAll(awaitingCommit, ErrorCode.NOT_LEADER_OR_FOLLOWER, null);
-        failAll(awaitingFsync, ErrorCode.NOT_LEADER_OR_FOLLOWER, null);
+        failAll(awaitingCommit, error, message);
+        failAll(awaitingFsync, error, message);
     }
 
     private void failAll(OffsetWaiters<PendingAck> waiters, ErrorCode error, @Nullable String message) {

@@ -25,6 +25,11 @@ public record ReplicaLogAdapter(PartitionLog log) implements ReplicaLog {
     }
 
     @Override
+    public long writtenOffset() {
+        return log.writtenOffset();
+    }
+
+    @Override
     public int latestEpoch() {
         long end = log.logEndOffset();
         return end > log.logStartOffset() ? log.epochAt(end - 1) : -1;

@@ -2,8 +2,8 @@ package io.odradek.broker.replica.partition;
 
 import io.odradek.broker.replica.schedule.FlushStagger;
 import io.odradek.broker.replica.schedule.ManagedReplica;
-import io.odradek.broker.replica.store.BoundedExecutor;
 import io.odradek.broker.replica.store.JournalManager;
+import io.odradek.broker.replica.store.LogDirThreads;
 import io.odradek.broker.replica.store.LogDirectories;
 import io.odradek.log.io.PageCacheMissException;
 import io.odradek.log.journal.Journal;
@@ -13,6 +13,7 @@ import io.odradek.log.partition.PartitionLog;
 import io.odradek.log.partition.SegmentDeletion;
 import io.odradek.log.shard.Shard;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -40,8 +41,7 @@ public final class ShardIoScheduler {
     private static final long UNTIMED = Long.MIN_VALUE;
 
     private final Shard shard;
-    private final Executor io;
-    private final Executor deletions;
+    private final LogDirThreads io;
     private final LogDirectories directories;
     private final JournalManager journals;
     private final SequencedMap<Journal, List<Flush>> batched = new LinkedHashMap<>();
@@ -51,11 +51,10 @@ public final class ShardIoScheduler {
 
     private record Flush(FlushTask task, Consumer<FlushTask> onDone) {}
 
-    public ShardIoScheduler(
-            Shard shard, Executor io, BoundedExecutor deletions, LogDirectories directories, JournalManager journals) {
+    public ShardIoScheduler(Shard shard, LogDirThreads io, LogDirectories directories, JournalManager journals) {
         this.shard = shard;
         this.io = io;
-        this.deletions = deletions;
+
         this.directories = directories;
         this.journals = journals;
     }
@@ -75,7 +74,7 @@ public final class ShardIoScheduler {
 
     /** Loads the missing data into the page cache on an I/O thread, then runs {@code retry} on the event loop. */
     public void prefetch(PageCacheMissException miss, Runnable retry) {
-        prefetch(io, miss, retry);
+        prefetch(io.of(miss.path()), miss, retry);
     }
 
     /**
@@ -83,7 +82,7 @@ public final class ShardIoScheduler {
      * delay a flush.
      */
     public void prefetchSerially(PageCacheMissException miss, Runnable retry) {
-        prefetch(deletions, miss, retry);
+        prefetch(io.deletions(miss.path()), miss, retry);
     }
 
     private void prefetch(Executor threads, PageCacheMissException miss, Runnable retry) {
@@ -161,11 +160,14 @@ public final class ShardIoScheduler {
     }
 
     private void flushDirectly(Flush flush) {
-        io.execute(() -> {
+        io.of(flush.task.directory()).execute(() -> {
             long startNanos = startTimer();
-            flush.task.run();
-            recordFlushTime(startNanos);
-            shard.execute(() -> flush.onDone.accept(flush.task));
+            try {
+                flush.task.run();
+            } finally {
+                recordFlushTime(startNanos);
+                shard.execute(() -> flush.onDone.accept(flush.task));
+            }
         });
     }
 
@@ -186,13 +188,13 @@ public final class ShardIoScheduler {
     }
 
     /** Retries an operation that failed because the disk was full. */
-    void retryLater(Runnable work) {
+    public void retryLater(Runnable work) {
         Shard.Timer _ = shard.schedule(work, RETRY_NANOS);
     }
 
     /** @param onDone told on the event loop whether the log's start is now durable */
     void delete(ManagedReplica replica, PartitionAccess partition, SegmentDeletion deletion, Consumer<Boolean> onDone) {
-        deletions.execute(() -> {
+        io.deletions(partition.log().directory()).execute(() -> {
             try {
                 deletion.run();
                 shard.execute(() -> onDone.accept(true));
@@ -209,9 +211,9 @@ public final class ShardIoScheduler {
         });
     }
 
-    /** Runs {@code callback} on the event loop once the deletions and serial prefetches so far are done. */
-    public void afterDeletions(Runnable callback) {
-        deletions.execute(() -> shard.execute(callback));
+    /** Runs {@code callback} on the event loop once the deletions and serial prefetches so far are done in that log directory. */
+    public void afterDeletions(Path path, Runnable callback) {
+        io.deletions(path).execute(() -> shard.execute(callback));
     }
 
     /** A disk that has failed once is not used again until log recovery at the next start. */
@@ -223,13 +225,17 @@ public final class ShardIoScheduler {
         }
     }
 
-    /** Closes a log that will be deleted or recovered. */
-    public static void closeUnflushed(PartitionLog log) {
-        try {
-            log.close(false);
-        } catch (LogException e) {
-            LOG.warn("Failed to close {}.", log, e);
-        }
+    /** Closes a log that will be deleted or recovered, then runs {@code callback} on the event loop. */
+    public void closeUnflushed(PartitionLog log, Runnable callback) {
+        io.of(log.directory()).execute(() -> {
+            try {
+                log.close(false);
+            } catch (LogException e) {
+                LOG.warn("Failed to close {}.", log, e);
+            } finally {
+                shard.execute(callback);
+            }
+        });
     }
 
     /** Takes the replica's log directory offline, unless the error is not a disk failure. Thread-safe. */

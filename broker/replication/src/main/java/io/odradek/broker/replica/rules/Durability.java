@@ -14,4 +14,9 @@ public enum Durability {
     public long durableOffset(long logEnd, long flushed) {
         return this == SYNC ? Math.min(logEnd, flushed) : logEnd;
     }
+
+    /** The same for this broker's own log. */
+    public long durableOffset(ReplicaLog log) {
+        return this == SYNC ? Math.min(log.logEndOffset(), log.flushedOffset()) : log.writtenOffset();
+    }
 }

@@ -36,7 +36,7 @@ final class LeaderReplica {
     private int partitionEpoch;
     private int minIsr;
     private long logEnd;
-    private long flushed;
+    private long durable;
     private long highWatermark;
     private @Nullable IsrProposal pending;
     private boolean pendingUnsent;
@@ -53,7 +53,7 @@ final class LeaderReplica {
             ReplicaLog log,
             long now) {
         this.logEnd = log.logEndOffset();
-        this.flushed = log.flushedOffset();
+        this.durable = rules.durability().durableOffset(log);
         Invariants.check(
                 highWatermark <= logEnd,
                 "the high watermark must not exceed the log end offset",
@@ -174,8 +174,8 @@ final class LeaderReplica {
         advanceHighWatermark();
     }
 
-    void flushed(long offset) {
-        flushed = Math.max(flushed, offset);
+    void stored(ReplicaLog log) {
+        durable = Math.max(durable, rules.durability().durableOffset(log));
         advanceHighWatermark();
     }
 
@@ -406,7 +406,7 @@ final class LeaderReplica {
         if (!hasMinIsr()) {
             return;
         }
-        long min = rules.durability().durableOffset(logEnd, flushed);
+        long min = durable;
         for (FollowerState followerState : followers) {
             if (inMaximalIsr(followerState)) {
                 min = Math.min(min, followerState.durableOffset(rules.durability()));

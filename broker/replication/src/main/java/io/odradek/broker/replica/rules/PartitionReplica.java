@@ -214,11 +214,11 @@ public final class PartitionReplica {
         return acksAll && !leaderState.hasMinIsr() ? ErrorCode.NOT_ENOUGH_REPLICAS : ErrorCode.NONE;
     }
 
-    /** Called after an append or a completed fsync. */
+    /** Called after an append, a write or a completed fsync. */
     public void logChanged(long now) {
         if (leaderState != null) {
             leaderState.appended(log.logEndOffset(), now);
-            leaderState.flushed(log.flushedOffset());
+            leaderState.stored(log);
             adoptWatermark();
         }
     }

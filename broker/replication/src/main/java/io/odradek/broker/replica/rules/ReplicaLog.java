@@ -9,6 +9,11 @@ public interface ReplicaLog {
     /** Everything below it is fsynced. */
     long flushedOffset();
 
+    /** Everything below it is in the page cache, if not on the disk. */
+    default long writtenOffset() {
+        return logEndOffset();
+    }
+
     /** The leader epoch of the last record; -1 if there is none. */
     int latestEpoch();
 

@@ -34,15 +34,22 @@ public final class FlushSchedule implements IdleReplicaSweeper.Part {
         intervalMs = newIntervalMs;
     }
 
-    /** How far the replica may acknowledge: fewer than {@code flush.messages} acknowledged records are ever unflushed. */
+    /** How far the replica may acknowledge: only written records, of which fewer than {@code flush.messages} are unflushed. */
     public long acknowledgeable() {
-        long flushed = Math.max(log.flushedOffset(), log.logStartOffset());
-        return log.logEndOffset() - flushed < messages ? log.logEndOffset() : flushed;
+        return hasTooManyUnflushed() ? flushed() : log.writtenOffset();
+    }
+
+    private boolean hasTooManyUnflushed() {
+        return log.logEndOffset() - flushed() >= messages;
+    }
+
+    private long flushed() {
+        return Math.max(log.flushedOffset(), log.logStartOffset());
     }
 
     /** Call it after an append. Returns whether to flush now; otherwise the timer runs, if there is an interval. */
     public boolean appended() {
-        if (intervalMs == 0 || acknowledgeable() < log.logEndOffset()) {
+        if (intervalMs == 0 || hasTooManyUnflushed()) {
             return true;
         }
         if (timer == null && intervalMs <= INTERVAL_MAX_MS) {

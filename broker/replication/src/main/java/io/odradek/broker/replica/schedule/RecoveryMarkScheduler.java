@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps an event loop's logs in one log directory within its {@link RecoveryBudget}: writes recovery marks for those with the most
- * unverified bytes, and delays appends while the disk does not keep up with that. Each delayed append belongs to an
+ * unverified bytes, and delays appends while the disk does not keep up with that or with their tails. Each delayed append belongs to an
  * in-flight request or to one partition's fetch, which bounds their number. Confined to its event loop.
  */
 public final class RecoveryMarkScheduler {
@@ -27,6 +27,9 @@ public final class RecoveryMarkScheduler {
 
         /** Whether a flush is in flight that writes the mark, or that it waits for. */
         boolean isMarking();
+
+        /** Whether too many of its records wait to be written. */
+        boolean isTailFull();
     }
 
     private final Shard shard;
@@ -71,6 +74,13 @@ public final class RecoveryMarkScheduler {
         }
     }
 
+    /** A tail has been written. */
+    public void written() {
+        if (!delayed.isEmpty()) {
+            settleSoon();
+        }
+    }
+
     /** The log has gone offline. */
     public void forget(MarkableLog log) {
         var _ = recharge(log, 0);
@@ -101,7 +111,7 @@ public final class RecoveryMarkScheduler {
     }
 
     private boolean isBlocked(MarkableLog log) {
-        return budget.isExhausted() && (unmarked.containsKey(log) || marking.containsKey(log));
+        return log.isTailFull() || (budget.isExhausted() && (unmarked.containsKey(log) || marking.containsKey(log)));
     }
 
     /** Runs {@code retry} later, in order for each log. It must check {@link #mustDelay} again. */

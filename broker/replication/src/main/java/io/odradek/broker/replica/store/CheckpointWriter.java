@@ -6,13 +6,13 @@ import io.odradek.log.partition.CleanShutdownMarker;
 import io.odradek.log.shard.Shard;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.SequencedSet;
-import java.util.concurrent.Executor;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Writes the checkpoint files of the log directories: high watermarks, recovery points, log start offsets and cleaned
- * offsets. One write runs at a time, and changes made meanwhile go into the next. Confined to the control event loop;
+ * offsets. One write runs at a time in each directory, and changes made meanwhile go into the next. Confined to the control event loop;
  * the files are written on I/O threads.
  */
 public final class CheckpointWriter {
@@ -36,16 +36,17 @@ public final class CheckpointWriter {
     private final LogDirectories directories;
     private final LogDirAssignments assignments;
     private final Shard control;
-    private final Executor io;
+    private final LogDirThreads io;
     private final List<PendingRemoval> pendingRemovals = new ArrayList<>();
     private final SequencedSet<Runnable> removals = new LinkedHashSet<>();
-    private boolean writing;
-    private boolean dirty;
+    private final Set<LogDirectory> writing = new HashSet<>();
+    private final Set<LogDirectory> dirty = new HashSet<>();
     private boolean closed;
     private boolean writeScheduled;
     private @Nullable Runnable finalWrite;
 
-    CheckpointWriter(Disk disk, LogDirectories directories, LogDirAssignments assignments, Shard control, Executor io) {
+    CheckpointWriter(
+            Disk disk, LogDirectories directories, LogDirAssignments assignments, Shard control, LogDirThreads io) {
         this.disk = disk;
         this.directories = directories;
         this.assignments = assignments;
@@ -68,7 +69,7 @@ public final class CheckpointWriter {
             @Nullable LogDirectory directory = assignments.of(partition);
             if (directory != null) {
                 directory.update(partition, checkpoint);
-                dirty = true;
+                dirty.add(directory);
             }
         }
     }
@@ -106,7 +107,7 @@ public final class CheckpointWriter {
             Shard.Timer _ = control.schedule(
                     () -> {
                         writeScheduled = false;
-                        dirty = true;
+                        dirty.addAll(directories.all());
                         write();
                     },
                     Math.max(DELAY_MIN_NANOS, directory.replicaCount() * DELAY_PER_REPLICA_NANOS));
@@ -118,7 +119,7 @@ public final class CheckpointWriter {
         Partition partition = new Partition(state.topic(), state.partition());
         from.remove(partition);
         to.update(partition, state);
-        dirty = true;
+        dirty.addAll(List.of(from, to));
         write();
     }
 
@@ -132,7 +133,7 @@ public final class CheckpointWriter {
         directory.remove(partition);
         if (directory.hasStaleCheckpoint(partition)) {
             pendingRemovals.add(new PendingRemoval(directory, partition, callback, onFailure));
-            dirty = true;
+            dirty.add(directory);
             write();
         } else {
             callback.run();
@@ -149,29 +150,35 @@ public final class CheckpointWriter {
         directory.remove(partition);
         directory.update(partition, state);
         pendingRemovals.add(new PendingRemoval(directory, partition, callback, onFailure));
-        dirty = true;
+        dirty.add(directory);
         write();
     }
 
     private void write() {
-        if (!dirty || writing || closed) {
+        for (LogDirectory directory : directories.all()) {
+            write(directory);
+        }
+    }
+
+    private void write(LogDirectory directory) {
+        if (closed || writing.contains(directory) || !dirty.remove(directory)) {
             return;
         }
-        dirty = false;
-        writing = true;
-        Map<LogDirectory, LogDirectory.CheckpointWrite> files = files();
-        io.execute(() -> {
-            Map<LogDirectory, IOException> failures = new HashMap<>();
-            files.forEach((directory, file) -> {
-                try {
-                    file.run();
-                } catch (IOException e) {
-                    failures.put(directory, e);
-                    LOG.warn("Failed to write checkpoint files; retrying with the next checkpoint.", e);
-                    directories.check(directory, e);
-                }
-            });
-            control.execute(() -> onWritten(files, failures));
+        writing.add(directory);
+        LogDirectory.CheckpointWrite file = directory.checkpoint();
+        if (!directory.isOnline()) {
+            control.execute(() -> onWritten(directory, file, new IOException(directory + " is offline")));
+            return;
+        }
+        io.of(directory.path()).execute(() -> {
+            try {
+                file.run();
+                control.execute(() -> onWritten(directory, file, null));
+            } catch (IOException e) {
+                LOG.warn("Failed to write checkpoint files; retrying with the next checkpoint.", e);
+                directories.check(directory, e);
+                control.execute(() -> onWritten(directory, file, e));
+            }
         });
     }
 
@@ -183,36 +190,35 @@ public final class CheckpointWriter {
         return files;
     }
 
-    private void onWritten(
-            Map<LogDirectory, LogDirectory.CheckpointWrite> files, Map<LogDirectory, IOException> failures) {
-        writing = false;
+    private void onWritten(LogDirectory directory, LogDirectory.CheckpointWrite file, @Nullable IOException failure) {
+        writing.remove(directory);
         if (finalWrite != null) {
-            finalWrite.run();
+            if (writing.isEmpty()) {
+                finalWrite.run();
+            }
             return;
         }
-        files.forEach((directory, file) -> {
-            if (!failures.containsKey(directory)) {
-                file.onWritten();
-            }
-        });
-        List<PendingRemoval> waiting = List.copyOf(pendingRemovals);
-        pendingRemovals.clear();
+        if (failure == null) {
+            file.onWritten();
+        }
+        List<PendingRemoval> waiting = pendingRemovals.stream()
+                .filter(pending -> pending.directory.equals(directory))
+                .toList();
+        pendingRemovals.removeIf(pending -> pending.directory.equals(directory));
         for (PendingRemoval pending : waiting) {
-            @Nullable IOException cause = failures.get(pending.directory);
-            if (!pending.directory.isOnline()) {
-                pending.onFailure.accept(
-                        cause == null ? new IOException(pending.directory.path() + " is offline") : cause);
-            } else if (cause != null) {
-                pending.onFailure.accept(cause);
-            } else if (pending.directory.hasStaleCheckpoint(pending.partition)) {
+            if (failure != null) {
+                pending.onFailure.accept(failure);
+            } else if (!directory.isOnline() || directory.hasStaleCheckpoint(pending.partition)) {
                 pendingRemovals.add(pending);
-                dirty = true;
+                dirty.add(directory);
             } else {
                 pending.callback.run();
             }
         }
-        write();
-        dirty |= !failures.isEmpty();
+        write(directory);
+        if (failure != null && directory.isOnline()) {
+            dirty.add(directory);
+        }
     }
 
     /**
@@ -225,7 +231,7 @@ public final class CheckpointWriter {
         while (!removals.isEmpty()) {
             removals.removeFirst().run();
         }
-        if (writing) {
+        if (!writing.isEmpty()) {
             finalWrite = () -> writeFinal(brokerEpoch, callback);
         } else {
             writeFinal(brokerEpoch, callback);

@@ -17,7 +17,6 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.UUID;
-import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,7 +40,7 @@ public final class FutureLogManager {
     private final LogDirAssignments assignments;
     private final CheckpointWriter checkpoints;
     private final Shard control;
-    private final Executor deletions;
+    private final LogDirThreads io;
 
     /**
      * @param assignments confined to the control event loop, as is {@code checkpoints}
@@ -53,14 +52,14 @@ public final class FutureLogManager {
             LogDirAssignments assignments,
             CheckpointWriter checkpoints,
             Shard control,
-            Executor deletions) {
+            LogDirThreads io) {
         this.disk = disk;
         this.directories = directories;
         this.partitions = partitions;
         this.assignments = assignments;
         this.checkpoints = checkpoints;
         this.control = control;
-        this.deletions = deletions;
+        this.io = io;
     }
 
     /** Creates an empty future log. */
@@ -193,7 +192,7 @@ public final class FutureLogManager {
             // Unless the promotion is durable, the old log may be the only one.
             if (copy.directory().isOnline()) {
                 Path old = ReplicaSwap.retire(disk, from.path(), name, copy.id());
-                deletions.execute(() -> partitions.remove(from, old));
+                io.deletions(old).execute(() -> partitions.remove(from, old));
             }
         };
         Runnable settle = () -> finishStep(

@@ -6,17 +6,19 @@ import io.odradek.log.journal.JournalConfig;
 import io.odradek.log.partition.FlushTask;
 import io.odradek.log.partition.JournalTicket;
 import io.odradek.log.partition.LogException;
+import io.odradek.log.partition.UnclaimedEntries;
+import io.odradek.log.shard.Shard;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.Executor;
+import java.util.Optional;
 import java.util.function.LongSupplier;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * Manages the journals (write-ahead logs) of this broker's log directories, one per directory. Thread-safe: the set of
@@ -27,31 +29,56 @@ public final class JournalManager {
 
     private final Disk disk;
     private final LogDirectories directories;
-    private final Executor io;
+    private final LogDirThreads io;
+    private final Shard control;
     private final Map<Journal, JournalQueue> queues = new HashMap<>();
 
-    JournalManager(Disk disk, LogDirectories directories, Executor io) {
+    JournalManager(Disk disk, LogDirectories directories, Shard control, LogDirThreads io) {
+        this.control = control;
         this.disk = disk;
         this.directories = directories;
         this.io = io;
-        directories.all().forEach(each -> queues.put(each.journal(), new JournalQueue(each.journal(), io)));
+        directories
+                .all()
+                .forEach(each -> queues.put(each.journal(), new JournalQueue(each.journal(), io.of(each.path()))));
     }
 
     /**
-     * Starts using a directory's journal, which discards its old entries. Blocks; call it once no log waits for them.
+     * Starts using a directory's journal, which discards its old entries. Blocks; call it once every log was opened or has failed to.
      *
-     * @param unopened a log that could not be opened and may need them, in which case the journal stays as it is
+     * @param unfinished the logs that may still need those entries
+     * @param level of the message that the journal stays as it is
+     * @return false if it has to be tried again later
      */
-    void activate(LogDirectory directory, JournalConfig config, @Nullable Path unopened) {
-        if (unopened != null) {
-            LOG.warn(
-                    "{} is kept and not reused, because {} could not be opened and may need records"
-                            + " from it. Flushes in that directory are slower until the broker starts with that"
-                            + " partition open, or without it.",
-                    directory.journal(),
-                    unopened);
-        } else if (directory.isOnline()) {
-            activate(directory, config);
+    boolean activate(LogDirectory directory, JournalConfig config, List<Path> unfinished, Level level) {
+        if (!directory.isOnline()) {
+            return true;
+        }
+        Optional<Path> needing =
+                unfinished.stream().filter(log -> mayBeNeededBy(directory, log)).findFirst();
+        if (needing.isPresent()) {
+            LOG.atLevel(level)
+                    .log(
+                            "{} is kept and not reused, because {} could not be opened or written, and may need records"
+                                    + " from it. Flushes in that directory are slower meanwhile.",
+                            directory.journal(),
+                            needing.get());
+            return false;
+        }
+        try {
+            quarantineUnclaimed(directory);
+            directory
+                    .journal()
+                    .begin(config.of(directory.id()), io.of(directory.path()), e -> directories.fail(directory, e));
+            return true;
+        } catch (IOException e) {
+            LOG.atLevel(level)
+                    .log(
+                            "Failed to start the journal in {}; flushes there will be slower: {}",
+                            directory,
+                            LogException.reason(e));
+            directories.check(directory, e);
+            return false;
         }
     }
 
@@ -64,25 +91,23 @@ public final class JournalManager {
         }
     }
 
-    /** Whether a log that is not open may need the journal's old entries. Blocks. */
-    boolean mayBeNeededBy(LogDirectory directory, Path log) {
+    /** Whether a log may need the journal's old entries. Blocks. */
+    private boolean mayBeNeededBy(LogDirectory directory, Path log) {
         try {
-            return disk.exists(directory.path().resolve(Journal.NAME)) && JournalTicket.isIn(disk, log);
+            return directory.journal().hasFile() && JournalTicket.isIn(disk, log);
         } catch (IOException e) {
             return true;
         }
     }
 
-    private void activate(LogDirectory directory, JournalConfig config) {
-        try {
-            directory.journal().begin(config.of(directory.id()), io, e -> directories.fail(directory, e));
-        } catch (IOException e) {
-            LOG.warn(
-                    "Failed to start the journal in {}; flushes there will be slower: {}",
-                    directory,
-                    LogException.reason(e));
-            directories.check(directory, e);
-        }
+    private void quarantineUnclaimed(LogDirectory directory) throws IOException {
+        UnclaimedEntries.quarantine(disk, directory.path(), directory.journal(), control.wallClockMs())
+                .ifPresent(copy -> LOG.atLevel(directory.lackedPartitions() ? Level.WARN : Level.INFO)
+                        .log(
+                                "Quarantined the journal entries that belong to no partition of {} in {}. If a partition was moved"
+                                        + " out after an unclean shutdown, they may be the only copy of its latest records.",
+                                directory,
+                                copy));
     }
 
     /** See {@link JournalQueue#flush}. */

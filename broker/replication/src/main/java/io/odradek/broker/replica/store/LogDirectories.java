@@ -32,6 +32,13 @@ public final class LogDirectories {
         return all;
     }
 
+    public List<Path> online() {
+        return all.stream()
+                .filter(LogDirectory::isOnline)
+                .map(LogDirectory::path)
+                .toList();
+    }
+
     /** Those that heartbeats do not name as offline. Confined to the control event loop. */
     List<LogDirectory> notReportedOffline() {
         return all.stream().filter(directory -> !failures.isReported(directory)).toList();

@@ -47,6 +47,7 @@ public final class LogDirectory {
     private final boolean usedPageCache;
     private final long servedOffset;
     private final boolean blank;
+    private final boolean lackedPartitions;
     private final Map<Partition, PartitionDirScan.PartitionDir> partitionDir;
     private final List<Path> leftovers;
     private List<RetainedReplicaFiles.Found> retained;
@@ -96,6 +97,7 @@ public final class LogDirectory {
                                     logStarts.getOrDefault(name, 0L),
                                     cleaned.getOrDefault(name, 0L))));
         }
+        this.lackedPartitions = !partitionDir.keySet().containsAll(offsets.keySet());
         this.usedPageCache = disk.exists(path.resolve(PAGE_CACHE_MARKER));
         this.clean = CleanShutdownMarker.take(disk, path);
         this.servedOffset = ServedOffset.read(disk, path);
@@ -214,6 +216,11 @@ public final class LogDirectory {
     /** Whether there is no trace of partitions: a new disk, or a new broker. */
     boolean isBlank() {
         return blank;
+    }
+
+    /** Whether its checkpoints named a partition that was not there at startup. Thread-safe. */
+    boolean lackedPartitions() {
+        return lackedPartitions;
     }
 
     Map<Partition, PartitionDirScan.PartitionDir> partitionDir() {

@@ -12,7 +12,6 @@ import io.odradek.log.shard.Shard;
 import java.io.IOException;
 import java.util.Objects;
 import java.util.UUID;
-import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -66,17 +65,13 @@ public final class LogStore {
         }
     }
 
-    /** Half of a node's default number of I/O threads. */
-    private static final int MAX_CONCURRENT_OPENS = 4;
-
     private final Disk disk;
     private final LogDirectories directories;
     private final LogDirAssignments assignments;
     private final LogDirAssignmentReporter reports;
     private final Shard control;
-    private final Executor io;
-    private final BoundedExecutor deletions;
-    private final BoundedExecutor openings;
+    private final LogDirThreads io;
+
     private final PartitionDirOperations partitions;
     private final CheckpointWriter checkpoints;
     private final FutureLogManager futures;
@@ -84,6 +79,7 @@ public final class LogStore {
     private final RecoveredLogs recovered = new RecoveredLogs();
     private final StartupRecovery startup;
     private final JournalManager journals;
+    private final DataFormatUpdater formats;
     private final RetainedLogs retained;
     private final StrayPartitionHandler strays;
     private final LogOpenProgressLogger progress;
@@ -96,25 +92,23 @@ public final class LogStore {
             LogDirAssignments assignments,
             LogDirAssignmentReporter reports,
             Shard control,
-            Executor io) {
+            LogDirThreads io) {
         this.disk = disk;
         this.directories = directories;
         this.assignments = assignments;
         this.reports = reports;
         this.control = control;
         this.io = io;
-        this.deletions = new BoundedExecutor(control, io, 1);
-        this.openings = new BoundedExecutor(control, io, MAX_CONCURRENT_OPENS);
-        this.partitions = new PartitionDirOperations(disk, directories, control, deletions);
+
+        this.partitions = new PartitionDirOperations(disk, directories, control, io::deletions);
         this.checkpoints = new CheckpointWriter(disk, directories, assignments, control, io);
-        this.futures =
-                new FutureLogManager(disk, directories, partitions, assignments, checkpoints, control, deletions);
-        this.suspendedLogs = new SuspendedLogWorker(disk, directories, checkpoints, control, deletions, openings);
-        this.journals = new JournalManager(disk, directories, io);
+        this.futures = new FutureLogManager(disk, directories, partitions, assignments, checkpoints, control, io);
+        this.suspendedLogs = new SuspendedLogWorker(disk, directories, checkpoints, control, io);
+        this.journals = new JournalManager(disk, directories, control, io);
         this.startup =
                 new StartupRecovery(directories, partitions, assignments, serializer, recovered, journals, control, io);
-        this.retained = new RetainedLogs(
-                disk, directories, partitions, assignments, checkpoints, recovered, control, openings, deletions);
+        this.retained =
+                new RetainedLogs(disk, directories, partitions, assignments, checkpoints, recovered, control, io);
         this.strays = new StrayPartitionHandler(
                 directories,
                 partitions,
@@ -126,15 +120,12 @@ public final class LogStore {
                 serializer,
                 control,
                 io);
+        this.formats = new DataFormatUpdater(directories, partitions, io);
         this.progress = new LogOpenProgressLogger(control);
     }
 
     public LogDirectories directories() {
         return directories;
-    }
-
-    public BoundedExecutor deletions() {
-        return deletions;
     }
 
     public CheckpointWriter checkpoints() {
@@ -169,6 +160,10 @@ public final class LogStore {
         return journals;
     }
 
+    public DataFormatUpdater formats() {
+        return formats;
+    }
+
     /** Records the preferred directory of a replica that does not exist yet. */
     public void preferDirectory(String topic, int partition, LogDirectory directory) {
         assignments.prefer(new Partition(topic, partition), directory);
@@ -177,7 +172,9 @@ public final class LogStore {
     /** Finishes the deletions that a crash interrupted. */
     public void finishDeletions() {
         for (LogDirectory directory : directories.all()) {
-            directory.leftovers().forEach(path -> deletions.execute(() -> partitions.remove(directory, path)));
+            directory
+                    .leftovers()
+                    .forEach(path -> io.deletions(directory.path()).execute(() -> partitions.remove(directory, path)));
         }
     }
 
@@ -185,7 +182,8 @@ public final class LogStore {
     public void purgeQuarantine(long retentionMs) {
         directories.all().stream()
                 .filter(LogDirectory::isOnline)
-                .forEach(directory -> deletions.execute(() -> partitions.purgeQuarantine(directory, retentionMs)));
+                .forEach(directory -> io.deletions(directory.path())
+                        .execute(() -> partitions.purgeQuarantine(directory, retentionMs)));
     }
 
     /** Renames the partition directories that the metadata does not assign to this broker; none is deleted. */
@@ -335,10 +333,11 @@ public final class LogStore {
                         afterCreation(directory, topicPartition, isNew).andThen(finish)));
             }
         };
-        openings.execute(
-                replace
-                        ? () -> partitions.quarantine(directory, topicPartition, openOrCreate)
-                        : () -> openOrCreate.accept(null));
+        io.openings(directory.path())
+                .execute(
+                        replace
+                                ? () -> partitions.quarantine(directory, topicPartition, openOrCreate)
+                                : () -> openOrCreate.accept(null));
     }
 
     /** @param isNew no earlier process can have had the log, so it is complete although it is empty */
@@ -364,8 +363,9 @@ public final class LogStore {
         checkpoints.remove(
                 directory,
                 topicPartition,
-                () -> openings.execute(
-                        () -> finish.accept(partitions.open(directory, topicPartition, topicId, config, info, 0))),
+                () -> io.openings(directory.path())
+                        .execute(() ->
+                                finish.accept(partitions.open(directory, topicPartition, topicId, config, info, 0))),
                 e -> {
                     directories.check(directory, e);
                     finish.accept(new LogOpenResult.Failed(PartitionDirOperations.cannotOpen(directory.path(), e)));
@@ -461,11 +461,12 @@ public final class LogStore {
             checkpoints.beforeRemoval(
                     directory,
                     topicPartition,
-                    () -> io.execute(() -> partitions.delete(
-                            directory,
-                            directory.pathOf(topicPartition),
-                            key.topicId(),
-                            () -> control.execute(() -> serializer.finished(topicPartition)))));
+                    () -> io.of(directory.path())
+                            .execute(() -> partitions.delete(
+                                    directory,
+                                    directory.pathOf(topicPartition),
+                                    key.topicId(),
+                                    () -> control.execute(() -> serializer.finished(topicPartition)))));
         });
     }
 }

@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,11 +42,11 @@ final class PartitionDirOperations {
     private final Disk disk;
     private final LogDirectories directories;
     private final Shard control;
-    private final Executor deletions;
+    private final Function<Path, Executor> deletions;
     private volatile boolean stopped;
 
-    /** @param deletions runs deletions, and the changes that are repeated */
-    PartitionDirOperations(Disk disk, LogDirectories directories, Shard control, Executor deletions) {
+    /** @param deletions runs a log directory's deletions, and the changes that are repeated */
+    PartitionDirOperations(Disk disk, LogDirectories directories, Shard control, Function<Path, Executor> deletions) {
         this.disk = disk;
         this.directories = directories;
         this.control = control;
@@ -84,7 +85,8 @@ final class PartitionDirOperations {
             directories.check(directory, e);
             if (repeats) {
                 List<Work> rest = steps.subList(next, steps.size());
-                Runnable again = () -> deletions.execute(() -> resume(directory, action, done, rest, true));
+                Runnable again = () ->
+                        deletions.apply(directory.path()).execute(() -> resume(directory, action, done, rest, true));
                 control.execute(() -> {
                     Shard.Timer _ = control.schedule(again, RETRY_NANOS);
                 });
@@ -224,7 +226,7 @@ final class PartitionDirOperations {
                 "delete " + log,
                 failure -> {
                     if (failure == null) {
-                        moved.forEach(path -> deletions.execute(() -> remove(directory, path)));
+                        moved.forEach(path -> deletions.apply(directory.path()).execute(() -> remove(directory, path)));
                     }
                     renamed.run();
                 },

@@ -1,8 +1,8 @@
 package io.odradek.broker.replica.store;
 
 import io.odradek.log.partition.CheckpointFile.Partition;
-import io.odradek.log.partition.LogException;
 import io.odradek.log.partition.PartitionLog;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -52,8 +52,9 @@ public final class RecoveredLogs {
     private static void close(@Nullable Recovered unclaimed) {
         if (unclaimed != null && unclaimed.result instanceof LogOpenResult.Ready(PartitionLog opened, long _)) {
             try {
+                opened.writes().close(); // What a full disk has left there is also in the journal.
                 opened.close(false);
-            } catch (LogException e) {
+            } catch (IOException e) {
                 LOG.warn("Failed to close {}.", opened, e);
             }
         }

@@ -5,19 +5,17 @@ import io.odradek.log.dir.ReplicaFolder;
 import io.odradek.log.io.Disk;
 import io.odradek.log.io.DiskFile;
 import io.odradek.log.io.DiskFullException;
+import io.odradek.log.io.RetryingDisk;
 import io.odradek.log.io.WrappedDisk;
 import io.odradek.log.segment.SegmentFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * A {@link Disk} that rejects writes of records when it is nearly full. A node must always have free space for its
- * metadata, indexes and checkpoints; otherwise it could not restart, and no admin command could free space.
- * Thread-safe.
+ * Applies each log directory's {@link LogDirSpace} to the writes of I/O threads. New records are rejected when the disk is nearly
+ * full. Accepted records and the node's own files draw on the reserve when it is completely full; otherwise the node could not
+ * restart, and no admin command could free space. Thread-safe.
  */
 public final class ReservedSpaceDisk extends WrappedDisk {
     private static final long MAX_RESERVE_BYTES = 64L << 20;
@@ -25,18 +23,25 @@ public final class ReservedSpaceDisk extends WrappedDisk {
     /** Small disks reserve only this fraction (1/n) of their size. */
     private static final int RESERVE_DIVISOR = 16;
 
-    /**
-     * Coordinator topics may use half of the reserve, so that consumers can keep reading while producers are rejected.
-     */
-    private static final int COORDINATOR_RESERVE_DIVISOR = 2;
+    private final Disk device;
+    private final RetryingDisk drawing;
+    private final ByLogDir<LogDirSpace> spaces;
 
-    private final Map<BudgetKey, SpaceBudget> budgets = new ConcurrentHashMap<>();
+    public ReservedSpaceDisk(Disk device, ByLogDir<LogDirSpace> spaces) {
+        this(device, spaces, new RetryingDisk(device, (shortage, attempts) -> {
+            LogDirSpace space = shortage instanceof DiskFullException full ? spaces.find(full.path()) : null;
+            if (space == null) {
+                throw shortage;
+            }
+            space.release(shortage, attempts);
+        }));
+    }
 
-    /** Identifies the partitions that share a budget. */
-    private record BudgetKey(Path directory, boolean internalTopics) {}
-
-    public ReservedSpaceDisk(Disk delegate) {
-        super(delegate);
+    private ReservedSpaceDisk(Disk device, ByLogDir<LogDirSpace> spaces, RetryingDisk drawing) {
+        super(drawing);
+        this.device = device;
+        this.spaces = spaces;
+        this.drawing = drawing;
     }
 
     /** The free space that producers cannot use on a file system of this size. */
@@ -46,72 +51,44 @@ public final class ReservedSpaceDisk extends WrappedDisk {
 
     @Override
     public DiskFile open(Path path, Mode mode) throws IOException {
-        DiskFile file = super.open(path, mode);
         Path partition = path.getParent();
-        Path directory = partition == null ? null : partition.getParent();
-        boolean records = String.valueOf(path.getFileName()).contains(SegmentFiles.LOG);
-        if (mode == Mode.READ || partition == null || directory == null || !records) {
-            return file;
+        boolean records =
+                mode != Mode.READ && String.valueOf(path.getFileName()).contains(SegmentFiles.LOG);
+        LogDirSpace space = records ? spaces.find(partition) : null;
+        if (partition == null || space == null) {
+            return super.open(path, mode);
         }
-        return new SegmentLogFile(
-                file, path, budgets.computeIfAbsent(budgetKey(directory, partition), SpaceBudget::new));
-    }
-
-    private static BudgetKey budgetKey(Path directory, Path partition) {
         ReplicaFolder.Replica replica = ReplicaFolder.replica(String.valueOf(partition.getFileName()));
-        return new BudgetKey(directory, replica != null && CoordinatorTopics.contains(replica.topic()));
-    }
-
-    /** The space that the partitions of one log directory may still use. */
-    private final class SpaceBudget {
-        private final BudgetKey key;
-
-        /** Free space is measured again once half of it is used, because other processes write there too. */
-        private final AtomicLong unchecked = new AtomicLong();
-
-        SpaceBudget(BudgetKey key) {
-            this.key = key;
-        }
-
-        void consume(long bytes, Path file) throws IOException {
-            if (unchecked.addAndGet(-bytes) >= 0) {
-                return;
-            }
-            long reserve =
-                    reserveBytes(totalBytes(key.directory)) / (key.internalTopics ? COORDINATOR_RESERVE_DIVISOR : 1);
-            long available = usableBytes(key.directory) - reserve;
-            if (available < bytes) {
-                unchecked.set(0);
-                throw new DiskFullException(
-                        file,
-                        "the last " + (reserve >> 10)
-                                + " KiB are reserved for the node's metadata, indexes and checkpoints",
-                        null);
-            }
-            unchecked.set(available / 2);
-        }
+        return new SegmentLogFile(
+                drawing.retry(() -> device.open(path, mode)),
+                space,
+                replica != null && CoordinatorTopics.contains(replica.topic()));
     }
 
     /** A segment's log file. */
-    private static final class SegmentLogFile extends File {
-        private final Path path;
-        private final SpaceBudget budget;
+    private final class SegmentLogFile extends File {
+        private final LogDirSpace space;
+        private final boolean ofCoordinator;
 
-        SegmentLogFile(DiskFile delegate, Path path, SpaceBudget budget) {
+        SegmentLogFile(DiskFile delegate, LogDirSpace space, boolean ofCoordinator) {
             super(delegate);
-            this.path = path;
-            this.budget = budget;
+            this.space = space;
+            this.ofCoordinator = ofCoordinator;
         }
 
         @Override
         public void write(ByteBuffer src, long position) throws IOException {
-            budget.consume(src.remaining(), path);
+            space.admitBlocking(src.remaining(), ofCoordinator);
             super.write(src, position);
         }
 
         @Override
         public void restore(ByteBuffer src, long position) throws IOException {
-            super.write(src, position);
+            int from = src.position();
+            var _ = drawing.retry(() -> {
+                super.write(src.position(from), position);
+                return src;
+            });
         }
 
         @Override
@@ -120,7 +97,7 @@ public final class ReservedSpaceDisk extends WrappedDisk {
             for (ByteBuffer source : sources) {
                 bytes += source.remaining();
             }
-            budget.consume(bytes, path);
+            space.admitBlocking(bytes, ofCoordinator);
             super.write(sources, position);
         }
     }

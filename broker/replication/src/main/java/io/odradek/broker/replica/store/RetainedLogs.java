@@ -18,7 +18,6 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -37,8 +36,8 @@ public final class RetainedLogs {
     private final CheckpointWriter checkpoints;
     private final RecoveredLogs recovered;
     private final Shard control;
-    private final Executor io;
-    private final Executor deletions;
+
+    private final LogDirThreads io;
     private ClusterImage image = ClusterImage.EMPTY;
     private int brokerId = -1;
 
@@ -50,8 +49,7 @@ public final class RetainedLogs {
             CheckpointWriter checkpoints,
             RecoveredLogs recovered,
             Shard control,
-            Executor io,
-            Executor deletions) {
+            LogDirThreads io) {
         this.directories = directories;
         this.files = new RetainedDirOperations(disk, directories, partitions);
         this.partitions = partitions;
@@ -59,8 +57,8 @@ public final class RetainedLogs {
         this.checkpoints = checkpoints;
         this.recovered = recovered;
         this.control = control;
+
         this.io = io;
-        this.deletions = deletions;
     }
 
     /** Indexes the retained logs that were found at startup. Their sizes and states are read later. */
@@ -182,7 +180,7 @@ public final class RetainedLogs {
                 .map(DeletedTopic::expiresMs)
                 .orElse(0L);
         target.history = MetadataHistory.of(image);
-        io.execute(() -> {
+        io.openings(target.path).execute(() -> {
             Optional<RetainedReplicaFiles.State> state = close(target, name, open, info, watermark);
             control.execute(() -> checkpoints.beforeRemoval(directory, name, () -> {
                 if (state.isEmpty()) {
@@ -254,7 +252,7 @@ public final class RetainedLogs {
                 done.run();
             });
         });
-        io.execute(outdated == null ? move : () -> files.delete(outdated, move));
+        io.openings(target.path).execute(outdated == null ? move : () -> files.delete(outdated, move));
     }
 
     // ------------------------------------------------------------------ restore
@@ -293,7 +291,7 @@ public final class RetainedLogs {
             checkpoints.remove(
                     directory,
                     name,
-                    () -> io.execute(() -> moveBack(log, name, done)),
+                    () -> io.openings(log.path).execute(() -> moveBack(log, name, done)),
                     e -> done.accept(failure(log, e)));
         } else {
             done.accept(null);
@@ -325,16 +323,17 @@ public final class RetainedLogs {
     void purge(RetainedLog log, Runnable done) {
         index.remove(log);
         RetainedLogIndex.Turn turn = index.nextTurn(log.key);
-        turn.run(() -> io.execute(() -> files.delete(log, () -> {
-            control.execute(turn::end);
-            deletions.execute(() -> control.execute(done));
-        })));
+        turn.run(() -> io.openings(log.path)
+                .execute(() -> files.delete(log, () -> {
+                    control.execute(turn::end);
+                    io.deletions(log.path).execute(() -> control.execute(done));
+                })));
     }
 
     /** Reads the sizes and states of a topic's logs that {@link #scan} found. */
     void load(UUID topicId, Runnable done) {
         List<RetainedLog> logs = index.of(topicId);
-        deletions.execute(() -> {
+        io.deletions(null).execute(() -> {
             List<Optional<RetainedReplicaFiles.State>> states =
                     logs.stream().map(files::readState).toList();
             List<Long> sizes = logs.stream().map(files::measure).toList();

@@ -16,11 +16,11 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * Opens and recovers the logs that were found at startup, while the broker registers and serves those that are done.
@@ -37,14 +37,15 @@ public final class StartupRecovery {
     /** Opened logs are released in groups, because each release costs an election or ISR change in the metadata log. */
     private static final long RELEASE_NANOS = 200_000_000;
 
+    private static final long JOURNAL_RETRY_NANOS = 10_000_000_000L;
+
     /** The progress in one log directory. */
     private static final class DirectoryState {
         int unopened;
         boolean journalStarted;
 
-        /** A log that could not be opened, and may need the journal's old entries. */
-        @Nullable
-        Path needsJournal;
+        /** The logs that could not be opened or written, and so may need the journal's old entries. */
+        final List<Path> unfinished = new ArrayList<>();
     }
 
     private final LogDirectories directories;
@@ -54,7 +55,7 @@ public final class StartupRecovery {
     private final RecoveredLogs recovered;
     private final JournalManager journals;
     private final Shard control;
-    private final Executor io;
+    private final LogDirThreads io;
     private final RecoveryQueue queue = new RecoveryQueue();
     private final Map<LogDirectory, DirectoryState> states = new LinkedHashMap<>();
     private final List<Partition> unreleased = new ArrayList<>();
@@ -78,7 +79,7 @@ public final class StartupRecovery {
             RecoveredLogs recovered,
             JournalManager journals,
             Shard control,
-            Executor io) {
+            LogDirThreads io) {
         this.directories = directories;
         this.partitions = partitions;
         this.assignments = assignments;
@@ -107,15 +108,14 @@ public final class StartupRecovery {
                             directory, partition, found.topicId().get()));
                     unrequestedTopics.add(partition.topic());
                     state.unopened++;
-                } else if (state.needsJournal == null
-                        && journals.mayBeNeededBy(directory, directory.pathOf(partition))) {
-                    state.needsJournal = directory.pathOf(partition);
+                } else {
+                    state.unfinished.add(directory.pathOf(partition));
                 }
             });
             total += state.unopened;
             if (state.unopened == 0 || journals.hasNoBacklog(directory)) {
                 state.journalStarted = true;
-                journals.activate(directory, config, state.needsJournal);
+                activateJournal(directory, List.copyOf(state.unfinished), Level.WARN);
             }
         }
         remaining = total;
@@ -159,7 +159,8 @@ public final class StartupRecovery {
             OpenInfo info = entry.directory.openInfo(entry.partition);
             long watermark = entry.directory.watermark(entry.partition);
             inFlight++;
-            io.execute(() -> open(entry, deferFsync ? info.withDeferredFsync() : info, watermark));
+            io.of(entry.directory.path())
+                    .execute(() -> open(entry, deferFsync ? info.withDeferredFsync() : info, watermark));
         }
     }
 
@@ -180,21 +181,22 @@ public final class StartupRecovery {
             throw e;
         } finally {
             LogOpenResult outcome = result;
-            boolean needsJournal = outcome instanceof LogOpenResult.Failed
-                    && journals.mayBeNeededBy(directory, directory.pathOf(entry.partition));
-            control.execute(() -> onOpened(entry, outcome, needsJournal));
+
+            control.execute(() -> onOpened(entry, outcome));
         }
     }
 
-    private void onOpened(RecoveryQueue.Entry entry, LogOpenResult result, boolean needsJournal) {
+    private void onOpened(RecoveryQueue.Entry entry, LogOpenResult result) {
         DirectoryState state = Objects.requireNonNull(states.get(entry.directory));
         recovered.put(entry.partition, entry.topicId, result);
         unreleased.add(entry.partition);
-        if (needsJournal) {
-            state.needsJournal = entry.directory.pathOf(entry.partition);
+        if (!(result instanceof LogOpenResult.Ready ready
+                && ready.log().writes().isEmpty())) {
+            state.unfinished.add(entry.directory.pathOf(entry.partition));
         }
         if (--state.unopened == 0 && !state.journalStarted) {
-            startJournal(entry.directory, state);
+            state.journalStarted = true;
+            startJournal(entry.directory, state.unfinished, Level.WARN);
         }
         int left = remaining - 1;
         remaining = left;
@@ -222,17 +224,28 @@ public final class StartupRecovery {
         onTaskDone();
     }
 
-    private void startJournal(LogDirectory directory, DirectoryState state) {
-        @Nullable Path needsJournal = state.needsJournal;
-        state.journalStarted = true;
+    private void startJournal(LogDirectory directory, List<Path> unfinished, Level level) {
         inFlight++;
-        io.execute(() -> {
+        io.of(directory.path()).execute(() -> {
             try {
-                journals.activate(directory, journalConfig, needsJournal);
+                activateJournal(directory, unfinished, level);
             } finally {
                 control.execute(this::onTaskDone);
             }
         });
+    }
+
+    /** Blocks. */
+    private void activateJournal(LogDirectory directory, List<Path> unfinished, Level level) {
+        if (!journals.activate(directory, journalConfig, unfinished, level)) {
+            control.execute(() -> control.schedule(
+                    () -> {
+                        if (!stopped) {
+                            startJournal(directory, unfinished, Level.DEBUG);
+                        }
+                    },
+                    JOURNAL_RETRY_NANOS));
+        }
     }
 
     private void onTaskDone() {

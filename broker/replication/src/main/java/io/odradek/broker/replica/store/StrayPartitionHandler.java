@@ -10,7 +10,6 @@ import io.odradek.log.shard.Shard;
 import java.util.LinkedHashMap;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,7 +30,7 @@ final class StrayPartitionHandler {
     private final RetainedLogs retained;
     private final PartitionTaskSerializer serializer;
     private final Shard control;
-    private final Executor io;
+    private final LogDirThreads io;
 
     StrayPartitionHandler(
             LogDirectories directories,
@@ -43,7 +42,7 @@ final class StrayPartitionHandler {
             RetainedLogs retained,
             PartitionTaskSerializer serializer,
             Shard control,
-            Executor io) {
+            LogDirThreads io) {
         this.directories = directories;
         this.partitions = partitions;
         this.assignments = assignments;
@@ -129,14 +128,15 @@ final class StrayPartitionHandler {
             checkpoints.beforeRemoval(
                     directory,
                     partition,
-                    () -> io.execute(() -> partitions.change(
-                            directory,
-                            "rename " + directory.pathOf(partition),
-                            _ -> control.execute(() -> serializer.finished(partition)),
-                            _ -> partitions.renameAsStray(
+                    () -> io.of(directory.path())
+                            .execute(() -> partitions.change(
                                     directory,
-                                    directory.pathOf(partition),
-                                    partitionDir.topicId().orElse(Uuids.ZERO)))));
+                                    "rename " + directory.pathOf(partition),
+                                    _ -> control.execute(() -> serializer.finished(partition)),
+                                    _ -> partitions.renameAsStray(
+                                            directory,
+                                            directory.pathOf(partition),
+                                            partitionDir.topicId().orElse(Uuids.ZERO)))));
         });
     }
 }

@@ -5,7 +5,6 @@ import io.odradek.log.partition.LogException;
 import io.odradek.log.partition.PartitionLog;
 import io.odradek.log.shard.Shard;
 import java.io.IOException;
-import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -15,8 +14,7 @@ public final class SuspendedLogWorker {
     private final LogDirectories directories;
     private final CheckpointWriter checkpoints;
     private final Shard control;
-    private final Executor deletions;
-    private final Executor openings;
+    private final LogDirThreads io;
 
     /** Work for an I/O thread. */
     @FunctionalInterface
@@ -25,18 +23,12 @@ public final class SuspendedLogWorker {
     }
 
     SuspendedLogWorker(
-            Disk disk,
-            LogDirectories directories,
-            CheckpointWriter checkpoints,
-            Shard control,
-            Executor deletions,
-            Executor openings) {
+            Disk disk, LogDirectories directories, CheckpointWriter checkpoints, Shard control, LogDirThreads io) {
         this.disk = disk;
         this.directories = directories;
         this.checkpoints = checkpoints;
         this.control = control;
-        this.deletions = deletions;
-        this.openings = openings;
+        this.io = io;
     }
 
     /**
@@ -47,7 +39,8 @@ public final class SuspendedLogWorker {
     public void run(
             PartitionLog log, @Nullable LogCheckpoint checkpoint, Work work, Consumer<@Nullable IOException> done) {
         // Queued segment deletions go first, because the work may reuse their file names.
-        Runnable start = () -> deletions.execute(() -> openings.execute(() -> done.accept(attempt(log, work))));
+        Runnable start = () -> io.deletions(log.directory())
+                .execute(() -> io.openings(log.directory()).execute(() -> done.accept(attempt(log, work))));
         if (checkpoint == null) {
             start.run();
         } else {

@@ -70,6 +70,11 @@ final class RecoveryMarkSchedulerTest {
         public boolean isMarking() {
             return beingMarked > 0;
         }
+
+        @Override
+        public boolean isTailFull() {
+            return false;
+        }
     }
 
     /** Offers 4 GiB evenly to the logs; the disk completes a mark every so many batches. Returns the peak. */

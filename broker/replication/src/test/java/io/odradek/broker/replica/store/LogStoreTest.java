@@ -71,13 +71,13 @@ class LogStoreTest {
                 new LogDirAssignments(directories, false),
                 new LogDirAssignmentReporter(new FakeTransport(), control, 1, () -> -1),
                 control,
-                work -> {
+                new LogDirThreads(control, work -> {
                     if (stalled) {
                         waiting.add(work);
                     } else {
                         work.run();
                     }
-                });
+                }));
     }
 
     private void open(PartitionKey key, LogStore.OpenRequest request) {

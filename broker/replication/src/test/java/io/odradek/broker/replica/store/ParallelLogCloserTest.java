@@ -43,7 +43,8 @@ class ParallelLogCloserTest {
         PartitionLog first = written(new NioDisk(), "first-0");
         PartitionLog second = written(new NioDisk(), "second-0");
 
-        CompletableFuture<Boolean> closed = ParallelLogCloser.closeAll(Stream.of(first, second), true, submitted::add);
+        CompletableFuture<Boolean> closed =
+                ParallelLogCloser.closeAll(Stream.of(first, second), true, _ -> submitted::add);
 
         assertEquals(2, submitted.size());
         submitted.get(1).run();
@@ -61,7 +62,8 @@ class ParallelLogCloserTest {
         PartitionLog healthy = written(new NioDisk(), "sound-0");
         failing.failNext(SimDisk.Operation.SYNC, 1);
 
-        CompletableFuture<Boolean> closed = ParallelLogCloser.closeAll(Stream.of(broken, healthy), true, Runnable::run);
+        CompletableFuture<Boolean> closed =
+                ParallelLogCloser.closeAll(Stream.of(broken, healthy), true, _ -> Runnable::run);
 
         assertFalse(closed.join());
         assertEquals(1, healthy.recoveryPoint());

@@ -71,7 +71,7 @@ final class PartitionDirScanTest {
         List<LogDirectory> all = List.of(scanned);
         LogDirFailureHandler failed =
                 new LogDirFailureHandler(all, _ -> false, control, (_, callback) -> callback.run(), failures::add);
-        return new PartitionDirOperations(disk, new LogDirectories(all, failed), control, deletions::add);
+        return new PartitionDirOperations(disk, new LogDirectories(all, failed), control, _ -> deletions::add);
     }
 
     @Test

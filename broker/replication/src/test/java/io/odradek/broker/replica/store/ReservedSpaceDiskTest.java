@@ -14,9 +14,9 @@ import io.odradek.log.journal.Journal;
 import io.odradek.log.journal.JournalConfig;
 import io.odradek.log.partition.FlushTask;
 import io.odradek.log.partition.LogConfig;
+import io.odradek.log.partition.ManualWrites;
 import io.odradek.log.partition.OpenInfo;
 import io.odradek.log.partition.PartitionLog;
-import io.odradek.log.tail.TailBufferDisk;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -27,18 +27,21 @@ import org.junit.jupiter.api.Test;
 
 final class ReservedSpaceDiskTest {
     private static final int KIB = 1024;
+    private static final Path ROOT = Path.of("/logs");
     private static final Path PARTITION = Path.of("/logs/t-0");
 
     /** 1/16 of it is reserved. */
     private static final int TOTAL_BYTES = 160 * KIB;
 
     private final SimDisk small = new SimDisk(new SplittableRandom(1));
-    private final Disk disk = new ReservedSpaceDisk(new WrappedDisk(small) {
+    private final Disk sized = new WrappedDisk(small) {
         @Override
         public long totalBytes(Path path) {
             return TOTAL_BYTES;
         }
-    });
+    };
+    private final LogDirSpace space = new LogDirSpace(sized, ROOT, Runnable::run, 1 << 20);
+    private final Disk disk = new ReservedSpaceDisk(sized, new ByLogDir<>(List.of(ROOT), _ -> space));
 
     ReservedSpaceDiskTest() {
         small.capacity(TOTAL_BYTES);
@@ -96,11 +99,12 @@ final class ReservedSpaceDiskTest {
     @Test
     void recordsFromTheJournalAreRestoredIntoTheReserve() throws IOException {
         small.capacity(Long.MAX_VALUE);
-        Path root = Path.of("/logs");
-        small.createDirectories(root);
-        Disk tails = new TailBufferDisk(small, 1 << 20, true, _ -> {});
-        var journal = new Journal(tails, root);
-        PartitionLog log = PartitionLog.open(tails, PARTITION, LogConfig.DEFAULT, OpenInfo.UNKNOWN, journal, 0);
+
+        small.createDirectories(ROOT);
+
+        var journal = new Journal(small, ROOT);
+        PartitionLog log = PartitionLog.open(small, PARTITION, LogConfig.DEFAULT, OpenInfo.UNKNOWN, journal, 0);
+        log.deferWrites(new ManualWrites());
         List<Runnable> maintenance = new ArrayList<>();
         journal.begin(new JournalConfig(64 * KIB, 1), maintenance::add, _ -> {});
         for (int i = 0; i < 2; i++) {
@@ -121,7 +125,7 @@ final class ReservedSpaceDiskTest {
         small.capacity(small.usedBytes() + 5 * KIB);
 
         PartitionLog recovered =
-                PartitionLog.open(disk, PARTITION, LogConfig.DEFAULT, OpenInfo.UNKNOWN, new Journal(small, root), 0);
+                PartitionLog.open(disk, PARTITION, LogConfig.DEFAULT, OpenInfo.UNKNOWN, new Journal(small, ROOT), 0);
         assertEquals(2, recovered.logEndOffset());
     }
 }

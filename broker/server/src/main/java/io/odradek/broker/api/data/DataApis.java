@@ -23,10 +23,9 @@ public final class DataApis {
      * Creates one fetch session cache per event loop.
      *
      * @param random seeds each event loop's generator of session ids
-     * @param io runs blocking disk work
      */
     public static List<FetchSessionCache> sessions(
-            ReplicaManager replicas, MetadataView metadata, BrokerConfig config, Executor io, RandomGenerator random) {
+            ReplicaManager replicas, MetadataView metadata, BrokerConfig config, RandomGenerator random) {
 
         PartitionShards shards = replicas.shards();
         int sessionsPerShard = (config.get(ReplicationKeys.FETCH_SESSIONS) + shards.count() - 1) / shards.count();
@@ -37,7 +36,6 @@ public final class DataApis {
                     replicas,
                     metadata,
                     new SplittableRandom(random.nextLong()),
-                    io,
                     sessionsPerShard,
                     config.get(ReplicationKeys.CLIENT_FETCH_BYTES)));
         }

@@ -7,6 +7,8 @@ import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.PartitionImage;
 import io.odradek.log.io.Disk;
 import io.odradek.wire.runtime.InProcessControl;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -127,13 +129,27 @@ public final class Faults implements AutoCloseable {
     private Map<String, String> fillDisk(FaultArguments arguments) {
         LOG.info("Filling the disk of broker {}.", arguments.broker());
         state.fullDisks().add(arguments.broker());
+        onFreeSpaceChanged(arguments.broker());
         return Map.of();
     }
 
     private Map<String, String> freeDisk(FaultArguments arguments) {
         LOG.info("Freeing the disk of broker {}.", arguments.broker());
         state.fullDisks().remove(arguments.broker());
+        onFreeSpaceChanged(arguments.broker());
         return awaitRecovery(arguments, Set.of(arguments.broker()));
+    }
+
+    /** By itself, a broker notices only after its next records. */
+    private void onFreeSpaceChanged(int id) {
+        EmbeddedBroker broker = brokers.get(id);
+        if (broker != null && broker.isRunning()) {
+            try {
+                broker.node().broker().replicas().measureFreeSpace();
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
     }
 
     private Map<String, String> addRequestFault(FaultArguments arguments) {

@@ -1,13 +1,9 @@
 package io.odradek.testkit.node.fault;
 
 import io.odradek.broker.replica.store.ReservedSpaceDisk;
-import io.odradek.controller.image.CoordinatorTopics;
-import io.odradek.log.dir.ReplicaFolder;
 import io.odradek.log.io.Disk;
 import io.odradek.log.io.DiskFile;
-import io.odradek.log.io.DiskFullException;
 import io.odradek.log.io.WrappedDisk;
-import io.odradek.log.segment.SegmentFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -87,7 +83,7 @@ final class FaultyDisk extends WrappedDisk {
     public DiskFile open(Path path, Mode mode) throws IOException {
         FaultyFile[] opened = new FaultyFile[1];
         change(() -> {
-            opened[0] = new FaultyFile(super.open(path, mode), path);
+            opened[0] = new FaultyFile(super.open(path, mode));
             openFiles.add(opened[0]);
         });
         return opened[0];
@@ -114,42 +110,22 @@ final class FaultyDisk extends WrappedDisk {
         return full.getAsBoolean() ? Math.min(usable, ReservedSpaceDisk.reserveBytes(totalBytes(path))) : usable;
     }
 
-    /** Whether this is a segment that may not use the reserve. */
-    private static boolean isUserSegment(Path path) {
-        Path partition = path.getParent();
-        if (partition == null
-                || !String.valueOf(path.getFileName()).matches("\\d+\\" + SegmentFiles.LOG + "(\\..*)?")) {
-            return false;
-        }
-        ReplicaFolder.Replica replica = ReplicaFolder.replica(String.valueOf(partition.getFileName()));
-        return replica == null || !CoordinatorTopics.contains(replica.topic());
-    }
-
     private final class FaultyFile extends WrappedDisk.File {
-        private final Path path;
 
-        FaultyFile(DiskFile file, Path path) {
+        FaultyFile(DiskFile file) {
             super(file);
-            this.path = path;
         }
 
         @Override
         public void write(ByteBuffer source, long position) throws IOException {
-            requireSpace();
+
             change(() -> super.write(source, position));
         }
 
         @Override
         public void write(ByteBuffer[] sources, long position) throws IOException {
-            requireSpace();
-            change(() -> super.write(sources, position));
-        }
 
-        /** The broker measures its free space only after large writes, so it would not notice by itself. */
-        private void requireSpace() throws DiskFullException {
-            if (full.getAsBoolean() && isUserSegment(path)) {
-                throw new DiskFullException(path, "the test has filled the disk", null);
-            }
+            change(() -> super.write(sources, position));
         }
 
         @Override

@@ -1,0 +1,64 @@
+package io.odradek.broker.replica.store;
+
+import io.odradek.log.shard.Shard;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.Executor;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A broker's I/O threads. Each log directory has its own, so that a hung disk holds up only its own replicas. Work for no
+ * directory, or for several, runs on the shared ones. Thread-safe.
+ */
+public final class LogDirThreads implements Executor {
+    /** Half of the default number of I/O threads. */
+    private static final int MAX_CONCURRENT_OPENS = 4;
+
+    private record Lanes(Executor all, Executor deletions, Executor openings) {
+        Lanes(Shard control, Executor all) {
+            this(all, new BoundedExecutor(control, all, 1), new BoundedExecutor(control, all, MAX_CONCURRENT_OPENS));
+        }
+    }
+
+    private final Lanes shared;
+    private final ByLogDir<Lanes> directories;
+
+    /** @param newPool creates the threads of one directory; a single directory uses the shared ones */
+    public LogDirThreads(Shard control, Executor shared, Collection<Path> directories, Supplier<Executor> newPool) {
+        this.shared = new Lanes(control, shared);
+        this.directories = new ByLogDir<>(
+                directories.size() > 1 ? directories : List.of(), _ -> new Lanes(control, newPool.get()));
+    }
+
+    /** For a single log directory. */
+    public LogDirThreads(Shard control, Executor shared) {
+        this(control, shared, List.of(), () -> shared);
+    }
+
+    @Override
+    public void execute(Runnable work) {
+        shared.all.execute(work);
+    }
+
+    /** Those of the directory that holds {@code path}. */
+    public Executor of(@Nullable Path path) {
+        return lanes(path).all;
+    }
+
+    /** Runs one task at a time, in order. */
+    public Executor deletions(@Nullable Path path) {
+        return lanes(path).deletions;
+    }
+
+    /** Leaves some threads free for flushes. */
+    Executor openings(Path path) {
+        return lanes(path).openings;
+    }
+
+    private Lanes lanes(@Nullable Path path) {
+        return Objects.requireNonNullElse(directories.find(path), shared);
+    }
+}
