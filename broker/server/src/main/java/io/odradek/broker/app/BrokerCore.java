@@ -153,7 +153,7 @@ public final class BrokerCore {
      * @param control the event loop that owns node-wide state
      * @param io runs blocking disk I/O
      * @param newIoPool creates more such threads, for one of several log directories
-     * @param probeIo runs the disk probe, and nothing else
+     * @param probeIo runs the disk probes, and nothing else; needs a thread for each log directory
      * @param random must be thread-safe
      * @param events receives the state changes
      * @param fatal called on an unrecoverable error; the process must then exit

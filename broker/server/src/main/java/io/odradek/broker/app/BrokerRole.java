@@ -115,7 +115,7 @@ final class BrokerRole implements AutoCloseable {
     private final Disk disk;
     private final List<ThreadPoolExecutor> ioPools = new ArrayList<>();
     private final ThreadPoolExecutor io;
-    private final ThreadPoolExecutor probeIo = IoPool.named("odradek-disk-probe-", 1);
+    private final ThreadPoolExecutor probeIo;
     private final ValidationLimits validationLimits = ValidationLimits.of(
             Runtime.getRuntime().availableProcessors(), Runtime.getRuntime().maxMemory());
     private final ThreadPoolExecutor validationPool = IoPool.named("odradek-validation-", validationLimits.threads());
@@ -152,6 +152,7 @@ final class BrokerRole implements AutoCloseable {
         this.config = config;
         this.plan = plan;
         this.disk = disk;
+        probeIo = IoPool.named("odradek-disk-probe-", plan.logDirs().size());
         networkMetrics = new NetworkMetrics(embedding == null && MonitoringServer.isJmxEnabled());
         AddressLimit.lockout(config.given()).ifPresent(problem -> {
             throw new ConfigException(problem);

@@ -10,13 +10,12 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -41,27 +40,29 @@ public final class DiskProbe {
     private final Executor io;
     private final Map<Path, Result> results = new HashMap<>();
 
-    /** Directories whose last probe failed. Used by the one probe in flight. */
-    private final Set<Path> failing = new HashSet<>();
+    /** Directories whose last probe failed. Shared by the probes in flight. */
+    private final Set<Path> failing = ConcurrentHashMap.newKeySet();
 
     /** Directories that have rejected a write. Their probe grows its file, because a quota never prevents an overwrite. */
     private final Set<Path> suspects = new HashSet<>();
 
-    private @Nullable Path inFlight;
-    private long sinceNanos;
+    /** When each probe in flight began. */
+    private final Map<Path, Long> sinceNanos = new HashMap<>();
 
-    /** @param io runs nothing else, so that a busy I/O pool does not look like a slow disk */
+    /** @param io has a thread for each directory and runs nothing else, so that a wait for a thread does not look like a slow disk */
     public DiskProbe(Disk disk, Shard control, Executor io) {
         this.disk = disk;
         this.control = control;
         this.io = io;
     }
 
-    /** Starts a round of probes, unless the previous round is still in flight. */
+    /** Probes each of the directories whose previous probe has returned. */
     void probe(List<Path> directories) {
-        if (inFlight == null) {
-            results.keySet().retainAll(directories);
-            next(directories.iterator());
+        results.keySet().retainAll(directories);
+        for (Path directory : directories) {
+            if (sinceNanos.putIfAbsent(directory, control.nanoTime()) == null) {
+                start(directory);
+            }
         }
     }
 
@@ -70,7 +71,7 @@ public final class DiskProbe {
     }
 
     long latencyMs(Path directory) {
-        return Math.max(result(directory).ms, directory.equals(inFlight) ? inFlightMs() : 0);
+        return Math.max(result(directory).ms, inFlightMs(directory));
     }
 
     boolean isFull(Path directory) {
@@ -81,28 +82,23 @@ public final class DiskProbe {
         return results.getOrDefault(directory, new Result(0, false));
     }
 
-    private long inFlightMs() {
-        return TimeUnit.NANOSECONDS.toMillis(control.nanoTime() - sinceNanos);
+    private long inFlightMs(Path directory) {
+        long now = control.nanoTime();
+        return TimeUnit.NANOSECONDS.toMillis(now - sinceNanos.getOrDefault(directory, now));
     }
 
-    private void next(Iterator<Path> directories) {
-        inFlight = null;
-        if (directories.hasNext()) {
-            Path directory = directories.next();
-            boolean grow = suspects.remove(directory);
-            inFlight = directory;
-            sinceNanos = control.nanoTime();
-            io.execute(() -> {
-                boolean full = syncAndCheckFull(directory, grow);
-                control.execute(() -> {
-                    results.put(directory, new Result(inFlightMs(), full));
-                    if (full) {
-                        suspect(directory);
-                    }
-                    next(directories);
-                });
+    private void start(Path directory) {
+        boolean grow = suspects.remove(directory);
+        io.execute(() -> {
+            boolean full = syncAndCheckFull(directory, grow);
+            control.execute(() -> {
+                results.put(directory, new Result(inFlightMs(directory), full));
+                sinceNanos.remove(directory);
+                if (full) {
+                    suspect(directory);
+                }
             });
-        }
+        });
     }
 
     private boolean syncAndCheckFull(Path directory, boolean grow) {
