@@ -62,7 +62,7 @@ public final class NetKeys {
                     8,
                     1,
                     THREADS_MAX,
-                    "The number of threads for disk I/O that would block an event loop.")
+                    "The number of threads for disk I/O that would block an event loop. Each of several log directories has that many more.")
             .dynamic();
     public static final ConfigKey<Integer> SEND_BUFFER = ofInt(
             "socket.send.buffer.bytes",

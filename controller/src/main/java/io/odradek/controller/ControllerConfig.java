@@ -25,7 +25,7 @@ import java.util.TreeMap;
  * @param listenHost bind address of the controller listener; empty for all interfaces
  * @param listenPort 0 for an ephemeral port
  * @param quorum the voters and this controller's identity in the quorum
- * @param metadataDir holds the metadata log and nothing else
+ * @param metadataDir holds the metadata log and its space reserve, and nothing else
  * @param electionTimeoutMs {@code controller.quorum.election.timeout.ms}
  * @param sessionTimeouts session timeouts for brokers that have not reported their own to this controller
  * @param staticConfigs the node's static configs, by broker config name. They supply the defaults of topic

@@ -53,7 +53,7 @@ record DamageCase(Target target, FileFault harm, ScriptedCluster.Shutdown shutdo
         RECOVERY_MARKS(".marks.tmp", Selector.LAST),
         EPOCHS("leader-epoch-checkpoint", Selector.LAST),
         TOPIC_ID("partition.metadata", Selector.LAST),
-        JOURNAL(".journal", Selector.LOG_DIRECTORY),
+        JOURNAL("journal", Selector.LOG_DIRECTORY),
         WATERMARKS("replication-offset-checkpoint", Selector.LOG_DIRECTORY),
         RECOVERY_POINTS("recovery-point-offset-checkpoint", Selector.LOG_DIRECTORY),
         LOG_STARTS("log-start-offset-checkpoint", Selector.LOG_DIRECTORY),

@@ -54,7 +54,7 @@ final class ReturningReplicaTest {
         try (DiskFile file = disk.open(segment, Disk.Mode.READ_WRITE)) {
             file.truncate(size);
         }
-        Path journal = DamageCase.LOG_DIR.resolve(".journal");
+        Path journal = DamageCase.LOG_DIR.resolve("journal");
         ByteBuffer entries = WholeFile.read(disk, journal, 1 << 20).orElseThrow();
         for (int at = 0; at < entries.limit() - JOURNAL_PAYLOAD; at++) {
             if (entries.getInt(at) == JOURNAL_MAGIC && entries.getInt(at + JOURNAL_POSITION) > size - 4) {

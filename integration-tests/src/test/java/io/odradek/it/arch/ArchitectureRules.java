@@ -96,6 +96,12 @@ record ArchitectureRules(String root) {
                     "store.StartupRecovery",
                     "store.ServedOffsetWriter",
                     "store.ReservedSpaceDisk",
+                    "store.ByLogDir",
+                    "store.DataFormatUpdater",
+                    "store.LogDirSpace",
+                    "store.LogDirThreads",
+                    "schedule.TailWriter",
+                    "RetentionCheck",
                     "store.StrayPartitionHandler"));
 
     ArchRule moduleDependencies(String module) {

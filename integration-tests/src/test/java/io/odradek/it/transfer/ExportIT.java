@@ -168,7 +168,7 @@ final class ExportIT {
     @Test
     void aMissingJournalIsRefused() throws IOException {
         simulatePowerLoss();
-        Files.delete(original.resolve(".journal"));
+        Files.delete(original.resolve("journal"));
         assertRefused("small-0", "the journal is missing");
     }
 
