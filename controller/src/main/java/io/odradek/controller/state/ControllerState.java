@@ -346,7 +346,7 @@ public final class ControllerState {
 
     /** Checks whether a preferred leader election is due. */
     public boolean preferredElectionDue(long nowMs) {
-        return rebalance.isDue(index, sessions, settings, nowMs);
+        return rebalance.isDue(context(nowMs, image.offset() + 1));
     }
 
     /** Whether {@link #electMissingLeaders} may have work to do. */

@@ -86,11 +86,11 @@ final class GrayFailureTest {
         cluster.verify(AT);
     }
 
-    /** Two replicas, on brokers 4 and 5, where the other log directory of broker 4 rejects writes. */
+    /** Returns t-0. Broker 4 is the preferred leader of t-0 and t-1, and its log directory of t-1 rejects writes. */
     private static ScriptedPartition besideAFaultyDirectory(TieredScript script) {
         var configs = Map.of("remote.storage.enable", "false", "min.insync.replicas", "1");
-        ScriptedPartition events =
-                script.createTopic("t", List.of(List.of(4, 5)), configs).getFirst();
+        ScriptedPartition events = script.createTopic("t", List.of(List.of(4, 5), List.of(4, 5)), configs)
+                .getFirst();
         events.fill(5);
         Path healthy =
                 Objects.requireNonNull(events.replica(4).log().directory().getParent());
@@ -101,24 +101,35 @@ final class GrayFailureTest {
     }
 
     @Test
-    void aReplicaInAHealthyDirectoryOfADemotedBrokerStaysInSync() {
+    void aFaultyDirectoryGivesUpOnlyItsOwnLeaderships() {
         var script = new TieredScript(Map.of(), 5, 2);
         ScriptedPartition events = besideAFaultyDirectory(script);
-        assertEquals(5, events.leader());
+        ScriptedPartition faulty = script.partition("t", 1);
+        assertEquals(List.of(5), faulty.state().isr());
+        String problem = status(script.host(4)).readinessProblems().getFirst();
+        assertTrue(problem.contains("[" + faulty.replica(4).log().directory().getParent() + "]"), problem);
+        for (int id = 1; id <= 3; id++) {
+            Objects.requireNonNull(script.host(id).controller()).raft().transferLeadership(() -> {});
+            script.run(5_000);
+        }
         events.fill(5);
-        script.kill(5);
-        assertEquals(4, events.state().leader());
+        assertEquals(4, events.leader());
+        assertEquals(0, events.state().leaderEpoch());
         assertEquals(ScriptedPartition.valuesAt(0, 10), events.values(false));
     }
 
     @Test
-    void itLeavesTheIsrAsSoonAsItHoldsUpAWrite() {
+    void aFollowerInAHealthyDirectoryHasTheUsualLagLimitAndCanBeElected() {
         var script = new TieredScript(Map.of("replica.lag.time.max.ms", "30000"), 5, 2);
         ScriptedPartition events = besideAFaultyDirectory(script);
-        script.host(4).delayIo(5_000_000_000L);
+        events.moveLeaderTo(5);
+        script.host(4).pause();
         events.produceUncommitted("late");
         script.run(1_000);
-        assertEquals(List.of(5), events.state().isr());
+        assertTrue(events.state().isr().contains(4));
+        script.host(4).resume();
+        events.moveLeaderTo(4);
+        assertTrue(status(script.host(4)).isDemoted());
     }
 
     @Test

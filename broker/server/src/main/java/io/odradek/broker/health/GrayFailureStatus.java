@@ -1,14 +1,16 @@
 package io.odradek.broker.health;
 
 import io.odradek.wire.control.Demotion;
+import java.nio.file.Path;
 import java.util.List;
 
 /**
  * A broker's own gray failure status, and its effect on the health routes.
  *
  * @param fsyncMs the latency of its slowest log directory, or the age of an fsync that has not returned
+ * @param limitedTo the faulty log directories, if the demotion spares the others; otherwise empty
  */
-public record GrayFailureStatus(Demotion demotion, long fsyncMs) {
+public record GrayFailureStatus(Demotion demotion, long fsyncMs, List<Path> limitedTo) {
     private static final long HUNG_MS = 30_000;
 
     public boolean isDemoted() {
@@ -17,10 +19,10 @@ public record GrayFailureStatus(Demotion demotion, long fsyncMs) {
 
     /**
      * Liveness fails only if this disk hangs while those of other brokers work, because a restart does not fix an
-     * outage of shared storage.
+     * outage of shared storage. Nor does it fail while other log directories work, which a restart would interrupt.
      */
     public List<String> livenessProblems() {
-        return isDemoted() ? hung() : List.of();
+        return isDemoted() && limitedTo.isEmpty() ? hung() : List.of();
     }
 
     public List<String> readinessProblems() {
@@ -40,8 +42,9 @@ public record GrayFailureStatus(Demotion demotion, long fsyncMs) {
         };
     }
 
-    private static List<String> demoted(String reason) {
-        return List.of("This broker is demoted: " + reason);
+    private List<String> demoted(String reason) {
+        return List.of("This broker is demoted: " + reason
+                + (limitedTo.isEmpty() ? "" : " Only the replicas in %s are affected.".formatted(limitedTo)));
     }
 
     private List<String> hung() {

@@ -37,7 +37,7 @@ public final class HealthMonitor implements HealthExchange {
     private boolean gathering;
     private volatile boolean stopped;
     private volatile List<Integer> unreachablePeers = List.of();
-    private volatile GrayFailureStatus status = new GrayFailureStatus(Demotion.NOT_DEMOTED, 0);
+    private volatile GrayFailureStatus status = new GrayFailureStatus(Demotion.NOT_DEMOTED, 0, List.of());
 
     public HealthMonitor(
             Shard control, MetadataView view, ReplicaManager replicas, LogDirHealth directories, PeerProbe peerProbe) {
@@ -83,6 +83,8 @@ public final class HealthMonitor implements HealthExchange {
                 .setSlowFsyncMs(directories.slowFsyncMs())
                 .setDiskFull(directories.rejectsWrites())
                 .addAllHealthyDirectories(Uuids.toProto(directories.healthyDirectories()))
+                .setIndependentDirectories(true)
+                .setLastVerdict(verdict)
                 .addAllUnreachableBrokers(peerProbe.unreachable())
                 .putAllDemotedValue(verdict.getDemotedValueMap())
                 .build());
@@ -94,6 +96,7 @@ public final class HealthMonitor implements HealthExchange {
             return;
         }
         if (!next.getDemotedMap().equals(verdict.getDemotedMap())
+                || !next.getPartlyDemotedList().equals(verdict.getPartlyDemotedList())
                 || !next.getHealthyDirectoriesMap().equals(verdict.getHealthyDirectoriesMap())) {
             replicas.setDemotions(new Demotions(next));
         }
@@ -139,10 +142,15 @@ public final class HealthMonitor implements HealthExchange {
     private void updateStatus() {
         GrayFailureStatus before = status;
         var now = new GrayFailureStatus(
-                verdict.getDemotedOrDefault(replicas.brokerId(), Demotion.NOT_DEMOTED), directories.fsyncMs());
+                verdict.getDemotedOrDefault(replicas.brokerId(), Demotion.NOT_DEMOTED),
+                directories.fsyncMs(),
+                new Demotions(verdict).isPartlyDemoted(replicas.brokerId())
+                        ? directories.faultyDirectories()
+                        : List.of());
         status = now;
         unreachablePeers = peerProbe.unreachable();
-        if (now.isDemoted() && now.demotion() != before.demotion()) {
+        if (now.isDemoted()
+                && (now.demotion() != before.demotion() || !now.limitedTo().equals(before.limitedTo()))) {
             now.readinessProblems().forEach(LOG::warn);
         } else if (before.isDemoted() && !now.isDemoted()) {
             LOG.info("This broker is no longer demoted.");

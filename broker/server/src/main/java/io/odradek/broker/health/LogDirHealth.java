@@ -64,11 +64,17 @@ public final class LogDirHealth {
 
     /** The directories without a recent fault; none unless some directory has had one. */
     List<UUID> healthyDirectories() {
-        List<UUID> healthy = online.stream()
-                .filter(directory -> !isFaulty(directory.path()))
-                .map(ConfiguredLogDirs.State::id)
-                .toList();
-        return healthy.size() == online.size() ? List.of() : healthy;
+        return faultyDirectories().isEmpty()
+                ? List.of()
+                : online.stream()
+                        .filter(directory -> !isFaulty(directory.path()))
+                        .map(ConfiguredLogDirs.State::id)
+                        .toList();
+    }
+
+    /** The directories with a recent fault, including those that have gone offline since: the demotion outlasts them. */
+    List<Path> faultyDirectories() {
+        return faultyUntil.keySet().stream().filter(this::isFaulty).sorted().toList();
     }
 
     long slowFsyncMs() {

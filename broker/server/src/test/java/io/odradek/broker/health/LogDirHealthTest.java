@@ -11,6 +11,7 @@ import io.odradek.log.io.Disk;
 import io.odradek.log.io.DiskFile;
 import io.odradek.log.io.SimDisk;
 import io.odradek.log.io.WrappedDisk;
+import io.odradek.wire.control.Demotion;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -32,16 +33,21 @@ final class LogDirHealthTest {
     private final TimedDisk disk = new TimedDisk(files, control::nanoTime);
     private long delayOfSecondMs;
     private int probes;
-    private final LogDirHealth health = new LogDirHealth(
-            disk,
-            new DiskProbe(files, control, task -> control.schedule(task, probes++ % 2 * delayOfSecondMs * 1_000_000)),
-            500);
+    private boolean nextProbeHangs;
+    private final LogDirHealth health = new LogDirHealth(disk, new DiskProbe(files, control, this::runProbe), 500);
 
     @BeforeEach
     void createDirectories() throws IOException {
         files.createDirectories(FIRST.path());
         files.createDirectories(SECOND.path());
         rounds(1);
+    }
+
+    private void runProbe(Runnable probe) {
+        if (!nextProbeHangs) {
+            control.schedule(probe, probes++ % 2 * delayOfSecondMs * 1_000_000);
+        }
+        nextProbeHangs = false;
     }
 
     private void rounds(int count) {
@@ -62,6 +68,34 @@ final class LogDirHealthTest {
         delayOfSecondMs = 0;
         rounds(45);
         assertEquals(List.of(FIRST.id()), health.healthyDirectories());
+    }
+
+    @Test
+    void aHungDirectoryDoesNotHideAFaultOfTheOther() {
+        nextProbeHangs = true;
+        rounds(5);
+        assertEquals(5_000, health.fsyncMs());
+        assertEquals(List.of(SECOND.id()), health.healthyDirectories());
+
+        files.capacity(files.usedBytes());
+        rounds(2);
+        assertEquals(List.of(), health.healthyDirectories());
+    }
+
+    @Test
+    void aDirectoryStaysHealthyWhenTheFaultyOneGoesOffline() {
+        delayOfSecondMs = 700;
+        rounds(2);
+        health.nextRound(List.of(FIRST, new State(SECOND.path(), SECOND.id(), false)));
+        assertEquals(List.of(FIRST.id()), health.healthyDirectories());
+    }
+
+    @Test
+    void aHungDirectoryFailsLivenessOnlyIfNoOtherWorks() {
+        var whole = new GrayFailureStatus(Demotion.SLOW_DISK, 30_000, List.of());
+        assertEquals(1, whole.livenessProblems().size());
+        var partial = new GrayFailureStatus(Demotion.SLOW_DISK, 30_000, List.of(FIRST.path()));
+        assertEquals(List.of(), partial.livenessProblems());
     }
 
     @Test

@@ -7,14 +7,22 @@ import io.odradek.wire.control.metadata.UuidList;
 public record Demotions(HealthVerdict verdict) {
     public static final Demotions NONE = new Demotions(HealthVerdict.getDefaultInstance());
 
-    /** Such a broker leads only the partitions that no other can, because its log directories share the I/O threads. */
-    public boolean ofBroker(int id) {
-        return verdict.containsDemoted(id);
+    /**
+     * Whether the fault may delay this replica: it is demoted, or shares I/O threads with a faulty directory, as before 0.5.0.
+     * Such a replica leads only if no other can.
+     */
+    public boolean mayDelay(PartitionImage partition, int id) {
+        return verdict.containsDemoted(id) && (!isPartlyDemoted(id) || ofReplica(partition, id));
+    }
+
+    /** Whether the broker is demoted, but has log directories that the fault does not affect. */
+    public boolean isPartlyDemoted(int id) {
+        return verdict.getPartlyDemotedList().contains(id);
     }
 
     /** Such a replica is only in an ISR that is too small without it. */
     public boolean ofReplica(PartitionImage partition, int id) {
-        return ofBroker(id)
+        return verdict.containsDemoted(id)
                 && !verdict.getHealthyDirectoriesOrDefault(id, UuidList.getDefaultInstance())
                         .getValuesList()
                         .contains(Uuids.toProto(partition.directory(id)));

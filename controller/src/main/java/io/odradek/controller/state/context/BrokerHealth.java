@@ -1,6 +1,7 @@
 package io.odradek.controller.state.context;
 
 import io.odradek.controller.image.Demotions;
+import io.odradek.controller.image.PartitionImage;
 import io.odradek.controller.image.event.Cause;
 import io.odradek.controller.image.event.CauseCode;
 import io.odradek.wire.control.Demotion;
@@ -23,6 +24,10 @@ public final class BrokerHealth {
 
     private final SortedMap<Integer, HealthReport> reports = new TreeMap<>();
     private final SortedMap<Integer, DemotionHysteresis> brokers = new TreeMap<>();
+
+    /** Stand-ins for the reports of partly demoted brokers that have not reported to this controller yet. */
+    private final Map<Integer, HealthReport> inherited = new TreeMap<>();
+
     private HealthVerdict verdict = HealthVerdict.getDefaultInstance();
     private long reviewedMs;
 
@@ -30,17 +35,31 @@ public final class BrokerHealth {
      * @param report null from a broker that sends no health reports
      */
     public void receive(int brokerId, @Nullable HealthReport report) {
+        inherited.remove(brokerId);
         if (report == null) {
             reports.remove(brokerId);
             brokers.put(brokerId, new DemotionHysteresis(Demotion.NOT_DEMOTED));
         } else if (reports.put(brokerId, report) == null) {
             report.getDemotedMap().forEach((id, reason) -> {
-                if (reason != Demotion.UNRECOGNIZED) {
-                    brokers.putIfAbsent(id, new DemotionHysteresis(reason));
+                if (reason != Demotion.UNRECOGNIZED && !brokers.containsKey(id)) {
+                    brokers.put(id, new DemotionHysteresis(reason));
+                    inheritDirectories(id, report.getLastVerdict());
                 }
             });
             brokers.putIfAbsent(brokerId, new DemotionHysteresis(Demotion.NOT_DEMOTED));
             publish(verdict.getProbePeers());
+        }
+    }
+
+    private void inheritDirectories(int id, HealthVerdict last) {
+        if (last.getPartlyDemotedList().contains(id)) {
+            UuidList healthy = last.getHealthyDirectoriesOrDefault(id, UuidList.getDefaultInstance());
+            inherited.put(
+                    id,
+                    HealthReport.newBuilder()
+                            .setIndependentDirectories(true)
+                            .addAllHealthyDirectories(healthy.getValuesList())
+                            .build());
         }
     }
 
@@ -77,12 +96,15 @@ public final class BrokerHealth {
         return verdict.containsDemoted(brokerId);
     }
 
-    /** Those of {@code candidates} that are not demoted; all of them if all are. */
-    public List<Integer> preferHealthy(List<Integer> candidates) {
-        if (verdict.getDemotedCount() == 0 || demoted().containsAll(candidates)) {
+    /** Those of {@code candidates} whose replicas no fault delays; all of them if there are none. */
+    public List<Integer> preferHealthy(PartitionImage partition, List<Integer> candidates) {
+        if (verdict.getDemotedCount() == 0) {
             return candidates;
         }
-        return candidates.stream().filter(id -> !isDemoted(id)).toList();
+        List<Integer> healthy = candidates.stream()
+                .filter(id -> !demotions().mayDelay(partition, id))
+                .toList();
+        return healthy.isEmpty() ? candidates : healthy;
     }
 
     /** Compares the latest reports; returns false if that is not due yet. */
@@ -114,7 +136,7 @@ public final class BrokerHealth {
             if (broker.demotion() != Demotion.NOT_DEMOTED) {
                 next.putDemoted(id, broker.demotion());
             }
-            @Nullable HealthReport report = reports.get(id);
+            @Nullable HealthReport report = reports.containsKey(id) ? reports.get(id) : inherited.get(id);
             if (report == null || broker.demotion() == Demotion.NOT_DEMOTED) {
                 return;
             }
@@ -126,6 +148,9 @@ public final class BrokerHealth {
                         UuidList.newBuilder()
                                 .addAllValues(report.getHealthyDirectoriesList())
                                 .build());
+                if (report.getIndependentDirectories()) {
+                    next.addPartlyDemoted(id);
+                }
             }
         });
         verdict = next.build();

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Moves leadership off demoted brokers wherever a healthy replica is in sync, and removes their affected replicas from every ISR that
+ * Moves leadership off the affected replicas of demoted brokers wherever a healthy replica is in sync, and removes them from every ISR that
  * still has {@code min.insync.replicas} without them. A slow partition is better than an unavailable one.
  */
 public final class DemotedReplicas {

@@ -208,7 +208,7 @@ final class PartitionEdit {
         int leader = elect(inSync);
         if (leader == NO_LEADER) {
             inSync = electWithoutIsr();
-            leader = firstActive(context.sessions().health().preferHealthy(inSync));
+            leader = firstActive(context.sessions().health().preferHealthy(old, inSync));
         }
         recovering |= unclean;
         if (isReassignmentComplete(inSync)) {
@@ -239,7 +239,7 @@ final class PartitionEdit {
     }
 
     private int elect(List<Integer> inSync) {
-        List<Integer> candidates = context.sessions().health().preferHealthy(inSync);
+        List<Integer> candidates = context.sessions().health().preferHealthy(old, inSync);
         int preferred = replicas.getFirst();
         if (election == Election.PREFERRED && candidates.contains(preferred)) {
             return preferred;

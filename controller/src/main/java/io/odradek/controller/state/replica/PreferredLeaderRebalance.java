@@ -1,6 +1,6 @@
 package io.odradek.controller.state.replica;
 
-import io.odradek.controller.state.context.BrokerSessionTracker;
+import io.odradek.controller.image.Demotions;
 import io.odradek.controller.state.context.CommandContext;
 import io.odradek.controller.state.context.ControllerSettings;
 import io.odradek.controller.state.context.Decision;
@@ -25,22 +25,32 @@ public final class PreferredLeaderRebalance {
 
     /**
      * Re-evaluates which brokers qualify. The cost is proportional to the number of brokers that could regain a
-     * leadership.
+     * leadership, plus those partitions of partly demoted brokers.
      */
-    public boolean isDue(PartitionIndex index, BrokerSessionTracker sessions, ControllerSettings settings, long nowMs) {
+    public boolean isDue(CommandContext context) {
+        PartitionIndex index = context.index();
+        ControllerSettings settings = context.settings();
         Set<Integer> candidates = index.preferredElectable();
         brokersToRestore.retainAll(candidates);
         for (int id : candidates) {
-            boolean stable = sessions.unfencedMs(id, nowMs) >= settings.preferredElectionDelayMs();
+            boolean stable = context.sessions().unfencedMs(id, context.nowMs()) >= settings.preferredElectionDelayMs();
             boolean imbalanced =
                     index.ledByOthers(id) * 100L > (long) index.preferredCount(id) * settings.leaderImbalancePercent();
-            if (!stable || sessions.health().isDemoted(id)) {
+            if (!stable || !hasHealthyCandidate(context, id)) {
                 brokersToRestore.remove(id);
             } else if (imbalanced) {
                 brokersToRestore.add(id);
             }
         }
         return !brokersToRestore.isEmpty();
+    }
+
+    private static boolean hasHealthyCandidate(CommandContext context, int id) {
+        Demotions demotions = context.sessions().health().demotions();
+        return demotions.isPartlyDemoted(id)
+                ? context.index().preferredElectable(id).stream()
+                        .anyMatch(tp -> !demotions.mayDelay(BrokerStateChanges.partition(context, tp), id))
+                : !context.sessions().health().isDemoted(id);
     }
 
     /** Elects at most {@code maxElections} preferred leaders, and replies with their number. */

@@ -67,6 +67,7 @@ record BrokerStatusRules(ClusterFacts facts, SuggestedCommands commands) {
 
     private Optional<Finding> grayFailure(int id, BrokerStatus status) {
         String disk = "Check the disks of log.dirs on broker %d (iostat -x 1, dmesg).".formatted(id);
+        String scope = " If only some log directories are affected, the broker's log names them.";
         return switch (status.demotion()) {
             case NOT_DEMOTED -> slowDisk(id, status, disk);
             case SLOW_DISK ->
@@ -74,14 +75,14 @@ record BrokerStatusRules(ClusterFacts facts, SuggestedCommands commands) {
                         id,
                         "its disk is much slower than the others', and its latest fsync took "
                                 + FindingFormat.time(status.fsyncMs()),
-                        disk);
+                        disk + scope);
             case FULL_DISK ->
                 facts.after().directoriesOf(id).stream().anyMatch(LogDirView::isFull)
                         ? Optional.empty()
                         : demoted(
                                 id,
                                 "a log directory was full, or rejects writes",
-                                "It has free space now. Check its quota, and the limit on open files.");
+                                "It has free space now. Check its quota, and the limit on open files." + scope);
             case UNREACHABLE ->
                 demoted(
                         id,
@@ -96,7 +97,7 @@ record BrokerStatusRules(ClusterFacts facts, SuggestedCommands commands) {
     private static Optional<Finding> demoted(int id, String reason, String advice) {
         return Optional.of(Finding.warning(
                 "broker-demoted",
-                "Broker %d is demoted: %s. It gives up leadership, and leaves the ISRs that do not need it."
+                "Broker %d is demoted: %s. Its affected replicas give up leadership, and leave the ISRs that do not need them."
                         .formatted(id, reason),
                 advice + " It is restored automatically once the fault has been gone for 10 to 40 s."));
     }

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 final class LeaderReplica {
     /** A rejection means that the controller's metadata or ours is stale, so an immediate retry would fail too. */
     private static final long REJECTION_BACKOFF_NANOS = 200_000_000;
-    /** A demoted broker's faulty log directory may hold up the I/O of its healthy ones. */
+    /** For a follower that a faulty log directory may delay. */
     private static final long DEMOTED_LAG_MAX_NANOS = 500_000_000;
 
     private final ReplicationPolicy rules;
@@ -360,7 +360,7 @@ final class LeaderReplica {
 
     /** @param dispensable whether the ISR is large enough without this follower */
     private boolean isLagging(FollowerState followerState, boolean dispensable, long now) {
-        long lagMaxNanos = dispensable && isrEligibility.demotions().ofBroker(followerState.id())
+        long lagMaxNanos = dispensable && isrEligibility.demotions().mayDelay(partition, followerState.id())
                 ? Math.min(DEMOTED_LAG_MAX_NANOS, rules.lagMaxNanos())
                 : rules.lagMaxNanos();
         return followerState.isLagging(logEnd, rules.durability(), lagMaxNanos, now);
