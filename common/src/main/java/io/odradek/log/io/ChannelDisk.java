@@ -19,15 +19,24 @@ import org.jspecify.annotations.Nullable;
  * operating system. Stateless and thread-safe.
  */
 final class ChannelDisk implements Disk {
+    /**
+     * Only on Linux is O_DSYNC known to flush the drive's cache. On macOS that takes F_FULLFSYNC, which {@link FileChannel#force} uses.
+     */
+    private final boolean dsyncIsDurable;
 
     ChannelDisk() {
+        this(System.getProperty("os.name", ""));
+    }
+
+    ChannelDisk(String osName) {
+        dsyncIsDurable = osName.equals("Linux");
         SystemErrors.load();
     }
 
     @Override
     public DiskFile open(Path path, Mode mode) throws IOException {
         try {
-            FileChannel direct = mode == Mode.BLOCKS ? direct(path) : null;
+            FileChannel direct = mode == Mode.BLOCKS && dsyncIsDurable ? direct(path) : null;
             var file = new NioFile(path, direct == null ? channel(path, mode) : direct, direct != null);
             return direct != null && IoUring.isWanted() ? new IoUringFile(file, path) : file;
         } catch (FileSystemException e) {
