@@ -52,10 +52,11 @@ public final class PowerLossDisk extends WrappedDisk {
             return super.open(path, mode);
         }
         synchronized (tree) {
-            // Open for reading too, because an fsync reads the data back to copy it to the store.
-            DiskFile file = super.open(path, mode == Mode.BLOCKS ? Mode.READ_WRITE : mode);
+            DiskFile file = super.open(path, mode);
             Inode.File entry = tree.file(path);
-            return new PowerLossFile(file, entry, tree.durable(entry));
+            return mode == Mode.BLOCKS
+                    ? new PowerLossBlockFile(file, tree.durable(entry))
+                    : new PowerLossFile(file, entry, tree.durable(entry));
         }
     }
 
