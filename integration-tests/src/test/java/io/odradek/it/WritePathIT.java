@@ -2,21 +2,26 @@ package io.odradek.it;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.odradek.it.cluster.ClusterSpec;
 import io.odradek.it.cluster.Command;
 import io.odradek.it.cluster.Distribution;
 import io.odradek.it.cluster.NodeProcess;
 import io.odradek.it.cluster.ProcessCluster;
+import io.odradek.it.disk.PowerLossDisk;
 import io.odradek.testing.Prerequisite;
+import io.odradek.testing.SeccompFilter;
 import java.io.IOException;
 import java.io.StringReader;
+import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.concurrent.Executors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -25,7 +30,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Counts a node's reads and writes of files for each acknowledged record, and checks what it has when it stops at once. */
@@ -56,8 +63,7 @@ final class WritePathIT {
                 .withEnvironment("KAFKA_OPTS", "-XX:TieredStopAtLevel=1 -Dodradek.io_uring=" + ioUring)
                 .withoutJvmReuse();
         try (var cluster = ProcessCluster.start(spec);
-                var producer = new KafkaProducer<>(
-                        cluster.client(Map.of("linger.ms", 0)), new StringSerializer(), new StringSerializer())) {
+                var producer = producer(cluster)) {
             NodeProcess node = cluster.node(1);
             cluster.createTopic("t", 1, 1, Map.of());
             produce(producer, RECORDS);
@@ -94,6 +100,65 @@ final class WritePathIT {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "KILL_PROCESS, setup, false, a seccomp filter is in effect",
+        "KILL_PROCESS, enter, true, a test process was killed",
+        "KILL_THREAD, setup, true, a test process was killed",
+        "EPERM, enter, true, io_uring_enter failed with errno 1 (",
+        "ALLOW, setup, true, io_uring is available"
+    })
+    void aNodeServesUnderASeccompFilter(SeccompFilter filter, String call, boolean requested, String line)
+            throws Exception {
+        assumeTrue(kernelAllowsIoUring());
+        var spec = ClusterSpec.combined("seccomp", 1)
+                .withEnvironment(
+                        "KAFKA_OPTS", "-XX:TieredStopAtLevel=1" + (requested ? " -Dodradek.io_uring=true" : ""))
+                .withoutJvmReuse();
+        int number = call.equals("setup") ? SeccompFilter.IO_URING_SETUP : SeccompFilter.IO_URING_ENTER;
+        try (var cluster = ProcessCluster.formatted(spec, Distribution.underTest());
+                var launcher = Executors.newSingleThreadExecutor()) {
+            NodeProcess node = cluster.node(1);
+            assumeTrue(launcher.submit(() -> filter.install(number)).get());
+            launcher.submit(node::start).get();
+            node.awaitLog(line);
+            node.awaitLog("Kafka Server started");
+            cluster.createTopic("t", 1, 1, Map.of());
+            try (var producer = producer(cluster)) {
+                produce(producer, 20);
+            }
+        }
+    }
+
+    @Test
+    void recordsWrittenThroughIoUringSurviveAPowerLoss(@TempDir Path temp) throws Exception {
+        assumeTrue(kernelAllowsIoUring());
+        String options = "-XX:TieredStopAtLevel=1 -Dodradek.disk=%s -D%s=%s -D%s=%s"
+                .formatted(
+                        PowerLossDisk.class.getName(),
+                        PowerLossDisk.LIVE,
+                        temp.resolve("live"),
+                        PowerLossDisk.STORE,
+                        temp.resolve("store"));
+        URL classes = PowerLossDisk.class.getProtectionDomain().getCodeSource().getLocation();
+        var spec = ClusterSpec.combined("power-loss", 1)
+                .with("log.dirs", temp.resolve("live").toString())
+                .withEnvironment("KAFKA_OPTS", options)
+                .withEnvironment("CLASSPATH", classes.getPath())
+                .withoutJvmReuse();
+        try (var cluster = ProcessCluster.start(spec);
+                var producer = producer(cluster)) {
+            NodeProcess node = cluster.node(1);
+            cluster.createTopic("t", 1, 1, Map.of());
+            produce(producer, 200);
+            assertTrue(hasSubmittedToIoUring(node));
+            node.kill();
+            node.start();
+            assertEquals(
+                    200, producer.send(new ProducerRecord<>("t", "last")).get().offset());
+        }
+    }
+
     @Test
     void anUnknownValueOfThePropertyIsRefused() {
         var spec = ClusterSpec.combined("write-path", 1)
@@ -124,6 +189,11 @@ final class WritePathIT {
                 }
             });
         }
+    }
+
+    private static KafkaProducer<String, String> producer(ProcessCluster cluster) {
+        return new KafkaProducer<>(
+                cluster.client(Map.of("linger.ms", 0)), new StringSerializer(), new StringSerializer());
     }
 
     private static void produce(KafkaProducer<String, String> producer, int records) throws Exception {

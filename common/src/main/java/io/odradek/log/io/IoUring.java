@@ -27,19 +27,13 @@ public final class IoUring {
     private static final int ENTRIES = 32;
 
     // From linux/io_uring.h.
-    private static final int SETUP = 425;
-    private static final int ENTER = 426;
-    private static final int ENTER_GETEVENTS = 1;
-    private static final int FEAT_NATIVE_WORKERS = 1 << 9;
     private static final long OFF_SQES = 0x10000000;
     private static final byte OP_WRITE = 23;
     private static final byte SQE_ASYNC = 1 << 4;
     private static final int SQE_BYTES = 64;
     private static final int CQE_BYTES = 16;
 
-    // The offsets of fields in io_uring_params. Those from SQ_TAIL on hold offsets into the rings.
-    private static final int PARAMS_BYTES = 120;
-    private static final int FEATURES = 20;
+    // The offsets of fields in io_uring_params. They hold offsets into the rings.
     private static final int SQ_TAIL = 44;
     private static final int SQ_ARRAY = 64;
     private static final int CQ_HEAD = 80;
@@ -63,7 +57,7 @@ public final class IoUring {
     private record Write(ByteBuffer bytes, Consumer<Boolean> done) {}
 
     private final Poller poller;
-    private final MemorySegment params = Arena.ofAuto().allocate(PARAMS_BYTES, Long.BYTES);
+    private final MemorySegment params = Arena.ofAuto().allocate(LinuxCalls.RING_PARAMS_BYTES, Long.BYTES);
     private final @Nullable Write[] writes = new Write[ENTRIES];
     private State state = State.UNUSED;
     private int descriptor = -1;
@@ -82,6 +76,18 @@ public final class IoUring {
             throw new IllegalArgumentException("-D%s must be true or false, not '%s'.".formatted(PROPERTY, value));
         }
         return Boolean.parseBoolean(value);
+    }
+
+    /** Tests and logs whether the threads that this one starts can use io_uring. Blocks; call it before {@link #attach}. */
+    public static boolean probe() {
+        try {
+            IoUringProbe.check(System.getProperty(PROPERTY) != null);
+            LOG.info("io_uring is available for journal writes.");
+            return true;
+        } catch (IOException e) {
+            LOG.info("I/O threads write the journal instead of io_uring: {}.", e.getMessage());
+            return false;
+        }
     }
 
     /** Gives the calling event loop an instance, which is set up at its first use. Only for Linux on x86-64 or AArch64. */
@@ -106,10 +112,7 @@ public final class IoUring {
 
     private void open() {
         try {
-            descriptor = (int) LinuxCalls.call(SETUP, ENTRIES, params.address(), 0, 0, 0, 0);
-            if (descriptor < 0 || (field(FEATURES) & FEAT_NATIVE_WORKERS) == 0) {
-                throw new IOException("it is blocked, or the kernel is older than 5.12");
-            }
+            descriptor = LinuxCalls.setUpRing(ENTRIES, params);
             long bytes = Math.max(field(SQ_ARRAY) + ENTRIES * Integer.BYTES, field(CQ_CQES) + 2 * ENTRIES * CQE_BYTES);
             rings = LinuxCalls.map(descriptor, 0, bytes);
             submissions = LinuxCalls.map(descriptor, OFF_SQES, ENTRIES * SQE_BYTES);
@@ -146,11 +149,12 @@ public final class IoUring {
         int tail = rings.get(ValueLayout.JAVA_INT, field(SQ_TAIL));
         rings.set(ValueLayout.JAVA_INT, field(SQ_ARRAY) + (long) (tail & (ENTRIES - 1)) * Integer.BYTES, slot);
         INT.setRelease(rings, field(SQ_TAIL), tail + 1);
-        if (LinuxCalls.call(ENTER, descriptor, 1, 0, 0, 0, 0) == 1) {
+        long submitted = LinuxCalls.enterRing(descriptor, 1, 0);
+        if (submitted == 1) {
             writes[slot] = new Write(src, done);
             inFlight++;
         } else {
-            turnOff("the kernel refused a write"); // So the entry is never submitted.
+            turnOff(LinuxCalls.describe("io_uring_enter", submitted)); // So the entry is never submitted.
             done.accept(false);
         }
     }
@@ -170,7 +174,7 @@ public final class IoUring {
             writes[slot] = null;
             inFlight--;
             if (result != write.bytes.remaining()) {
-                turnOff("a write returned " + result);
+                turnOff(LinuxCalls.describe("a write", result));
             }
             write.done.accept(result == write.bytes.remaining());
         }
@@ -180,7 +184,7 @@ public final class IoUring {
     public void close() {
         state = State.OFF;
         for (complete(); inFlight > 0; complete()) {
-            LinuxCalls.call(ENTER, descriptor, 0, 1, ENTER_GETEVENTS, 0, 0);
+            LinuxCalls.enterRing(descriptor, 0, 1);
         }
         if (descriptor >= 0) {
             Stream.of(rings, submissions)

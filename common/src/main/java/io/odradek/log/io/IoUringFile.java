@@ -6,15 +6,25 @@ import java.nio.file.Path;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** A file of {@link Disk.Mode#BLOCKS} with a second descriptor for {@link IoUring}, because the JDK hides its own. Thread-safe. */
 final class IoUringFile extends WrappedDisk.File {
+    private static final Logger LOG = LoggerFactory.getLogger(IoUringFile.class);
+
     private final AtomicInteger descriptor;
 
     /** Blocks. If the second descriptor cannot be opened, the file has only blocking writes. */
     IoUringFile(DiskFile file, Path path) {
         super(file);
         descriptor = new AtomicInteger(LinuxCalls.openDirect(path));
+        if (descriptor.get() < 0) {
+            LOG.info(
+                    "I/O threads write {} instead of io_uring: {}.",
+                    path,
+                    LinuxCalls.describe("open", descriptor.get()));
+        }
     }
 
     @Override

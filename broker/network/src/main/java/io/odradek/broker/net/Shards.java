@@ -47,7 +47,7 @@ public final class Shards implements AutoCloseable {
     private Shards(int count, NetworkInterceptor interceptor, boolean epoll) {
         this.interceptor = interceptor;
         this.epoll = epoll;
-        boolean rings = IoUring.isEnabled() && epoll;
+        boolean rings = IoUring.isEnabled() && epoll && IoUring.probe();
         IterationTrackingIoHandlerFactory shardIterations = new IterationTrackingIoHandlerFactory(io(epoll));
         IterationTrackingIoHandlerFactory controlIterations =
                 new IterationTrackingIoHandlerFactory(NioIoHandler.newFactory());

@@ -9,11 +9,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.odradek.log.io.Disk;
 import io.odradek.log.io.DiskFile;
 import io.odradek.log.io.NioDisk;
+import io.odradek.testing.SeccompFilter;
 import java.io.IOException;
-import java.lang.foreign.Arena;
-import java.lang.foreign.FunctionDescriptor;
-import java.lang.foreign.Linker;
-import java.lang.foreign.ValueLayout;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,7 +25,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Writes through a real event loop's io_uring. */
 @EnabledOnOs(OS.LINUX)
-@SuppressWarnings("restricted") // Installs a seccomp filter on the test's own event loop.
 final class EpollRingHandleTest {
     private static final int BLOCK = Disk.BLOCK_BYTES;
 
@@ -82,30 +78,9 @@ final class EpollRingHandleTest {
 
     @Test
     void aLoopDoesWithoutItWhereAContainerRuntimeBlocksIt() throws Exception {
-        assumeTrue(onLoop(EpollRingHandleTest::blockIoUring), "seccomp is not available");
+        assumeTrue(onLoop(() -> SeccompFilter.EPERM.install(SeccompFilter.IO_URING_SETUP)), "seccomp is not available");
         assertFalse(onLoop(file::canStartWrite));
         file.write(block.put(0, (byte) 5), 0);
         assertEquals(5, Files.readAllBytes(path)[0]);
-    }
-
-    /** Makes {@code io_uring_setup} fail with EPERM on this thread, as Docker's default profile does. */
-    @SuppressWarnings("CatchingThrowable") // The handle declares it.
-    private static boolean blockIoUring() {
-        var linker = Linker.nativeLinker();
-        var word = ValueLayout.JAVA_LONG;
-        var prctl = linker.downcallHandle(
-                linker.defaultLookup().findOrThrow("prctl"),
-                FunctionDescriptor.of(ValueLayout.JAVA_INT, word, word, word, word, word),
-                Linker.Option.firstVariadicArg(1));
-        try (Arena arena = Arena.ofConfined()) {
-            // Load the call's number; unless it is 425, skip one; fail; allow.
-            var filter = arena.allocateFrom(
-                    word, 0x20L, 425L << 32 | 0x01000015L, 0x50001L << 32 | 6, 0x7fff0000L << 32 | 6);
-            long program = arena.allocateFrom(word, 4, filter.address()).address();
-            return (int) prctl.invokeExact(38L, 1L, 0L, 0L, 0L) == 0 // PR_SET_NO_NEW_PRIVS
-                    && (int) prctl.invokeExact(22L, 2L, program, 0L, 0L) == 0; // PR_SET_SECCOMP
-        } catch (Throwable e) {
-            throw new AssertionError(e);
-        }
     }
 }
