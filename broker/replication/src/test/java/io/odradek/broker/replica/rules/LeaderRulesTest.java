@@ -6,7 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.odradek.controller.image.Demotions;
 import io.odradek.wire.api.ErrorCode;
+import io.odradek.wire.control.Demotion;
+import io.odradek.wire.control.HealthVerdict;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -23,6 +26,7 @@ class LeaderRulesTest {
     private long now = 100 * SECOND;
     private int partitionEpoch;
     private boolean leaseLost;
+    private Demotions demotions = Demotions.NONE;
     private PartitionReplica leader = replica(Durability.SYNC);
 
     private PartitionReplica replica(Durability durability) {
@@ -37,6 +41,11 @@ class LeaderRulesTest {
                     @Override
                     public boolean hasLease() {
                         return !leaseLost;
+                    }
+
+                    @Override
+                    public Demotions demotions() {
+                        return demotions;
                     }
                 },
                 log,
@@ -127,6 +136,19 @@ class LeaderRulesTest {
     void minIsrIsCappedAtTheReplicaCount() {
         lead(ALL, 9);
         assertEquals(ErrorCode.NONE, leader.checkAppend(true));
+    }
+
+    @Test
+    void followerThatAFaultMayDelayIsRemovedAsSoonAsItHoldsUpAWrite() {
+        demotions = new Demotions(
+                HealthVerdict.newBuilder().putDemoted(3, Demotion.SLOW_DISK).build());
+        lead(ALL, 1);
+        fetch(2, 0, 0);
+        fetch(3, 0, 0);
+        append(5);
+        now += SECOND;
+        leader.tick(now);
+        assertEquals(List.of(1, 2), members(leader.takeProposal()));
     }
 
     @Test
