@@ -607,16 +607,19 @@ public final class ReplicaManager implements MetadataListener {
             List<HostedPartition> hosted, List<PartitionLog> unclaimed, boolean clean, Runnable callback) {
         Stream<PartitionLog> logs = Stream.concat(hosted.stream().map(HostedPartition::log), unclaimed.stream());
         boolean interrupted = store.directories().hasInterruptedLogs();
-        var _ = ParallelLogCloser.closeAll(logs, clean, io::of).thenAccept(closedCleanly -> {
-            boolean allClean = closedCleanly && !interrupted;
-            store.journals().close(allClean);
-            if (allClean) {
-                LOG.info("Closed {} partitions.", hosted.size());
-                control.execute(() -> writeFinalCheckpoints(hosted, callback));
-            } else {
-                callback.run();
-            }
-        });
+        var _ = ParallelLogCloser.closeAll(logs, clean, io::of)
+                .thenAcceptAsync(
+                        closedCleanly -> {
+                            boolean allClean = closedCleanly && !interrupted;
+                            store.journals().close(allClean);
+                            if (allClean) {
+                                LOG.info("Closed {} partitions.", hosted.size());
+                                control.execute(() -> writeFinalCheckpoints(hosted, callback));
+                            } else {
+                                callback.run();
+                            }
+                        },
+                        io);
     }
 
     private void writeFinalCheckpoints(List<HostedPartition> hosted, Runnable callback) {
