@@ -1,11 +1,14 @@
 package io.odradek.it;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import io.odradek.it.cluster.Await;
 import io.odradek.it.cluster.ClusterSpec;
 import io.odradek.it.cluster.NodeProcess;
 import io.odradek.it.cluster.Ports;
 import io.odradek.it.cluster.ProcessCluster;
 import io.odradek.it.disk.FailingDisk;
+import io.odradek.it.oracle.TopicReader;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -13,8 +16,10 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -54,6 +59,56 @@ final class GrayFailureIT {
                 Files.delete(hang);
             }
         }
+    }
+
+    /** The hung directory has more partitions than I/O threads, and all share one event loop with the healthy one. */
+    @Test
+    void aHungDirectoryHoldsUpOnlyItsOwnPartitions() throws Exception {
+        ClusterSpec spec = ClusterSpec.combined("hung-directory", 1)
+                .with("log.dirs", "{dir}/data,{dir}/more")
+                .with("num.io.threads", "2")
+                .with("num.network.threads", "1")
+                .withEnvironment("KAFKA_OPTS", "-XX:TieredStopAtLevel=1 -Dodradek.disk=" + FailingDisk.class.getName())
+                .withEnvironment("CLASSPATH", classesOf(FailingDisk.class));
+        try (var cluster = ProcessCluster.start(spec);
+                var stuck = producer(cluster, "0");
+                var healthy = producer(cluster, "all")) {
+            cluster.createTopic("t", 8, 1, Map.of("segment.bytes", "1048576"));
+            for (int p = 0; p < 8; p++) {
+                healthy.send(new ProducerRecord<>("t", p, "k", "v")).get();
+            }
+            Path more = cluster.node(1).config().dataDir().resolveSibling("more");
+            Map<Boolean, List<Integer>> inMore = IntStream.range(0, 8)
+                    .boxed()
+                    .collect(Collectors.partitioningBy(p -> Files.exists(more.resolve("t-" + p))));
+            assertEquals(4, inMore.getOrDefault(true, List.of()).size());
+            Path hang = Files.createFile(Path.of(more + ".hung"));
+            try {
+                for (int round = 0; round < 16; round++) {
+                    String value = "x".repeat(round % 2 == 0 ? 16_000 : 200_000);
+                    for (int p : inMore.getOrDefault(true, List.of())) {
+                        var _ = stuck.send(new ProducerRecord<>("t", p, "k", value));
+                    }
+                    for (int p : inMore.getOrDefault(false, List.of())) {
+                        healthy.send(new ProducerRecord<>("t", p, "k", value))
+                                .get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+                    }
+                }
+                assertEquals(8, cluster.partitions("t").size());
+            } finally {
+                Files.delete(hang);
+            }
+            Await.until(
+                    "every partition has all its records",
+                    TIMEOUT,
+                    () -> TopicReader.readAll(cluster.client(Map.of()), "t", 8).stream()
+                            .allMatch(records -> records.size() == 17));
+        }
+    }
+
+    private static KafkaProducer<String, String> producer(ProcessCluster cluster, String acks) {
+        return new KafkaProducer<>(
+                cluster.client(Map.of("acks", acks)), new StringSerializer(), new StringSerializer());
     }
 
     private static String classesOf(Class<?> type) {

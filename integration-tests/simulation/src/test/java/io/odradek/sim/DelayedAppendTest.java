@@ -50,8 +50,9 @@ final class DelayedAppendTest {
         ScriptedPartition other = partitions.getLast();
         assertNotEquals(directoryOf(events), directoryOf(other));
         other.produce(null, "first");
-        script.host(BROKER).delayIo(60_000 * MS);
-        events.produce(null, LARGE);
+        script.host(BROKER).delayIo(directoryOf(events), 60_000 * MS);
+        var unwritten = send(null, batch(LARGE), 20_000);
+        script.run(50);
 
         long startMs = script.nowMs();
         assertEquals(
@@ -61,7 +62,8 @@ final class DelayedAppendTest {
         assertEquals(1, events.replica(BROKER).log().logEndOffset());
         assertEquals(0, other.tryProduce(null, batch("second").build()).errorCode());
 
-        script.host(BROKER).delayIo(0);
+        assertFalse(unwritten.isDone(), "even the page-cache policy acknowledges only what is written");
+        script.host(BROKER).delayIo(directoryOf(events), 0);
         script.run(60_000);
         assertEquals(1, events.produce(null, "next"));
     }
@@ -71,7 +73,8 @@ final class DelayedAppendTest {
         ScriptedProducer producer = script.producer("app");
         producer.send(events, "first");
         script.host(BROKER).delayIo(1_000 * MS);
-        events.produce(null, LARGE);
+        var _ = send(null, batch(LARGE), 10_000);
+        script.run(50);
         var delayed = send(
                 "app",
                 batch(
@@ -129,7 +132,7 @@ final class DelayedAppendTest {
         assertEquals(ErrorCode.REQUEST_TIMED_OUT.code(), script.await(behind).errorCode());
         assertFalse(slow.isDone());
 
-        assertEquals(1, script.await(slow).baseOffset());
+        assertEquals(ErrorCode.REQUEST_TIMED_OUT.code(), script.await(slow).errorCode(), "appended, but too late");
         assertEquals(2, events.produce(null, "next"));
     }
 

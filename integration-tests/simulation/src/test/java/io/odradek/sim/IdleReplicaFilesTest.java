@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.broker.replica.schedule.IdleSettings;
+import io.odradek.log.io.NonBlockingReader;
+import io.odradek.log.io.PageCacheMissException;
 import io.odradek.log.io.SimDisk;
 import io.odradek.log.partition.LogSlice;
 import io.odradek.log.partition.PartitionLog;
@@ -40,8 +42,10 @@ final class IdleReplicaFilesTest {
         ScriptedPartition events = idleTopic(script, 1).getFirst();
         PartitionLog log = events.replica(BROKER).log();
         script.broker(BROKER).replicas().shards().shard(0).execute(() -> {
-            try (var _ = (LogSlice) log.read(0, 1_000, 3, true)) {
-                assertFalse(openFiles().isEmpty());
+            try (var _ = (LogSlice) new NonBlockingReader().tryRead(() -> log.read(0, 1_000, 3, true))) {
+                throw new AssertionError("the event loop has opened a file");
+            } catch (PageCacheMissException miss) {
+                script.broker(BROKER).replicas().replicas(0).prefetch(miss, () -> {});
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }

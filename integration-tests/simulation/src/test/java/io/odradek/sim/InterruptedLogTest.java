@@ -41,7 +41,6 @@ final class InterruptedLogTest {
         ScriptedPartition events = createOn(4, 5);
         List<String> expected = new ArrayList<>(events.values(false));
         long producer = script.producer().id();
-        int reopened = 0;
         for (int n = 0; n < 8; n++) {
             PartitionLog log = events.replica(4).log();
             var _ = log.appendAsLeader(batch(producer, n), events.state().leaderEpoch(), script.nowMs());
@@ -57,9 +56,8 @@ final class InterruptedLogTest {
             expected.addAll(List.of("other " + n, "retried " + n));
             assertEquals(expected.size() - 1, events.produce(null, batch(producer, n)));
             assertEquals(expected, events.values(false));
-            reopened += log.equals(events.replica(4).log()) ? 0 : 1;
+            assertEquals(n + 1, host.brokerDisk().failures());
         }
-        assertTrue(reopened > 0);
     }
 
     private ByteBuffer batch(long producer, int sequence) {

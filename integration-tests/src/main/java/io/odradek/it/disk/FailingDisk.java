@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The real disk of a node in another process, with faults that marker files next to a directory {@code X} switch on for
  * everything in it. With {@code X.failed}, every operation fails with EIO. {@code X.room} holds the free bytes, and
- * {@code X.slow} the milliseconds that an fsync takes. It reports a size of 100 GiB, whatever the real disk has.
+ * {@code X.slow} the milliseconds that an fsync takes. While {@code X.hung} exists, no call but a read returns.
+ * It reports a size of 100 GiB, whatever the real disk has.
  *
  * <p>Enable it on a node with {@code -Dodradek.disk=} and this class's name.
  */
@@ -64,6 +65,9 @@ public final class FailingDisk extends InterceptedDisk {
             throw new DiskFullException(path, "No space left on device", null);
         }
         try {
+            while (call != Call.READ && marker(path, ".hung") != null) {
+                Thread.sleep(50);
+            }
             for (long ms = 0; call == Call.SYNC && ms < number(checked(path), ".slow", 0); ms += 50) {
                 Thread.sleep(50);
             }

@@ -95,6 +95,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
@@ -164,7 +165,7 @@ public final class BrokerCore {
             List<Shard> shards,
             Shard control,
             Executor io,
-            Supplier<Executor> newIoPool,
+            Function<Path, Executor> newIoPool,
             Executor probeIo,
             ControlTransport transport,
             PeerTransport peers,

@@ -191,7 +191,7 @@ final class BrokerRole implements AutoCloseable {
                             shards.all(),
                             shards.control(),
                             io,
-                            () -> {
+                            _ -> {
                                 ioPools.add(IoPool.of(io.getCorePoolSize()));
                                 return ioPools.getLast();
                             },

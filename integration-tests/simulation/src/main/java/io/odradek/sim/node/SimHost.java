@@ -76,6 +76,7 @@ public final class SimHost {
     private final SimDisk disk;
     private final FlakyDisk brokerDisk;
     private final Drives drives;
+    private final Map<Path, Long> directoryDelayNanos = new HashMap<>();
     private final Set<UUID> incarnations = new HashSet<>();
     private IdleSettings idle = IdleSettings.DEFAULT;
     private @Nullable BiFunction<Shard, Executor, SchemaValidation> validation;
@@ -267,6 +268,11 @@ public final class SimHost {
     /** Adds a fixed delay to the file operations that start from now on. */
     public void delayIo(long nanos) {
         ioDelayNanos = nanos;
+    }
+
+    /** Like {@link #delayIo(long)}, for one of several log directories. */
+    public void delayIo(Path directory, long nanos) {
+        directoryDelayNanos.put(directory, nanos);
     }
 
     public long plannedIoNanosMax() {
@@ -477,7 +483,7 @@ public final class SimHost {
                             shards,
                             control,
                             io(4),
-                            () -> io(4),
+                            this::directoryIo,
                             io(1),
                             new SimControlTransport(
                                     world.streams(), world.bugs(), id(), process, control, plan.controllers()),
@@ -502,6 +508,18 @@ public final class SimHost {
             });
             var _ = caughtUp.thenRun(() -> world.streams().listen(id(), process, SimKafkaPort.SERVICE, port));
             opened.start(List.of(new BrokerImage.Endpoint(LISTENER, nameOf(id()), 9092, "PLAINTEXT")));
+        }
+
+        private Executor directoryIo(Path directory) {
+            Executor threads = io(4);
+            return task -> {
+                long nanos = directoryDelayNanos.getOrDefault(directory, 0L);
+                if (nanos == 0) {
+                    threads.execute(task);
+                } else {
+                    process.after(nanos, () -> threads.execute(task));
+                }
+            };
         }
 
         /** Every other process writes to its journals as with io_uring. */

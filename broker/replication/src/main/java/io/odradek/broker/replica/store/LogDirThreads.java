@@ -6,7 +6,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Executor;
-import java.util.function.Supplier;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,15 +27,17 @@ public final class LogDirThreads implements Executor {
     private final ByLogDir<Lanes> directories;
 
     /** @param newPool creates the threads of one directory; a single directory uses the shared ones */
-    public LogDirThreads(Shard control, Executor shared, Collection<Path> directories, Supplier<Executor> newPool) {
+    public LogDirThreads(
+            Shard control, Executor shared, Collection<Path> directories, Function<Path, Executor> newPool) {
         this.shared = new Lanes(control, shared);
         this.directories = new ByLogDir<>(
-                directories.size() > 1 ? directories : List.of(), _ -> new Lanes(control, newPool.get()));
+                directories.size() > 1 ? directories : List.of(),
+                directory -> new Lanes(control, newPool.apply(directory)));
     }
 
     /** For a single log directory. */
     public LogDirThreads(Shard control, Executor shared) {
-        this(control, shared, List.of(), () -> shared);
+        this(control, shared, List.of(), _ -> shared);
     }
 
     @Override
