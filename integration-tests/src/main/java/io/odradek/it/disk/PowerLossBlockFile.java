@@ -4,10 +4,11 @@ import io.odradek.log.io.Disk;
 import io.odradek.log.io.DiskFile;
 import io.odradek.log.io.WrappedDisk;
 import java.io.IOException;
-import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -19,7 +20,8 @@ import java.util.function.Consumer;
 final class PowerLossBlockFile extends WrappedDisk.File {
     private record Write(ByteBuffer bytes, long position) {
         static Write copyOf(ByteBuffer src, long position) {
-            return new Write(ByteBuffer.allocate(src.remaining()).put(src.duplicate()), position);
+            return new Write(
+                    ByteBuffer.allocate(src.remaining()).put(src.duplicate()).flip(), position);
         }
     }
 
@@ -77,9 +79,10 @@ final class PowerLossBlockFile extends WrappedDisk.File {
     }
 
     private void store(Write write) {
-        try (var out = new RandomAccessFile(durable.toFile(), "rw")) {
-            out.seek(write.position);
-            out.write(write.bytes.array());
+        try (var out = FileChannel.open(durable, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+            while (write.bytes.hasRemaining()) {
+                out.write(write.bytes, write.position + write.bytes.position());
+            }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
