@@ -1,5 +1,6 @@
 package io.odradek.testing.queue;
 
+import io.odradek.testing.queue.Outcome.Status;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -64,7 +65,10 @@ final class Lane {
                 .start();
         var killer = killAtTheLimit(process);
         int status = process.waitFor();
-        return killer.cancel(false) ? Outcome.of(status == 0) : killed(step);
+        String detail = "exit status " + status + "; see " + step.log();
+        return killer.cancel(false)
+                ? Outcome.of(step, status == 0 ? Status.PASSED : Status.FAILED, detail)
+                : killed(step);
     }
 
     private Outcome run(Job.TestClass test) throws IOException, InterruptedException {
@@ -98,7 +102,7 @@ final class Lane {
 
     private static Outcome failed(Job job, String reason) throws IOException {
         Files.writeString(job.log(), "\nFAILED: " + reason + "\n", StandardOpenOption.APPEND);
-        return Outcome.of(false);
+        return Outcome.of(job, Status.FAILED, reason);
     }
 
     private List<String> java(Job.Suite suite) throws IOException {

@@ -1,32 +1,68 @@
 package io.odradek.testing.queue;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.net.URLDecoder;
+import java.net.URLEncoder;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * The result of a job. A step counts as one test.
+ * The result of a job. A step counts as one test, and so does a class whose JVM exited.
  *
- * @param skipped the name and the reason of each skipped test
  * @param cpu the CPU time of a test class, including its child processes
  */
-record Outcome(int passed, int failed, List<String> skipped, Duration cpu) {
-    static Outcome of(boolean passed) {
-        return new Outcome(passed ? 1 : 0, passed ? 0 : 1, List.of(), Duration.ZERO);
+record Outcome(List<TestCase> tests, Duration cpu) {
+    enum Status {
+        PASSED,
+        FAILED,
+        SKIPPED
+    }
+
+    /** @param detail the stack trace of a failure, or the reason for a skip */
+    record TestCase(String name, Status status, Duration time, String detail) {
+        private static TestCase parse(String text) {
+            List<String> fields = Stream.of(text.split(" ", -1))
+                    .map(field -> URLDecoder.decode(field, UTF_8))
+                    .toList();
+            return new TestCase(
+                    fields.get(0), Status.valueOf(fields.get(1)), Duration.parse(fields.get(2)), fields.get(3));
+        }
+
+        private String encode() {
+            return URLEncoder.encode(name, UTF_8) + " " + status + " " + time + " " + URLEncoder.encode(detail, UTF_8);
+        }
+    }
+
+    static Outcome of(Job job, Status status, String detail) {
+        return new Outcome(List.of(new TestCase(job.name(), status, Duration.ZERO, detail)), Duration.ZERO);
     }
 
     static Outcome parse(String line) {
-        List<String> fields = List.of(line.split("\t"));
-        return new Outcome(
-                Integer.parseInt(fields.get(0)),
-                Integer.parseInt(fields.get(1)),
-                fields.subList(3, fields.size()),
-                Duration.parse(fields.get(2)));
+        String[] fields = line.split("\t");
+        return new Outcome(Stream.of(fields).skip(1).map(TestCase::parse).toList(), Duration.parse(fields[0]));
     }
 
     /** One line, for {@link #parse}. */
     String encode() {
-        var line = new StringBuilder(passed + "\t" + failed + "\t" + cpu);
-        skipped.forEach(test -> line.append('\t').append(test.replaceAll("\\s+", " ")));
-        return line.toString();
+        return cpu + tests.stream().map(test -> "\t" + test.encode()).collect(Collectors.joining());
+    }
+
+    int passed() {
+        return with(Status.PASSED).size();
+    }
+
+    int failed() {
+        return with(Status.FAILED).size();
+    }
+
+    List<TestCase> skipped() {
+        return with(Status.SKIPPED);
+    }
+
+    private List<TestCase> with(Status status) {
+        return tests.stream().filter(test -> test.status() == status).toList();
     }
 }

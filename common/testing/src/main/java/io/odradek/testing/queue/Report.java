@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/** Prints each result as it arrives, and the summary. Thread-safe, by its monitor. */
+/** Prints each result as it arrives, and ends with the summary and the XML report. Thread-safe, by its monitor. */
 final class Report {
     private static final int SLOWEST = 20;
     private static final int TAIL_LINES = 120;
@@ -30,13 +30,14 @@ final class Report {
 
     private final PrintStream out;
     private final List<Entry> entries = new ArrayList<>();
+    private final JUnitXml xml = new JUnitXml();
 
-    Report(PrintStream out) {
+    Report(PrintStream out) throws IOException {
         this.out = out;
     }
 
     synchronized void add(Job job, Outcome outcome, Duration time) throws IOException {
-        if (outcome.passed() + outcome.failed() + outcome.skipped().size() == 0) {
+        if (outcome.tests().isEmpty()) {
             return;
         }
         List<String> excerpt =
@@ -52,8 +53,11 @@ final class Report {
                         .limit(CAUSE_LINES)
                         .toList());
         entries.add(entry);
+        xml.add(job, outcome, time);
         out.println((outcome.failed() > 0 ? "FAILED " : outcome.passed() > 0 ? "passed " : "skipped") + entry.line());
-        outcome.skipped().forEach(test -> out.println("    skipped " + test));
+        outcome.skipped()
+                .forEach(test -> out.println(
+                        "    skipped " + test.name() + ": " + test.detail().replaceAll("\\s+", " ")));
         excerpt.forEach(line -> out.println("    " + line));
     }
 
@@ -78,7 +82,8 @@ final class Report {
      *
      * @param named {@code CLASS[#METHOD]} patterns; the status is also 2 if one of them chose no test
      */
-    synchronized int summarize(Duration time, List<String> named) {
+    synchronized int summarize(Duration time, List<String> named) throws IOException {
+        xml.write();
         List<Entry> classes = entries.stream()
                 .filter(entry -> entry.job() instanceof Job.TestClass)
                 .sorted(Comparator.comparing(Entry::time).reversed())

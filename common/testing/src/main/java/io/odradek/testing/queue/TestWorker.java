@@ -2,9 +2,12 @@ package io.odradek.testing.queue;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.odradek.testing.queue.Outcome.Status;
+import io.odradek.testing.queue.Outcome.TestCase;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.Channels;
 import java.nio.channels.SocketChannel;
@@ -12,7 +15,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.platform.engine.FilterResult;
@@ -70,13 +75,11 @@ final class TestWorker {
                         .build(),
                 results);
         // Last, where the queue looks for them.
-        results.failures.forEach(Runnable::run);
+        results.tests.stream()
+                .filter(test -> test.status() == Status.FAILED)
+                .forEach(test -> System.out.print("FAILED " + test.name() + "\n" + test.detail()));
         System.out.flush();
-        return new Outcome(
-                results.passed,
-                results.failures.size(),
-                results.skipped,
-                cpuTime().minus(before));
+        return new Outcome(results.tests, cpuTime().minus(before));
     }
 
     private static boolean matches(Pattern methods, TestDescriptor test) {
@@ -103,29 +106,48 @@ final class TestWorker {
 
     /** Thread-safe, by its monitor: JUnit may run tests concurrently. */
     private static final class Results implements TestExecutionListener {
-        final List<Runnable> failures = new ArrayList<>();
-        final List<String> skipped = new ArrayList<>();
-        int passed;
+        final List<TestCase> tests = new ArrayList<>();
+        private final Map<TestIdentifier, Long> startNanos = new HashMap<>();
+
+        @Override
+        public synchronized void executionStarted(TestIdentifier test) {
+            startNanos.put(test, System.nanoTime());
+        }
 
         @Override
         public synchronized void executionSkipped(TestIdentifier test, String reason) {
-            skipped.add(test.getDisplayName() + ": " + reason);
+            add(test, Status.SKIPPED, reason);
         }
 
         @Override
         public synchronized void executionFinished(TestIdentifier test, TestExecutionResult result) {
             switch (result.getStatus()) {
-                case SUCCESSFUL -> passed += test.isTest() ? 1 : 0;
+                case SUCCESSFUL -> {
+                    if (test.isTest()) {
+                        add(test, Status.PASSED, "");
+                    }
+                }
                 case ABORTED ->
                     executionSkipped(
                             test,
                             result.getThrowable().map(Throwable::getMessage).orElse("aborted"));
-                case FAILED ->
-                    failures.add(() -> {
-                        System.out.println("FAILED " + test.getLegacyReportingName() + " " + test.getDisplayName());
-                        result.getThrowable().ifPresent(failure -> failure.printStackTrace(System.out));
-                    });
+                case FAILED -> {
+                    var trace = new StringWriter();
+                    try {
+                        result.getThrowable().ifPresent(failure -> failure.printStackTrace(new PrintWriter(trace)));
+                    } finally {
+                        // JUnit only logs a listener's exception, so a failure that cannot be printed would pass.
+                        add(test, Status.FAILED, trace.toString());
+                    }
+                }
             }
+        }
+
+        private void add(TestIdentifier test, Status status, String detail) {
+            String method = test.getLegacyReportingName();
+            String name = method.endsWith(test.getDisplayName()) ? method : method + " " + test.getDisplayName();
+            long now = System.nanoTime();
+            tests.add(new TestCase(name, status, Duration.ofNanos(now - startNanos.getOrDefault(test, now)), detail));
         }
     }
 }

@@ -12,9 +12,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import javax.xml.xpath.XPathFactory;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.xml.sax.InputSource;
 
 /** Runs the queue as a process, in a repository with one module. No kind of failure may pass. */
 final class QueueMainTest {
@@ -40,6 +42,13 @@ final class QueueMainTest {
         @AfterAll
         static void end() {
             fail("the planted failure after all");
+        }
+    }
+
+    static final class FailsWithMarkup {
+        @Test
+        void fails() {
+            fail("<'&\"]]> \0 1+1%\nsecond\tline");
         }
     }
 
@@ -90,6 +99,29 @@ final class QueueMainTest {
                 "Tests run: 7, Failures: 4,");
         assertTrue(output.indexOf("the planted failure\n") < output.indexOf("earlier output"), output);
         assertTrue(output.matches("(?s).*FAILED [^\\n]*; see .*the planted failure.*Tests run.*"), output);
+    }
+
+    @Test
+    void theXmlReportHasEveryTestAndStepOfTheLastRun() throws Exception {
+        add(Mixed.class, FailsWithMarkup.class, Exits.class, NeedsAProgram.class);
+        run(1, "-Dsample=given", "--step=shared:bad:exit 3", "--step=shared:good:sleep 0.1");
+        assertEquals(
+                "7 7 4 1",
+                xml("concat(count(//testcase), ' ', sum(//@tests), ' ', sum(//@failures), ' ', sum(//@skipped))"));
+        assertEquals(Mixed.class.getName(), xml("//testcase[@name='passes()' and not(*)]/@classname"));
+        assertContains(xml("//*[contains(@classname, 'Markup')]/failure"), "<'&\"]]> ? 1+1%\nsecond\tline", "\tat ");
+        assertEquals("the JVM exited with status 0", xml("//*[contains(@classname, 'Exits')]/failure/@message"));
+        assertContains(xml("//skipped/@message"), "no such program");
+        assertContains(xml("//testcase[@name='bad']/failure"), "exit status 3");
+        assertEquals("true", xml("//testcase[@name='good']/@time >= 0.1"));
+        run(2, "--class=None");
+        assertEquals("0", xml("count(//testcase)"));
+    }
+
+    private String xml(String path) throws Exception {
+        var report = new InputSource(
+                root.resolve("target/test-reports/junit.xml").toUri().toString());
+        return XPathFactory.newInstance().newXPath().evaluate(path, report);
     }
 
     @Test
