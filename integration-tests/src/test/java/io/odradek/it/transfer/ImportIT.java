@@ -36,7 +36,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
-/** Imports and exports whole clusters. The tests with Apache Kafka 4.4.0 need {@code -Dit.import=true} and its jars. */
+/** Imports and exports whole clusters. The tests with three nodes of Apache Kafka 4.4.0 need {@code -Dit.import=true}. */
 @SideBySide
 final class ImportIT {
 
@@ -64,6 +64,23 @@ final class ImportIT {
             RegisteredSchemas.assertKept(last);
             writeMore(last, MigrationDataSet.SMALL);
             assertEquals(files, TransferSteps.files(first));
+        }
+    }
+
+    @Test
+    void aNodeOfApacheKafkaIsImportedAndClientsContinue() throws Exception {
+        try (var apache = ApacheKafka.start(TransferSteps.spec("single-apache", 1));
+                var ours = TransferSteps.odradek(TransferSteps.spec("single-ours", 1))) {
+            ClusterContents.addAccess(apache.admin(), true);
+            MigrationDataSet.SMALL.populate(apache);
+            ClusterContents before = ClusterContents.of(apache, true);
+            TransferSteps.stop(apache);
+            var files = TransferSteps.files(apache);
+            TransferSteps.transfer("import", apache, ours);
+            TransferSteps.start(ours);
+            before.assertSameIn(ours, true);
+            writeMore(ours, MigrationDataSet.SMALL);
+            assertEquals(files, TransferSteps.files(apache));
         }
     }
 
