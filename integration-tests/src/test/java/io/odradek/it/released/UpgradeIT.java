@@ -75,6 +75,7 @@ final class UpgradeIT {
                     node.install(old);
                     node.start();
                     cluster.awaitWhole();
+                    cluster.awaitInSync(TOPIC, 3, SOON);
                     awaitMore(producer);
                     node.stop(SOON);
                     node.install(Distribution.underTest());
