@@ -43,7 +43,7 @@ final class DisabledAlgorithmsIT {
         int tlsPort = Ports.freeTen() * 10 + 1;
         String addresses = "PLAINTEXT://127.0.0.1:{port},SSL://127.0.0.1:" + tlsPort;
         try (var cluster = ProcessCluster.start(ClusterSpec.combined("disabled-algorithms", 1)
-                .withEnvironment("KAFKA_OPTS", "-Djava.security.properties=" + policy)
+                .withEnvironment("KAFKA_OPTS", "-XX:TieredStopAtLevel=1 -Djava.security.properties=" + policy)
                 .with("listeners", addresses + ",CONTROLLER://127.0.0.1:{controller}")
                 .with("advertised.listeners", addresses)
                 .with("listener.security.protocol.map", "PLAINTEXT:PLAINTEXT,CONTROLLER:SSL,SSL:SSL")

@@ -90,7 +90,7 @@ final class KerberosIT {
                 .with("super.users", "User:ANONYMOUS")
                 .withEnvironment(
                         "KAFKA_OPTS",
-                        "-Djava.security.krb5.conf=%s -Djava.security.auth.login.config=%s"
+                        "-XX:TieredStopAtLevel=1 -Djava.security.krb5.conf=%s -Djava.security.auth.login.config=%s"
                                 .formatted(kdc.configuration(), jaas)));
         startedNanos = System.nanoTime();
         cluster.createTopic(TOPIC, 1, 2, Map.of("min.insync.replicas", "2"));

@@ -50,8 +50,7 @@ final class Servers implements AutoCloseable {
     }
 
     private static ClusterSpec tuned(ClusterSpec spec) {
-        return spec.with("controller.quorum.append.linger.ms", "0")
-                .withEnvironment("KAFKA_JVM_PERFORMANCE_OPTS", "-XX:+UseSerialGC -XX:TieredStopAtLevel=1");
+        return ApacheKafka.withFastStart(spec).with("controller.quorum.append.linger.ms", "0");
     }
 
     /** Starts the node, and waits until the internal topics exist and their coordinators are loaded. */

@@ -7,6 +7,10 @@ import java.nio.file.Path;
 
 /** Starts Apache Kafka 4.4.0 as the source cluster of a migration, tuned for a fast startup. Not for benchmarks. */
 public final class ApacheKafka {
+    /** JVM options for a server that runs for seconds, and spends them on loading and compiling classes. */
+    public static final String FAST_START = "-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:+UseCompactObjectHeaders"
+            + " -Xms128m -XX:MetaspaceSize=128m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote";
+
     private ApacheKafka() {}
 
     /** The path is relative to the integration-tests directory. */
@@ -25,8 +29,13 @@ public final class ApacheKafka {
                 .with("transaction.state.log.num.partitions", "3")
                 .with("group.initial.rebalance.delay.ms", "0")
                 .with("log.cleaner.backoff.ms", "500")
-                .with("log.cleaner.dedupe.buffer.size", "4194304")
-                .withEnvironment("KAFKA_HEAP_OPTS", "-Xms128m -Xmx768m");
+                .with("log.cleaner.dedupe.buffer.size", "4194304");
+    }
+
+    /** Only for Apache Kafka: with this environment, Odradek's nodes could not reuse the JVMs of other tests. */
+    public static ClusterSpec withFastStart(ClusterSpec spec) {
+        return spec.withEnvironment("KAFKA_HEAP_OPTS", "-Xmx768m")
+                .withEnvironment("KAFKA_JVM_PERFORMANCE_OPTS", FAST_START);
     }
 
     public static ProcessCluster start(String name, int nodes) {
@@ -34,8 +43,6 @@ public final class ApacheKafka {
     }
 
     public static ProcessCluster start(ClusterSpec spec) {
-        return ProcessCluster.start(
-                spec.withEnvironment("KAFKA_JVM_PERFORMANCE_OPTS", "-XX:+UseSerialGC -XX:TieredStopAtLevel=1"),
-                distribution());
+        return ProcessCluster.start(withFastStart(spec), distribution());
     }
 }

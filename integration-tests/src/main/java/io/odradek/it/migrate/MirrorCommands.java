@@ -77,7 +77,7 @@ public record MirrorCommands(Distribution dist, String source, String target) {
     private Command.Result run(String script, String... more) {
         var args = new ArrayList<>(List.of("--source-bootstrap-server", source, "--target-bootstrap-server", target));
         args.addAll(List.of(more));
-        return Command.script(dist, script, args.toArray(String[]::new))
+        return Command.tool(dist, script, args.toArray(String[]::new))
                 .within(Duration.ofMinutes(5))
                 .run();
     }

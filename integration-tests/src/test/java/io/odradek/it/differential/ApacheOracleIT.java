@@ -9,7 +9,7 @@ import io.odradek.it.migrate.ApacheKafka;
 final class ApacheOracleIT extends ApacheResponsesIT {
     @Override
     ProcessCluster start() {
-        return Servers.start(Servers.spec("apache-oracle"), ApacheKafka.distribution());
+        return Servers.start(ApacheKafka.withFastStart(Servers.spec("apache-oracle")), ApacheKafka.distribution());
     }
 
     /** Not a test here: Apache Kafka omits the partitions that it is still loading. */

@@ -38,9 +38,7 @@ public final class TransferSteps {
     }
 
     static ProcessCluster apache(ClusterSpec spec) {
-        return ProcessCluster.laidOut(
-                spec.withEnvironment("KAFKA_JVM_PERFORMANCE_OPTS", "-XX:+UseSerialGC -XX:TieredStopAtLevel=1"),
-                ApacheKafka.distribution());
+        return ProcessCluster.laidOut(ApacheKafka.withFastStart(spec), ApacheKafka.distribution());
     }
 
     static ProcessCluster odradek(ClusterSpec spec) {
@@ -63,7 +61,7 @@ public final class TransferSteps {
     }
 
     static Command.Result step(String verb, ProcessCluster from, NodeProcess node, String... more) {
-        return Command.script(
+        return Command.tool(
                         Distribution.underTest(),
                         "kafka-storage.sh",
                         arguments(verb, from, node, more).toArray(String[]::new))

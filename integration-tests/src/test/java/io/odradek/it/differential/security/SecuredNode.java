@@ -5,6 +5,7 @@ import io.odradek.it.cluster.BackgroundProcess;
 import io.odradek.it.cluster.Command;
 import io.odradek.it.cluster.Distribution;
 import io.odradek.it.cluster.Ports;
+import io.odradek.it.migrate.ApacheKafka;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,8 +19,6 @@ import org.jspecify.annotations.Nullable;
 final class SecuredNode implements AutoCloseable {
     private static final Duration START_TIMEOUT = Duration.ofMinutes(3);
     private static final String STARTED = "Kafka Server started";
-    private static final String FAST_START = "-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:+UseCompactObjectHeaders"
-            + " -Xms128m -XX:MetaspaceSize=128m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote";
     private static final String COMMON = """
             node.id=1
             process.roles=broker,controller
@@ -49,7 +48,7 @@ final class SecuredNode implements AutoCloseable {
                 "APACHE_KAFKA_JAVA", Command.currentJava(),
                 "LOG_DIR", home.toString(),
                 "KAFKA_HEAP_OPTS", "-Xmx256m",
-                "KAFKA_JVM_PERFORMANCE_OPTS", FAST_START,
+                "KAFKA_JVM_PERFORMANCE_OPTS", ApacheKafka.FAST_START,
                 "KAFKA_OPTS", jvmOptions(scenario));
         Command.Result format = Command.script(distribution, "kafka-storage.sh", formatArguments(config))
                 .environment(environment)
