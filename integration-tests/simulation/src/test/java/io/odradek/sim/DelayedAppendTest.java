@@ -72,7 +72,15 @@ final class DelayedAppendTest {
     void aMarkerDoesNotOvertakeADelayedBatch() {
         ScriptedProducer producer = script.producer("app");
         producer.send(events, "first");
-        script.host(BROKER).delayIo(1_000 * MS);
+        // The coordinator must be able to write.
+        ScriptedPartition transactions = script.partition("__transaction_state", 0);
+        Path healthy = directoryOf(partitions.getLast());
+        script.broker(BROKER)
+                .replicas()
+                .moveReplica(
+                        transactions.at.topic(), 0, Optional.of(transactions.topicId()), healthy.toString(), _ -> {});
+        script.run(1_000);
+        script.host(BROKER).delayIo(directoryOf(events), 1_000 * MS);
         var _ = send(null, batch(LARGE), 10_000);
         script.run(50);
         var delayed = send(
@@ -82,7 +90,7 @@ final class DelayedAppendTest {
                         new BatchBuilder().producer(producer.id(), (short) 0, 1).transactional()),
                 10_000);
         script.run(50);
-        script.host(BROKER).delayIo(0);
+        script.host(BROKER).delayIo(directoryOf(events), 0);
 
         producer.abort();
         assertFalse(delayed.isDone());

@@ -62,7 +62,7 @@ final class LogState {
         this.ticket = new JournalTicket(disk, directory, journal);
         this.truncation = new PendingTruncation(disk, ticket);
         this.segments = new SegmentList(writes, directory);
-        this.storedStart = new StoredLogStart(state, writes);
+        this.storedStart = new StoredLogStart(state);
         this.snapshots = new ProducerSnapshotFiles(disk, directory);
     }
 

@@ -136,7 +136,7 @@ final class LogTrimmer {
     private void afterTruncation() throws IOException {
         long end = end();
         if (end < parts.offsets.logStart()) {
-            parts.storedStart.clear();
+            parts.storedStart.clear(parts.writes);
         }
         long base = parts.segments.active().baseOffset();
         parts.writes.submit(
@@ -200,7 +200,7 @@ final class LogTrimmer {
 
     private void complete(RestartIntent intent, boolean savesEpoch) throws LogException {
         parts.health.change("restart", () -> {
-            parts.storedStart.clear(); // Cancels the deletions in flight, which may write a snapshot.
+            parts.storedStart.clear(parts.writes); // Cancels the deletions in flight, which may write a snapshot.
             restart(intent.offset(), intent.start());
             parts.snapshots.writeSynced(intent.offset(), intent.producers());
             Invariants.check(
@@ -236,7 +236,7 @@ final class LogTrimmer {
                 parts.writes.submit(() -> parts.storedStart.raise(start));
                 parts.disk.syncInOrder();
             } else {
-                parts.storedStart.clear();
+                parts.storedStart.clear(parts.writes);
             }
             deleteSnapshotsAbove(-1, several);
             while (parts.segments.count() > 1) {

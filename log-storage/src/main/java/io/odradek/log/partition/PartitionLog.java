@@ -762,6 +762,7 @@ public final class PartitionLog {
         }
         helpers = null;
         parts.epochs.dropCachedCopy();
+        parts.state.dropCachedCopy();
         try {
             segments.releaseSealed(parts.dirty.sealed);
             if (!needsFlush()) {

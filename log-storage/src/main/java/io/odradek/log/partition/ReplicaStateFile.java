@@ -7,6 +7,7 @@ import io.odradek.log.io.DiskFile;
 import io.odradek.log.tail.WriteQueue;
 import java.io.IOException;
 import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The one writer of a log's {@link ReplicaState}. A change goes to the page cache, and becomes durable with the
@@ -21,8 +22,8 @@ final class ReplicaStateFile {
     /** What the file has. */
     private volatile ReplicaState state = ReplicaState.INITIAL;
 
-    /** What it will have once the log's queue is drained. It lacks the facts that were {@linkplain #write written} directly. */
-    private ReplicaState submitted = ReplicaState.INITIAL;
+    /** What it will have once the log's queue is drained. It lacks the facts that were {@linkplain #write written} directly, and an idle log has none. */
+    private @Nullable ReplicaState submitted;
 
     private long changes;
     /** Whether the page cache may lack the state, or take it for durable although its fsync has failed. */
@@ -39,12 +40,21 @@ final class ReplicaStateFile {
     /** Starts from this state. If it is {@link ReplicaFact#UNSYNCED}, the next fsync of the directory writes the file. */
     synchronized void open(ReplicaState found) {
         state = found;
-        submitted = found;
+
         mustRewrite = isUnsynced();
     }
 
     long get(ReplicaFact fact) {
-        return submitted.get(fact);
+        return latest().get(fact);
+    }
+
+    private ReplicaState latest() {
+        return submitted == null ? state : submitted;
+    }
+
+    /** The log's queue is empty. Confined to the log. */
+    void dropCachedCopy() {
+        submitted = null;
     }
 
     long written(ReplicaFact fact) {
@@ -69,7 +79,7 @@ final class ReplicaStateFile {
             return false;
         }
         writes.submit(() -> write(fact, value));
-        submitted = submitted.with(fact, value);
+        submitted = writes.defers() ? latest().with(fact, value) : null;
         return true;
     }
 

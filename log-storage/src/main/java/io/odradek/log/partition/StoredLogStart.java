@@ -18,13 +18,11 @@ import java.util.List;
  */
 final class StoredLogStart {
     private final ReplicaStateFile state;
-    private final WriteQueue writes;
 
     /** Only the log changes it, without the lock, which is held during writes. */
     private volatile int generation;
 
-    StoredLogStart(ReplicaStateFile state, WriteQueue writes) {
-        this.writes = writes;
+    StoredLogStart(ReplicaStateFile state) {
         this.state = state;
     }
 
@@ -70,7 +68,7 @@ final class StoredLogStart {
     }
 
     /** The log restarts, or ends below its start. Confined to the log. */
-    void clear() throws IOException {
+    void clear(WriteQueue writes) throws IOException {
         cancelAdvances();
         writes.submit(this::erase);
     }
