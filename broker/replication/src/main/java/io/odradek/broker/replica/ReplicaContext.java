@@ -4,7 +4,7 @@ import io.odradek.broker.metadata.ControlTransport;
 import io.odradek.broker.metadata.UsageTracker;
 import io.odradek.broker.net.peer.PeerTransport;
 import io.odradek.broker.remote.TierServices;
-import io.odradek.broker.replica.store.LogDirThreads;
+import io.odradek.broker.replica.disk.LogDirThreads;
 import io.odradek.common.history.HistorySink;
 import io.odradek.log.io.Disk;
 import io.odradek.log.shard.Shard;

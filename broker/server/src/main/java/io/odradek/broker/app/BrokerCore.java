@@ -50,7 +50,7 @@ import io.odradek.broker.replica.PartitionShards;
 import io.odradek.broker.replica.ReplicaContext;
 import io.odradek.broker.replica.ReplicaManager;
 import io.odradek.broker.replica.ReplicaSettings;
-import io.odradek.broker.replica.store.LogDirThreads;
+import io.odradek.broker.replica.disk.LogDirThreads;
 import io.odradek.broker.schemas.store.TopicSchemaLog;
 import io.odradek.broker.share.SharePartitionConfig;
 import io.odradek.broker.share.SharePartitionManager;

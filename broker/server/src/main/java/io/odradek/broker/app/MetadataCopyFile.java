@@ -1,6 +1,6 @@
 package io.odradek.broker.app;
 
-import io.odradek.broker.replica.store.ReservedSpaceDisk;
+import io.odradek.broker.replica.disk.LogDirSpace;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.ImageRecords;
 import io.odradek.controller.image.MetadataHistory;
@@ -35,7 +35,7 @@ final class MetadataCopyFile {
     /** Replaces the file atomically. Fails rather than use the space that the node reserves for itself. */
     static void write(Disk disk, Path directory, ClusterImage image) throws IOException {
         Path temporary = directory.resolve(RecoveryFiles.METADATA_COPY + ".tmp");
-        long available = disk.usableBytes(directory) - ReservedSpaceDisk.reserveBytes(disk.totalBytes(directory));
+        long available = disk.usableBytes(directory) - LogDirSpace.withheldBytes(disk.totalBytes(directory));
         try (DiskFile file = disk.open(temporary, Disk.Mode.CREATE)) {
             file.truncate(0);
             new MetadataCopyFile(file, available).write(image);

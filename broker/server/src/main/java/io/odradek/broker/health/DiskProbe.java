@@ -1,6 +1,6 @@
 package io.odradek.broker.health;
 
-import io.odradek.broker.replica.store.ReservedSpaceDisk;
+import io.odradek.broker.replica.disk.LogDirSpace;
 import io.odradek.log.io.Disk;
 import io.odradek.log.io.DiskFile;
 import io.odradek.log.partition.LogException;
@@ -103,8 +103,7 @@ public final class DiskProbe {
 
     private boolean syncAndCheckFull(Path directory, boolean grow) {
         try (DiskFile file = disk.open(directory.resolve(FILE), Disk.Mode.CREATE)) {
-            if (disk.usableBytes(directory)
-                    < ReservedSpaceDisk.reserveBytes(disk.totalBytes(directory)) + BATCH_BYTES) {
+            if (disk.usableBytes(directory) < LogDirSpace.withheldBytes(disk.totalBytes(directory)) + BATCH_BYTES) {
                 return true;
             }
             if (grow) {

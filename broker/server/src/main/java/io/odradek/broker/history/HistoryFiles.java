@@ -1,6 +1,6 @@
 package io.odradek.broker.history;
 
-import io.odradek.broker.replica.store.ReservedSpaceDisk;
+import io.odradek.broker.replica.disk.LogDirSpace;
 import io.odradek.common.history.HistoryStream;
 import io.odradek.log.dir.MetaProperties;
 import io.odradek.log.io.Disk;
@@ -100,7 +100,7 @@ final class HistoryFiles {
     /** The lower half of the reserve is left to the node's metadata, indexes and checkpoints. */
     private void requireFreeSpace() throws IOException {
         Path volume = settings.metadataLogDir();
-        if (disk.usableBytes(volume) < ReservedSpaceDisk.reserveBytes(disk.totalBytes(volume)) / 2) {
+        if (disk.usableBytes(volume) < LogDirSpace.withheldBytes(disk.totalBytes(volume)) / 2) {
             throw new IOException("the disk is full");
         }
     }

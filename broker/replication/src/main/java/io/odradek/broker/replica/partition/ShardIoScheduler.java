@@ -1,9 +1,9 @@
 package io.odradek.broker.replica.partition;
 
+import io.odradek.broker.replica.disk.LogDirThreads;
 import io.odradek.broker.replica.schedule.FlushStagger;
 import io.odradek.broker.replica.schedule.ManagedReplica;
 import io.odradek.broker.replica.store.JournalManager;
-import io.odradek.broker.replica.store.LogDirThreads;
 import io.odradek.broker.replica.store.LogDirectories;
 import io.odradek.log.io.PageCacheMissException;
 import io.odradek.log.journal.Journal;

@@ -1,6 +1,6 @@
 package io.odradek.broker.replica.schedule;
 
-import io.odradek.broker.replica.store.LogDirSpace;
+import io.odradek.broker.replica.disk.LogDirSpace;
 import io.odradek.log.partition.LogException;
 import io.odradek.log.shard.Shard;
 import io.odradek.log.tail.TailMemory;

@@ -1,5 +1,6 @@
 package io.odradek.broker.replica.store;
 
+import io.odradek.broker.replica.disk.LogDirThreads;
 import io.odradek.log.io.Disk;
 import io.odradek.log.partition.CheckpointFile.Partition;
 import io.odradek.log.partition.CleanShutdownMarker;

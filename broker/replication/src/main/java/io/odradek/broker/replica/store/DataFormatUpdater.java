@@ -1,5 +1,6 @@
 package io.odradek.broker.replica.store;
 
+import io.odradek.broker.replica.disk.LogDirThreads;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.StorageLevel;
 import io.odradek.log.partition.DataFormat;

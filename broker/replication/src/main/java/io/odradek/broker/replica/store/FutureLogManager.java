@@ -1,5 +1,6 @@
 package io.odradek.broker.replica.store;
 
+import io.odradek.broker.replica.disk.LogDirThreads;
 import io.odradek.broker.replica.rules.PartitionKey;
 import io.odradek.broker.replica.store.SuspendedLogWorker.Work;
 import io.odradek.log.dir.ReplicaSwap;

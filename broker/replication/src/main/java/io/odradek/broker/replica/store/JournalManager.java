@@ -1,5 +1,6 @@
 package io.odradek.broker.replica.store;
 
+import io.odradek.broker.replica.disk.LogDirThreads;
 import io.odradek.log.io.Disk;
 import io.odradek.log.journal.Journal;
 import io.odradek.log.journal.JournalConfig;

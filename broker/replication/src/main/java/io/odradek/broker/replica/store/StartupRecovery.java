@@ -1,5 +1,6 @@
 package io.odradek.broker.replica.store;
 
+import io.odradek.broker.replica.disk.LogDirThreads;
 import io.odradek.broker.replica.rules.Durability;
 import io.odradek.log.journal.JournalConfig;
 import io.odradek.log.partition.CheckpointFile.Partition;

@@ -1,5 +1,6 @@
 package io.odradek.broker.replica.store;
 
+import io.odradek.broker.replica.disk.LogDirThreads;
 import io.odradek.log.io.Disk;
 import io.odradek.log.partition.LogException;
 import io.odradek.log.partition.PartitionLog;

@@ -4,7 +4,7 @@
  *
  * <p>Log directories. {@code LogDirAssignments} tracks which directory holds each replica; a new replica starts where
  * the controller places it (KIP-858). {@code LogDirMove} copies a replica to another directory and swaps the two with
- * three renames, which is safe against a crash at any point. Logs are deleted one at a time and opened four at a time
+ * three renames, which is safe against a crash at any point. In each, logs are deleted one at a time and opened four at a time
  * ({@code BoundedExecutor}), so that an fsync always finds a free I/O thread.
  *
  * <p>Unexpected directories are never deleted. A partition directory that the metadata does not assign to this broker

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.broker.metadata.FakeTransport;
+import io.odradek.broker.replica.disk.LogDirThreads;
 import io.odradek.broker.replica.rules.Durability;
 import io.odradek.broker.replica.rules.PartitionKey;
 import io.odradek.broker.support.ManualShard;

@@ -1,7 +1,7 @@
 package io.odradek.broker.tiering.upload;
 
 import io.odradek.broker.remote.TierServices;
-import io.odradek.broker.replica.store.BoundedExecutor;
+import io.odradek.broker.replica.disk.BoundedExecutor;
 import io.odradek.broker.tiering.WorkBudget;
 import io.odradek.common.objectstore.ObjectStoreConfig;
 import java.util.concurrent.Executor;

@@ -1,6 +1,6 @@
 package io.odradek.testkit.node.fault;
 
-import io.odradek.broker.replica.store.ReservedSpaceDisk;
+import io.odradek.broker.replica.disk.LogDirSpace;
 import io.odradek.log.io.Disk;
 import io.odradek.log.io.DiskFile;
 import io.odradek.log.io.WrappedDisk;
@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
  * The disk of one incarnation of a broker. It blocks changes while the broker is paused, and rejects them once the
  * broker has ended. What was written before stays, as the page cache keeps it when a process is killed.
  *
- * <p>A full disk is one that records have filled: only the reserve of {@link ReservedSpaceDisk} is left, so the broker
+ * <p>A full disk is one that records have filled: only what {@link LogDirSpace} withholds is left, so the broker
  * can still restart and store consumer offsets. Thread-safe.
  */
 final class FaultyDisk extends WrappedDisk {
@@ -107,7 +107,7 @@ final class FaultyDisk extends WrappedDisk {
     @Override
     public long usableBytes(Path path) throws IOException {
         long usable = super.usableBytes(path);
-        return full.getAsBoolean() ? Math.min(usable, ReservedSpaceDisk.reserveBytes(totalBytes(path))) : usable;
+        return full.getAsBoolean() ? Math.min(usable, LogDirSpace.withheldBytes(totalBytes(path))) : usable;
     }
 
     private final class FaultyFile extends WrappedDisk.File {

@@ -1,4 +1,4 @@
-package io.odradek.broker.replica.store;
+package io.odradek.broker.replica.disk;
 
 import io.odradek.log.io.Disk;
 import io.odradek.log.io.DiskFullException;
@@ -21,6 +21,11 @@ import org.slf4j.event.Level;
  */
 public final class LogDirSpace {
     private static final Logger LOG = LoggerFactory.getLogger(LogDirSpace.class);
+
+    private static final long MAX_WITHHELD_BYTES = 64L << 20;
+
+    /** Small disks withhold only this fraction (1/n) of their size. */
+    private static final int WITHHELD_DIVISOR = 16;
 
     /** Coordinator topics may use half of what is withheld, so that consumers can keep reading while producers are rejected. */
     private static final int COORDINATOR_DIVISOR = 2;
@@ -54,6 +59,11 @@ public final class LogDirSpace {
         this.io = io;
         this.memory = new TailMemory(memoryBytes);
         this.reserve = new SpaceReserve(disk, directory);
+    }
+
+    /** The free space that producers cannot use on a file system of this size. */
+    public static long withheldBytes(long totalBytes) {
+        return Math.min(MAX_WITHHELD_BYTES, totalBytes / WITHHELD_DIVISOR);
     }
 
     public TailMemory memory() {
@@ -169,7 +179,7 @@ public final class LogDirSpace {
     public synchronized void measureFreeSpace() throws IOException {
         long admitted = admittedSinceMeasurement.get();
         long unwritten = memory.unwrittenBytes();
-        withheldBytes = ReservedSpaceDisk.reserveBytes(disk.totalBytes(directory));
+        withheldBytes = withheldBytes(disk.totalBytes(directory));
         long usable = disk.usableBytes(directory);
         admittedSinceMeasurement.addAndGet(-admitted);
         freeBytes = usable - unwritten;

@@ -1,4 +1,4 @@
-package io.odradek.broker.replica.store;
+package io.odradek.broker.replica.disk;
 
 import io.odradek.log.shard.Shard;
 import java.nio.file.Path;
@@ -56,7 +56,7 @@ public final class LogDirThreads implements Executor {
     }
 
     /** Leaves some threads free for flushes. */
-    Executor openings(Path path) {
+    public Executor openings(Path path) {
         return lanes(path).openings;
     }
 

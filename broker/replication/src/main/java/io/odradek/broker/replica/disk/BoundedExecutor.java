@@ -1,4 +1,4 @@
-package io.odradek.broker.replica.store;
+package io.odradek.broker.replica.disk;
 
 import io.odradek.log.shard.Shard;
 import java.util.ArrayDeque;

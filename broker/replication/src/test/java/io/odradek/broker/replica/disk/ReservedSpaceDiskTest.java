@@ -1,4 +1,4 @@
-package io.odradek.broker.replica.store;
+package io.odradek.broker.replica.disk;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -93,6 +93,22 @@ final class ReservedSpaceDiskTest {
         small.capacity(TOTAL_BYTES - 60 * KIB);
         assertEquals(89, fill(log, 10));
         log.close();
+    }
+
+    @Test
+    void underAQuotaOnlyAcceptedRecordsGetTheReserveAndNewOnesWaitForItsReturn() throws IOException {
+        disk.createDirectories(PARTITION);
+        space.measure();
+        small.quota(small.usedBytes());
+        try (DiskFile log = disk.open(PARTITION.resolve("00000000000000000000.log"), Disk.Mode.CREATE)) {
+            assertThrows(DiskFullException.class, () -> log.write(ByteBuffer.allocate(KIB), 0));
+            log.restore(ByteBuffer.allocate(20 * KIB), 0);
+            assertEquals(20 * KIB, log.size());
+            assertThrows(DiskFullException.class, () -> space.admit(1, true));
+            log.truncate(0);
+        }
+        space.review();
+        space.admit(1, false);
     }
 
     /** Otherwise the log stays offline after a kill, and none of its records can be deleted to free space. */

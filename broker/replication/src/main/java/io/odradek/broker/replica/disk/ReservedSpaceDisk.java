@@ -1,4 +1,4 @@
-package io.odradek.broker.replica.store;
+package io.odradek.broker.replica.disk;
 
 import io.odradek.controller.image.CoordinatorTopics;
 import io.odradek.log.dir.ReplicaFolder;
@@ -18,10 +18,6 @@ import java.nio.file.Path;
  * restart, and no admin command could free space. Thread-safe.
  */
 public final class ReservedSpaceDisk extends WrappedDisk {
-    private static final long MAX_RESERVE_BYTES = 64L << 20;
-
-    /** Small disks reserve only this fraction (1/n) of their size. */
-    private static final int RESERVE_DIVISOR = 16;
 
     private final Disk device;
     private final RetryingDisk drawing;
@@ -42,11 +38,6 @@ public final class ReservedSpaceDisk extends WrappedDisk {
         this.device = device;
         this.spaces = spaces;
         this.drawing = drawing;
-    }
-
-    /** The free space that producers cannot use on a file system of this size. */
-    public static long reserveBytes(long totalBytes) {
-        return Math.min(MAX_RESERVE_BYTES, totalBytes / RESERVE_DIVISOR);
     }
 
     @Override

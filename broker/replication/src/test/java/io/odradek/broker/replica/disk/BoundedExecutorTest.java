@@ -1,4 +1,4 @@
-package io.odradek.broker.replica.store;
+package io.odradek.broker.replica.disk;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;

@@ -1,0 +1,4 @@
+@NullMarked
+package io.odradek.broker.replica.disk;
+
+import org.jspecify.annotations.NullMarked;
