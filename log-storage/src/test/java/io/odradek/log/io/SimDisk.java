@@ -200,6 +200,15 @@ public final class SimDisk implements Disk {
         failNth.clear();
     }
 
+    /** Makes the next {@link #crash} lose every write that is unsynced now, instead of a random subset. */
+    public synchronized void forgetUnsyncedWrites() {
+        for (Object node : names.values()) {
+            if (node instanceof SimInode inode) {
+                inode.forgetUnsynced();
+            }
+        }
+    }
+
     /** Simulates kill -9 of the process: files are closed, but no data is lost. */
     public synchronized void kill() {
         if (down) {

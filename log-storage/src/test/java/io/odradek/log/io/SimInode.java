@@ -150,6 +150,10 @@ final class SimInode {
         size = durableSize;
     }
 
+    void forgetUnsynced() {
+        unsynced = new ArrayList<>();
+    }
+
     void flipBit(long bit) {
         int at = (int) (bit / 8);
         byte mask = (byte) (1 << (bit % 8));
