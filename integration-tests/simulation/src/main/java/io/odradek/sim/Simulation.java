@@ -150,22 +150,8 @@ public final class Simulation implements SimEnvironment {
         this.tiering = plan.tier().isEnabled()
                 ? new TierWorkload(this, store, plan.tier(), hosts, mixed, plainPartitions(), swarm.clockDrift())
                 : null;
-        checkers.addAll(List.of(
-                durability,
-                mixed,
-                new ReadsAgree(),
-                new WrittenOnceInOrder(),
-                new LeaderEpochsUnique(),
-                new WatermarkNeverFalls(LossyWorkload::ownsTopic),
-                new InSyncHoldCommitted(LossyWorkload::ownsTopic),
-                new MetadataAgrees(),
-                new LogsAgree(MixedWorkload::ownsTopic),
-                new NoStrayReplicas(),
-                new OneOwner(),
-                new CommittedOffsetsKept(),
-                new NoUnboundedGrowth(),
-                new ControllerRaftSafety(),
-                new RetriesAreIdempotent()));
+        checkers.addAll(List.of(durability, mixed));
+        checkers.addAll(generalCheckers());
         checkers.addAll(shareGroupWorkload.checkers(swarm, tiering != null));
         if (tiering != null) {
             checkers.add(tiering);
@@ -188,6 +174,24 @@ public final class Simulation implements SimEnvironment {
         moved.addAll(transactions.partitions());
         moved.addAll(shareGroupWorkload.partitions());
         this.adminWorkload = new AdminWorkload(swarm.load(), moved, brokers, history(), this::client);
+    }
+
+    /** The checkers that need nothing from a workload. */
+    static List<ClusterChecker> generalCheckers() {
+        return List.of(
+                new ReadsAgree(),
+                new WrittenOnceInOrder(),
+                new LeaderEpochsUnique(),
+                new WatermarkNeverFalls(LossyWorkload::ownsTopic),
+                new InSyncHoldCommitted(LossyWorkload::ownsTopic),
+                new MetadataAgrees(),
+                new LogsAgree(MixedWorkload::ownsTopic),
+                new NoStrayReplicas(),
+                new OneOwner(),
+                new CommittedOffsetsKept(),
+                new NoUnboundedGrowth(),
+                new ControllerRaftSafety(),
+                new RetriesAreIdempotent());
     }
 
     private void buildHosts() {

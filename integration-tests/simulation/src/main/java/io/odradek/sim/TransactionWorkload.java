@@ -166,7 +166,7 @@ final class TransactionWorkload {
     }
 
     /** Returns whether the transaction was committed. */
-    private static boolean check(TransactionAttempt attempt, Map<SimPartition, List<RecordId>> read) {
+    static boolean check(TransactionAttempt attempt, Map<SimPartition, List<RecordId>> read) {
         long visible = attempt.records().entrySet().stream()
                 .filter(record ->
                         read.getOrDefault(record.getValue(), List.of()).contains(record.getKey()))

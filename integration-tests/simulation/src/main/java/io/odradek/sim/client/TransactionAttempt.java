@@ -18,7 +18,7 @@ public final class TransactionAttempt {
     private Outcome outcome = Outcome.ABORTED;
     private boolean commitsOffset;
 
-    TransactionAttempt(int number) {
+    public TransactionAttempt(int number) {
         this.number = number;
     }
 
@@ -35,7 +35,7 @@ public final class TransactionAttempt {
         commitsOffset = true;
     }
 
-    void wrote(RecordId record, SimPartition at) {
+    public void wrote(RecordId record, SimPartition at) {
         records.put(record, at);
     }
 
@@ -47,7 +47,7 @@ public final class TransactionAttempt {
         return outcome;
     }
 
-    void outcome(Outcome known) {
+    public void outcome(Outcome known) {
         outcome = known;
     }
 
