@@ -93,6 +93,13 @@ public final class MixedWorkload implements ClusterChecker {
 
     /** Creates the clients and starts the administrator. */
     public void setUp(MixedAdmin.Placement placement, Supplier<MixedClient> clients) {
+        List<String> ids = addClients(placement.brokers(), clients);
+        admin = new MixedAdmin(clients.get(), checkers, plan, placement, ids);
+        admin.start();
+    }
+
+    /** Creates the producers and consumers alone, and returns their client ids. */
+    public List<String> addClients(List<Integer> brokers, Supplier<MixedClient> clients) {
         List<String> ids = new ArrayList<>();
         Supplier<MixedClient> restricted = () -> {
             MixedClient client = clients.get();
@@ -104,13 +111,17 @@ public final class MixedWorkload implements ClusterChecker {
             producers.add(new MixedProducer(restricted.get(), checkers, plan, true));
         }
         for (boolean readCommitted : List.of(false, true)) {
-            consumers.add(new MixedConsumer(restricted.get(), checkers, plan, placement.brokers(), readCommitted));
+            consumers.add(new MixedConsumer(restricted.get(), checkers, plan, brokers, readCommitted));
         }
         if (plan.has(Feature.SHARE_GROUPS)) {
-            shareConsumer = new MixedShareConsumer(restricted.get(), checkers, placement.brokers());
+            shareConsumer = new MixedShareConsumer(restricted.get(), checkers, brokers);
         }
-        admin = new MixedAdmin(clients.get(), checkers, plan, placement, ids);
-        admin.start();
+        return ids;
+    }
+
+    /** For a script that takes the administrator's place. */
+    public MixedCheckers checkers() {
+        return checkers;
     }
 
     public boolean isSetUp() {

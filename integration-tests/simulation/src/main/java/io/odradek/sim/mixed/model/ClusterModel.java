@@ -230,6 +230,10 @@ public final class ClusterModel {
         partition(key).observe(feature, nowMs);
     }
 
+    public boolean hadEffectSince(PartitionKey key, Feature feature, long sinceMs) {
+        return partition(key).observedSince(feature, sinceMs);
+    }
+
     /** Empty if no producer sent such a record. */
     Optional<SentRecord> identify(LogRecord record) {
         int id = SentRecord.idOf(record);

@@ -34,6 +34,10 @@ public final class GroupOffsetChecker {
         }
     }
 
+    public boolean hasPendingOffsets() {
+        return acknowledged.keySet().stream().anyMatch(commit -> commit.transaction.isOpen());
+    }
+
     /** Registers one request; a retry is another commit. */
     public Commit committing(String group, PartitionKey key, long offset, SentTransaction transaction) {
         Commit commit = new Commit(String.valueOf(commits.size()), group, key, offset, transaction);

@@ -79,7 +79,11 @@ final class PartitionModel {
     }
 
     boolean recentlyObserved(Feature feature, long nowMs) {
-        return lastEffectMs.getOrDefault(feature, Long.MIN_VALUE) >= nowMs - FeatureCoverage.WINDOW_MS;
+        return observedSince(feature, nowMs - FeatureCoverage.WINDOW_MS);
+    }
+
+    boolean observedSince(Feature feature, long sinceMs) {
+        return lastEffectMs.getOrDefault(feature, Long.MIN_VALUE) >= sinceMs;
     }
 
     @Override
