@@ -69,12 +69,15 @@ final class BuggyStore implements ObjectStore {
     }
 
     private void sweep(Page page, RemoteLogHead head) {
-        var _ = real.delete(page.entries().stream()
+        List<String> keys = page.entries().stream()
                 .map(Entry::key)
                 .filter(key -> RemoteKey.parse(key)
                         .filter(listed -> listed.generation() > head.generation())
                         .isPresent())
-                .toList());
+                .toList();
+        if (!keys.isEmpty()) {
+            var _ = real.delete(keys);
+        }
     }
 
     /** Runs {@code action} for this broker's replica whose head has the directory. */
