@@ -1,12 +1,14 @@
 package io.odradek.sim;
 
 import io.odradek.sim.mixed.client.MixedPlan;
+import io.odradek.sim.node.BugHooks;
 import io.odradek.sim.plant.PlantedBug;
+import io.odradek.sim.plant.PlantedMirrorBug;
 import io.odradek.sim.tier.TierPlan;
-import java.util.Optional;
 import java.util.Set;
+import java.util.function.ObjLongConsumer;
 
-/** Mutation testing of the checkers: plants one bug at a time and counts the seeds until a checker detects it. */
+/** Mutation testing of the random runs: plants one bug at a time and counts the seeds until a checker detects it. */
 final class MutationTable {
     private final long from;
     private final long seedsMax;
@@ -16,29 +18,8 @@ final class MutationTable {
         this.seedsMax = seedsMax;
     }
 
-    /** Which checker detected the bug, and after how many seeds. */
-    record Found(PlantedBug bug, String property, long seeds, String message) {}
-
-    /** Returns empty if no seed exposed the bug. */
-    Optional<Found> find(PlantedBug bug) {
-        for (long seed = from; seed < from + seedsMax; seed++) {
-            try {
-                run(bug, seed);
-            } catch (ClusterFailure failure) {
-                String first =
-                        String.valueOf(failure.getMessage()).lines().findFirst().orElse("");
-                return Optional.of(new Found(bug, failure.property(), seed - from + 1, first));
-            }
-        }
-        return Optional.empty();
-    }
-
-    static void run(PlantedBug bug, long seed) {
-        new Simulation(seed, plan(bug, seed), Set.of(), bug, false).run();
-    }
-
     /** Tiered only for the bugs of tiered storage. One bug is too unlikely to show without frequent power cuts. */
-    static RunPlan plan(PlantedBug bug, long seed) {
+    private static RunPlan plan(PlantedBug bug, long seed) {
         if (bug.needsTiering()) {
             return RunPlan.tiered(seed, TierPlan.draw(seed), MixedPlan.NONE);
         }
@@ -50,16 +31,31 @@ final class MutationTable {
     /** Prints the table, and returns false if a bug went undetected. */
     boolean print() {
         boolean all = true;
-        System.out.println("| planted | found by | seeds |\n|---|---|---|");
+        System.out.println("| planted | found by | seeds from " + from + " |\n|---|---|---|");
         for (PlantedBug bug : PlantedBug.values()) {
-            Optional<Found> found = find(bug);
-            all &= found.isPresent();
-            System.out.printf(
-                    "| %s | %s | %s |%n",
+            all &= printRow(
                     bug.description(),
-                    found.map(Found::property).orElse("nobody"),
-                    found.map(f -> String.valueOf(f.seeds)).orElse("more than " + seedsMax));
+                    bug,
+                    (bugs, seed) -> new Simulation(seed, plan(bug, seed), Set.of(), bugs, false).run());
+        }
+        for (PlantedMirrorBug bug : PlantedMirrorBug.values()) {
+            all &= printRow("a mirror: " + bug, bug, (bugs, seed) -> new MirrorSimulation(seed, bugs, false).run());
         }
         return all;
+    }
+
+    /** @throws ClusterFailure if the seed that fails with the bug also fails without it */
+    private boolean printRow(String name, BugHooks bug, ObjLongConsumer<BugHooks> run) {
+        for (long seed = from; seed < from + seedsMax; seed++) {
+            try {
+                run.accept(bug, seed);
+            } catch (ClusterFailure failure) {
+                run.accept(BugHooks.NONE, seed);
+                System.out.printf("| %s | %s | %d |%n", name, failure.property(), seed - from + 1);
+                return true;
+            }
+        }
+        System.out.printf("| %s | nobody | more than %d |%n", name, seedsMax);
+        return false;
     }
 }

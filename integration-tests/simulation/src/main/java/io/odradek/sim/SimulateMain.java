@@ -81,6 +81,9 @@ public final class SimulateMain implements Callable<Integer> {
             description = "Plants bugs, and prints which checker detects each after how many seeds.")
     private boolean mutations;
 
+    @Option(names = "--coverage", description = "Runs mixed, tiered seeds until every two features have met.")
+    private boolean coverage;
+
     @Option(names = "--keep-going", description = "Continues after the first failure.")
     private boolean keepGoing;
 
@@ -113,6 +116,9 @@ public final class SimulateMain implements Callable<Integer> {
         }
         if (mirror) {
             return mirror();
+        }
+        if (coverage) {
+            return CoverageSearch.run(from, seeds) ? 0 : 1;
         }
         if (mutations) {
             return new MutationTable(from, seeds).print() ? 0 : 1;
