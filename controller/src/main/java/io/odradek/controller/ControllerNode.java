@@ -8,6 +8,7 @@ import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.QuorumActivity;
 import io.odradek.controller.runtime.BrokerLivenessMonitor;
 import io.odradek.controller.runtime.ControllerThreads;
+import io.odradek.controller.runtime.MetadataReserve;
 import io.odradek.controller.server.ControlAccess;
 import io.odradek.controller.server.ControlServer;
 import io.odradek.controller.server.GrpcRaftTransport;
@@ -17,7 +18,6 @@ import io.odradek.controller.server.TcpLivenessProbe;
 import io.odradek.controller.server.VoterSetReconciler;
 import io.odradek.log.io.Disk;
 import io.odradek.log.io.RetryingDisk;
-import io.odradek.log.io.SpaceReserve;
 import io.odradek.log.shard.Shard;
 import io.odradek.log.shard.Turn;
 import io.odradek.raft.RaftMessage;
@@ -148,9 +148,8 @@ public final class ControllerNode implements AutoCloseable {
         AtomicReference<@Nullable ControllerCore> running = new AtomicReference<>();
         // The process may also be a broker, so a full disk must not terminate it. Leadership should move to a
         // controller that can write, though.
-        var reserve = new SpaceReserve(files, config.metadataDir());
-        RetryingDisk retryingDisk = new RetryingDisk(
-                new RetryingDisk(files, reserve::release), () -> resignLeadership(shard, running.get()));
+        var reserve = new MetadataReserve(files, config.metadataDir());
+        RetryingDisk retryingDisk = new RetryingDisk(reserve.drawing(), () -> resignLeadership(shard, running.get()));
         ExecutorService network = ControllerThreads.network();
         EventLoopGroup loops = new MultiThreadIoEventLoopGroup(
                 1, ControllerThreads.named("controller-net-" + id), NioIoHandler.newFactory());
@@ -162,7 +161,7 @@ public final class ControllerNode implements AutoCloseable {
                     new TcpLivenessProbe(network),
                     livenessMonitor ->
                             built.updateAndGet(_ -> raftTransport(config, shard, loops, livenessMonitor, access)));
-            reserve.growTo(SpaceReserve.STARTUP_BYTES, files.usableBytes(config.metadataDir()) / 2);
+            reserve.keepFilled(shard, disk);
             GrpcRaftTransport transport = Objects.requireNonNull(built.get(), "built by open");
             ControlAccess.ListenerContext controllerView = new ControlAccess.ListenerContext(
                     core::committed,

@@ -43,8 +43,7 @@ class ParallelLogCloserTest {
         PartitionLog first = written(new NioDisk(), "first-0");
         PartitionLog second = written(new NioDisk(), "second-0");
 
-        CompletableFuture<Boolean> closed =
-                ParallelLogCloser.closeAll(Stream.of(first, second), true, _ -> submitted::add);
+        CompletableFuture<Boolean> closed = ParallelLogCloser.closeAll(Stream.of(first, second), true, submitted::add);
 
         assertEquals(2, submitted.size());
         submitted.get(1).run();
@@ -62,8 +61,7 @@ class ParallelLogCloserTest {
         PartitionLog healthy = written(new NioDisk(), "sound-0");
         failing.failNext(SimDisk.Operation.SYNC, 1);
 
-        CompletableFuture<Boolean> closed =
-                ParallelLogCloser.closeAll(Stream.of(broken, healthy), true, _ -> Runnable::run);
+        CompletableFuture<Boolean> closed = ParallelLogCloser.closeAll(Stream.of(broken, healthy), true, Runnable::run);
 
         assertFalse(closed.join());
         assertEquals(1, healthy.recoveryPoint());
