@@ -97,6 +97,7 @@ record ArchitectureRules(String root) {
                     "store.ServedOffsetWriter",
                     "disk.ReservedSpaceDisk",
                     "disk.ByLogDir",
+                    "disk.IoExecutor",
                     "store.DataFormatUpdater",
                     "disk.LogDirSpace",
                     "disk.LogDirThreads",

@@ -163,6 +163,7 @@ final class DeadLetterWriter {
         List<OffsetSpan<Integer>> inBatch = pendingByOffset.within(first, end - 1);
         long wallMs = context.shard().wallClockMs();
         context.runOnIoThread(
+                slice,
                 () -> originals(slice, inBatch).map(found -> DeadLetterBatch.of(origin, inBatch, found, wallMs)),
                 batchToSend -> batchToSend.ifPresentOrElse(
                         batch -> send(batch, target), () -> failed(target, "failed to read the original record")));

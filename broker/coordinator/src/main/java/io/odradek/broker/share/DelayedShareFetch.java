@@ -240,7 +240,9 @@ final class DelayedShareFetch {
             if (result.unchecked()) {
                 outstanding++;
                 context.runOnIoThread(
-                        () -> firstCorruptOffset(result.slices()), offset -> checked(partition, result, offset));
+                        result.slices().isEmpty() ? null : result.slices().getLast(),
+                        () -> firstCorruptOffset(result.slices()),
+                        offset -> checked(partition, result, offset));
             }
         });
         countDown();

@@ -130,7 +130,8 @@ final class ReadAheadScanner implements FetchWatch.Subscriber {
         } else if (slice != null) {
             busy = true;
             FetchWatch reader = watch;
-            context.runOnIoThread(() -> scan(slice, read.aborted(), reader), result -> applyScan(from, result, reader));
+            context.runOnIoThread(
+                    slice, () -> scan(slice, read.aborted(), reader), result -> applyScan(from, result, reader));
         } else if (read.isLoading() || (read.error() == ErrorCode.NONE && !read.more())) {
             waiting = true;
         } else {

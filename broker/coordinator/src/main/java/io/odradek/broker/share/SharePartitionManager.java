@@ -5,6 +5,7 @@ import io.odradek.broker.metadata.MetadataView;
 import io.odradek.broker.replica.PartitionShards;
 import io.odradek.broker.replica.ReplicaManager;
 import io.odradek.broker.replica.ShardReplicas;
+import io.odradek.broker.replica.disk.IoExecutor;
 import io.odradek.broker.replica.rules.PartitionKey;
 import io.odradek.broker.share.rules.SharePartitionSettings;
 import io.odradek.controller.image.ClusterImage;
@@ -12,7 +13,6 @@ import io.odradek.log.shard.Shard;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
@@ -34,7 +34,7 @@ public final class SharePartitionManager {
             MetadataView metadata,
             SharePartitionSettings settings,
             ShareTopicCreation topics,
-            Executor io) {
+            IoExecutor io) {
         PartitionShards shards = replicas.shards();
         List<ShardSharePartitions> parts = new ArrayList<>();
         for (int i = 0; i < shards.count(); i++) {

@@ -19,6 +19,7 @@ import io.odradek.wire.message.FetchResponse.PartitionData;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -168,21 +169,30 @@ final class FetchResponseBuilder {
                     call.responder().reply(build());
                 }
             });
-        } else if (coldRecords.isEmpty()) {
-            call.responder().reply(build());
         } else {
-            List<Executor> threads = coldRecords.stream()
-                    .map(cold -> sessions.io().of(cold.records.path()))
-                    .distinct()
-                    .toList();
-            (threads.size() == 1 ? threads.getFirst() : sessions.io()).execute(() -> {
-                try {
-                    coldRecords.forEach(this::verify);
-                } finally {
-                    call.responder().reply(build());
-                }
-            });
+            Map<Executor, List<ColdRecords>> byDirectory = new LinkedHashMap<>();
+            for (ColdRecords cold : coldRecords) {
+                byDirectory
+                        .computeIfAbsent(sessions.io().of(cold.records.path()), _ -> new ArrayList<>())
+                        .add(cold);
+            }
+            verifyAndReply(byDirectory.entrySet().iterator());
         }
+    }
+
+    private void verifyAndReply(Iterator<Map.Entry<Executor, List<ColdRecords>>> directories) {
+        if (!directories.hasNext()) {
+            call.responder().reply(build());
+            return;
+        }
+        var next = directories.next();
+        next.getKey().execute(() -> {
+            try {
+                next.getValue().forEach(this::verify);
+            } finally {
+                verifyAndReply(directories);
+            }
+        });
     }
 
     /**

@@ -131,9 +131,11 @@ final class LogDirMove {
         StepResult run() throws IOException;
     }
 
+    /** A step uses two directories, so it takes the threads of neither. */
     private void runOnIoThread(IoStep ioStep) {
         context.disk()
                 .run(
+                        null,
                         () -> {
                             try {
                                 return ioStep.run();
@@ -229,7 +231,7 @@ final class LogDirMove {
         finished = true;
         @Nullable FutureLog copy = future;
         if (copy != null) {
-            context.disk().run(() -> futures.discard(copy, partition.topic(), partition.key()));
+            context.disk().run(destination.path(), () -> futures.discard(copy, partition.topic(), partition.key()));
         }
         owner.onEnded(this);
     }

@@ -88,12 +88,14 @@ final class LogDirMoveQueue implements LogDirMove.Owner {
             reopen.run();
         };
         hosted.close(() -> context.disk()
-                .run(() -> futures.replaceCurrent(
-                        move.future(),
-                        hosted.log(),
-                        state,
-                        hosted.access().tier() != null,
-                        () -> context.loop().execute(changed))));
+                .run(
+                        null,
+                        () -> futures.replaceCurrent(
+                                move.future(),
+                                hosted.log(),
+                                state,
+                                hosted.access().tier() != null,
+                                () -> context.loop().execute(changed))));
     }
 
     @Override

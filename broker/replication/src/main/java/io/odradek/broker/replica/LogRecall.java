@@ -253,12 +253,14 @@ final class LogRecall {
         hosted.close(() -> {
             source.whenUnusable(_ -> {});
             context.disk()
-                    .run(() -> target.replace(
-                            source,
-                            from,
-                            state,
-                            nowMs,
-                            swapped -> context.loop().execute(() -> onSwapped(swapped, reopen))));
+                    .run(
+                            hosted.log().directory(),
+                            () -> target.replace(
+                                    source,
+                                    from,
+                                    state,
+                                    nowMs,
+                                    swapped -> context.loop().execute(() -> onSwapped(swapped, reopen))));
         });
     }
 
@@ -274,6 +276,7 @@ final class LogRecall {
     private void runOnIoThread(IoStep work, long copiedAfterwards) {
         context.disk()
                 .run(
+                        hosted.log().directory(),
                         () -> {
                             try {
                                 work.run();
@@ -300,7 +303,7 @@ final class LogRecall {
             return;
         }
         // The next recall needs the space.
-        context.disk().run(() -> {
+        context.disk().run(hosted.log().directory(), () -> {
             store.futures().discard(discarded.future(), hosted.topic(), hosted.key());
             context.loop().execute(() -> listener.onEnded(failure));
         });

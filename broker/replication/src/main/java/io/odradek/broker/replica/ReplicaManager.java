@@ -362,6 +362,14 @@ public final class ReplicaManager implements MetadataListener {
         return io;
     }
 
+    /** Measures the file systems of the online log directories. */
+    public CompletableFuture<Map<Path, LogDirSpace.Usage>> diskUsage() {
+        return Futures.all(store.directories().online().stream()
+                        .map(path -> spaces.of(path).usage(control).thenApply(usage -> Map.entry(path, usage)))
+                        .toList())
+                .thenApply(all -> all.stream().collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue)));
+    }
+
     /** Blocks. */
     public void measureFreeSpace() throws IOException {
         for (LogDirSpace space : spaces.all()) {
@@ -607,7 +615,7 @@ public final class ReplicaManager implements MetadataListener {
             List<HostedPartition> hosted, List<PartitionLog> unclaimed, boolean clean, Runnable callback) {
         Stream<PartitionLog> logs = Stream.concat(hosted.stream().map(HostedPartition::log), unclaimed.stream());
         boolean interrupted = store.directories().hasInterruptedLogs();
-        var _ = ParallelLogCloser.closeAll(logs, clean, io::of)
+        var _ = ParallelLogCloser.closeAll(logs, clean, io)
                 .thenAcceptAsync(
                         closedCleanly -> {
                             boolean allClean = closedCleanly && !interrupted;

@@ -219,7 +219,7 @@ public final class BrokerCore {
                 budgets.fit(ShareConfig.runtime(config)),
                 replicas,
                 view,
-                env.io());
+                replicas.io());
         view.addListener(new ReplacedQuorumGuard(
                 replicas.directories().servedOffsetStore().histories(),
                 replicas.directories().servedOffsets().values()));
@@ -337,7 +337,7 @@ public final class BrokerCore {
                 budgets.fit(GroupConfig.runtime(config)),
                 replicas,
                 view,
-                env.io());
+                replicas.io());
     }
 
     private HostedCoordinators<TransactionCoordinator> openTransactions(CoordinatorBudgets budgets) {
@@ -354,7 +354,7 @@ public final class BrokerCore {
                 budgets.fit(TransactionConfig.runtime(config)),
                 replicas,
                 view,
-                env.io());
+                replicas.io());
         markers.reportTo(coordinators);
         return coordinators;
     }
@@ -391,7 +391,7 @@ public final class BrokerCore {
                 ApiHandlerFactory.shares(config),
                 controllerClients.streamsTopicCreator());
         return new SharePartitionManager(
-                replicas, view, SharePartitionConfig.settings(config, configs), topics, env.io());
+                replicas, view, SharePartitionConfig.settings(config, configs), topics, replicas.io());
     }
 
     private MirrorService openMirrors() {
@@ -422,8 +422,7 @@ public final class BrokerCore {
     }
 
     private HandlerRegistry handlers(ApiHandlerFactory.ControllerClients controllerClients) {
-        List<ApiHandler<?>> localHandlers =
-                new ArrayList<>(DataApis.handlers(replicas, view, fetchSessions, configs, env.disk(), env.io()));
+        List<ApiHandler<?>> localHandlers = new ArrayList<>(DataApis.handlers(replicas, view, fetchSessions, configs));
         ClientMetricsSubscriptions subscriptions = new ClientMetricsSubscriptions();
         view.addListener(subscriptions);
         localHandlers.addAll(new TelemetryApis(

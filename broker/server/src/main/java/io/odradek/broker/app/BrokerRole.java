@@ -374,7 +374,7 @@ final class BrokerRole implements AutoCloseable {
     }
 
     DiskMetrics diskMetrics() {
-        return new DiskMetrics(core.replicas().directories(), disk, io);
+        return new DiskMetrics(core.replicas());
     }
 
     /**

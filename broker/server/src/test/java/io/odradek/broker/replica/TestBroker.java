@@ -92,9 +92,7 @@ final class TestBroker {
                                 replicas,
                                 view,
                                 DataApis.sessions(replicas, view, config, new SplittableRandom(id)),
-                                TopicConfigs.ofBroker(config.given(), id),
-                                disk,
-                                io)))
+                                TopicConfigs.ofBroker(config.given(), id))))
                 .port();
     }
 

@@ -1,5 +1,6 @@
 package io.odradek.broker.coordinator.runtime;
 
+import io.odradek.broker.replica.disk.IoExecutor;
 import io.odradek.log.io.NonBlockingReader;
 import io.odradek.log.io.PageCacheMissException;
 import io.odradek.log.partition.LogException;
@@ -9,7 +10,6 @@ import io.odradek.log.shard.Shard;
 import io.odradek.wire.coordinator.CoordinatorRecord;
 import java.io.Serial;
 import java.util.List;
-import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -45,7 +45,7 @@ final class CoordinatorLoader<S extends CoordinatorStateMachine> {
     private record Run<S extends CoordinatorStateMachine>(Source log, Listener<S> listener) {}
 
     private final Shard shard;
-    private final Executor io;
+    private final IoExecutor io;
     private final CoordinatorKind<S> kind;
     private final int chunkBytes;
     private final S machine;
@@ -64,7 +64,7 @@ final class CoordinatorLoader<S extends CoordinatorStateMachine> {
     /**
      * @param start the log start offset
      */
-    CoordinatorLoader(Shard shard, Executor io, CoordinatorKind<S> kind, int chunkBytes, long start) {
+    CoordinatorLoader(Shard shard, IoExecutor io, CoordinatorKind<S> kind, int chunkBytes, long start) {
         this.shard = shard;
         this.io = io;
         this.kind = kind;
@@ -116,7 +116,7 @@ final class CoordinatorLoader<S extends CoordinatorStateMachine> {
             switch (reader.tryRead(() -> log.read(offset, chunkBytes))) {
                 case LogSlice slice -> {
                     long next = slice.nextOffset();
-                    io.execute(() -> decode(slice, next));
+                    io.of(slice.path()).execute(() -> decode(slice, next));
                 }
                 case ReadOutcome.Empty(long at) -> listener.failed("no data at offset " + at);
                 case ReadOutcome.OutOfRange(long start, long end) -> {
@@ -129,7 +129,7 @@ final class CoordinatorLoader<S extends CoordinatorStateMachine> {
                 }
             }
         } catch (PageCacheMissException miss) {
-            io.execute(() -> {
+            io.of(miss.path()).execute(() -> {
                 miss.prefetch();
                 shard.execute(this::next);
             });

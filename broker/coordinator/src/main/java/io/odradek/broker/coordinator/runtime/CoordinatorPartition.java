@@ -1,5 +1,6 @@
 package io.odradek.broker.coordinator.runtime;
 
+import io.odradek.broker.replica.disk.IoExecutor;
 import io.odradek.broker.replica.partition.LeaderPartition;
 import io.odradek.broker.replica.producer.TransactionalWriter;
 import io.odradek.common.retry.Backoff;
@@ -11,7 +12,6 @@ import io.odradek.log.partition.ReadOutcome;
 import io.odradek.log.shard.Shard;
 import io.odradek.wire.api.ErrorCode;
 import java.util.OptionalLong;
-import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -55,7 +55,7 @@ final class CoordinatorPartition<S extends CoordinatorStateMachine> {
     }
 
     private final Shard shard;
-    private final Executor io;
+    private final IoExecutor io;
     private final LeaderPartition partition;
     private final CoordinatorKind<S> kind;
     private final CoordinatorRuntimeSettings settings;
@@ -80,7 +80,7 @@ final class CoordinatorPartition<S extends CoordinatorStateMachine> {
      */
     CoordinatorPartition(
             Shard shard,
-            Executor io,
+            IoExecutor io,
             LeaderPartition partition,
             CoordinatorKind<S> kind,
             CoordinatorRuntimeSettings settings,

@@ -4,6 +4,7 @@ import io.odradek.broker.metadata.MetadataListener;
 import io.odradek.broker.metadata.MetadataView;
 import io.odradek.broker.replica.PartitionShards;
 import io.odradek.broker.replica.ReplicaManager;
+import io.odradek.broker.replica.disk.IoExecutor;
 import io.odradek.broker.replica.producer.TransactionalWriter;
 import io.odradek.broker.replica.rules.PartitionKey;
 import io.odradek.controller.image.ClusterImage;
@@ -19,7 +20,6 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -42,7 +42,7 @@ public final class HostedCoordinators<S extends CoordinatorStateMachine> impleme
             CoordinatorRuntimeSettings settings,
             ReplicaManager replicas,
             MetadataView metadata,
-            Executor io) {
+            IoExecutor io) {
         this.kind = kind;
         this.shards = replicas.shards();
         this.metadata = metadata;

@@ -1,5 +1,6 @@
 package io.odradek.broker.coordinator.runtime;
 
+import io.odradek.broker.replica.disk.IoExecutor;
 import io.odradek.broker.replica.partition.LeaderPartition;
 import io.odradek.broker.replica.partition.LeadershipListener;
 import io.odradek.broker.replica.partition.PartitionAccess;
@@ -14,7 +15,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /** The coordinator partitions of one kind on one event loop. Confined to it. */
 final class ShardCoordinators<S extends CoordinatorStateMachine> implements LeadershipListener {
     private final Shard shard;
-    private final Executor io;
+    private final IoExecutor io;
     private final CoordinatorKind<S> kind;
     private final CoordinatorRuntimeSettings settings;
     private final Map<PartitionKey, CoordinatorPartition<S>> coordinators = new HashMap<>();
@@ -34,7 +34,7 @@ final class ShardCoordinators<S extends CoordinatorStateMachine> implements Lead
      */
     ShardCoordinators(
             Shard shard,
-            Executor io,
+            IoExecutor io,
             CoordinatorKind<S> kind,
             CoordinatorRuntimeSettings settings,
             Function<PartitionKey, @Nullable PartitionAccess> replicas) {

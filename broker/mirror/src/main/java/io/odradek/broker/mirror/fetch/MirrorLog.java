@@ -189,6 +189,7 @@ final class MirrorLog {
             if (offset >= hosted.access().localReadableStart()
                     && reader.tryRead(() -> log.read(offset, bytesMax, end(), true)) instanceof LogSlice slice) {
                 disk.run(
+                        slice.path(),
                         () -> parse(slice, parser),
                         parsed -> parsed.ifPresentOrElse(result::complete, () -> {
                             hosted.reportCorruption(offset);

@@ -4,12 +4,16 @@ import io.odradek.log.io.Disk;
 import io.odradek.log.io.DiskFullException;
 import io.odradek.log.io.SpaceReserve;
 import io.odradek.log.partition.LogException;
+import io.odradek.log.shard.Shard;
 import io.odradek.log.tail.TailMemory;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
@@ -36,6 +40,13 @@ public final class LogDirSpace {
     /** For a tiny disk. */
     private static final long MIN_RESERVE_BYTES = 64 << 10;
 
+    private static final long USAGE_TIMEOUT_NANOS = 1_000_000_000;
+
+    /** The size and the free space of a file system. */
+    public record Usage(long totalBytes, long usableBytes) {
+        public static final Usage UNKNOWN = new Usage(-1, -1);
+    }
+
     private final Disk disk;
     private final Path directory;
     private final Executor io;
@@ -48,6 +59,8 @@ public final class LogDirSpace {
     /** The reserve's size before the disk filled up. No records are accepted until it is back, because a quota does not show in the free space. */
     private final AtomicLong owedBytes = new AtomicLong();
 
+    private final AtomicReference<@Nullable CompletableFuture<Usage>> query = new AtomicReference<>();
+    private volatile Usage measured = Usage.UNKNOWN;
     private volatile long freeBytes;
     private volatile long withheldBytes;
     private volatile boolean refused;
@@ -136,6 +149,29 @@ public final class LogDirSpace {
         }
     }
 
+    /** Measures it again. While the disk does not respond, the result is that of the last measurement. */
+    public CompletableFuture<Usage> usage(Shard timers) {
+        var result = new CompletableFuture<Usage>();
+        CompletableFuture<Usage> inFlight = query.compareAndExchange(null, result);
+        if (inFlight != null) {
+            return inFlight;
+        }
+        timers.execute(() -> timers.schedule(() -> result.complete(measured), USAGE_TIMEOUT_NANOS));
+        io.execute(() -> {
+            Usage found = Usage.UNKNOWN;
+            try {
+                measureFreeSpace();
+                found = measured;
+            } catch (IOException e) {
+                LOG.warn("Failed to read the free space of {}: {}", directory, LogException.reason(e));
+            } finally {
+                query.set(null);
+                result.complete(found);
+            }
+        });
+        return result;
+    }
+
     private void measureLater() {
         if (measuring.compareAndSet(false, true)) {
             io.execute(() -> {
@@ -179,8 +215,10 @@ public final class LogDirSpace {
     public synchronized void measureFreeSpace() throws IOException {
         long admitted = admittedSinceMeasurement.get();
         long unwritten = memory.unwrittenBytes();
-        withheldBytes = withheldBytes(disk.totalBytes(directory));
+        long total = disk.totalBytes(directory);
         long usable = disk.usableBytes(directory);
+        measured = new Usage(total, usable);
+        withheldBytes = withheldBytes(total);
         admittedSinceMeasurement.addAndGet(-admitted);
         freeBytes = usable - unwritten;
         refused = false;

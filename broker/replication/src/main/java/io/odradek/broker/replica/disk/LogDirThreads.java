@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * A broker's I/O threads. Each log directory has its own, so that a hung disk holds up only its own replicas. Work for no
  * directory, or for several, runs on the shared ones. Thread-safe.
  */
-public final class LogDirThreads implements Executor {
+public final class LogDirThreads implements IoExecutor {
     /** Half of the default number of I/O threads. */
     private static final int MAX_CONCURRENT_OPENS = 4;
 
@@ -45,7 +45,7 @@ public final class LogDirThreads implements Executor {
         shared.all.execute(work);
     }
 
-    /** Those of the directory that holds {@code path}. */
+    @Override
     public Executor of(@Nullable Path path) {
         return lanes(path).all;
     }

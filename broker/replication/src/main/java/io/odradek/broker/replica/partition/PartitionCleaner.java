@@ -177,6 +177,7 @@ final class PartitionCleaner {
         ifCleanable(new NonBlockingReader(), (plan, _) -> {
             stepping = true;
             disk.run(
+                    partition.log().directory(),
                     () -> new OffsetMap(settings.mapBytes(), settings.loadFactor(), plan.to() - plan.from()),
                     map -> begin(settings, map));
         });
@@ -226,6 +227,7 @@ final class PartitionCleaner {
             }
             stepping = true;
             disk.run(
+                    partition.log().directory(),
                     () -> {
                         step.run();
                         return step;

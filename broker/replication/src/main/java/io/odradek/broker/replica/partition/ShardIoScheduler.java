@@ -59,14 +59,14 @@ public final class ShardIoScheduler {
         this.journals = journals;
     }
 
-    /** Runs blocking work on an I/O thread. */
-    public void run(Runnable work) {
-        io.execute(work);
+    /** Runs blocking work on an I/O thread of the log directory that holds {@code path}. */
+    public void run(@Nullable Path path, Runnable work) {
+        io.of(path).execute(work);
     }
 
     /** Runs {@code work} on an I/O thread and passes its result to the event loop. */
-    public <T> void run(Supplier<T> work, Consumer<T> callback) {
-        io.execute(() -> {
+    public <T> void run(@Nullable Path path, Supplier<T> work, Consumer<T> callback) {
+        run(path, () -> {
             T result = work.get();
             shard.execute(() -> callback.accept(result));
         });

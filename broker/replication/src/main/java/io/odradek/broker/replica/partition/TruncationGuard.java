@@ -103,7 +103,7 @@ public final class TruncationGuard {
                 if (reader.tryRead(() -> partition.log().read(offset, Integer.MAX_VALUE, to, true))
                         instanceof LogSlice slice) {
                     long nowMs = context.wallClockMs();
-                    context.disk().run(() -> save(offset, slice, nowMs));
+                    context.disk().run(slice.path(), () -> save(offset, slice, nowMs));
                     return;
                 }
                 done = true;

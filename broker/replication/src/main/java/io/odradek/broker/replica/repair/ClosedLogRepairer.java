@@ -78,7 +78,7 @@ public final class ClosedLogRepairer {
         }
 
         void scan() {
-            context.disk().run(() -> {
+            context.disk().run(segment, () -> {
                 try {
                     HeldSegment held = HeldSegment.ofClosedLog(disk, segment);
                     try (held) {
@@ -132,7 +132,7 @@ public final class ClosedLogRepairer {
             if (!stillClosed.getAsBoolean()) {
                 return;
             }
-            context.disk().run(() -> {
+            context.disk().run(segment, () -> {
                 try (HeldSegment held = HeldSegment.ofClosedLog(disk, segment)) {
                     // The directory may have been replaced by now, so the damage is looked up in the file that is held.
                     HeldSegment.Mending result = damage.equals(held.findCorruption()) && held.hasEpochsOf(batches)

@@ -141,7 +141,7 @@ public final class LogScrubber {
         try {
             if (reader.tryRead(() -> partition.log().read(from, STEP_BYTES, committed, true))
                     instanceof LogSlice slice) {
-                context.disk().run(() -> verify(partition, slice));
+                context.disk().run(slice.path(), () -> verify(partition, slice));
             } else {
                 // A committed offset cannot be found, so a batch before it is corrupt.
                 onCorruption(partition, from);

@@ -214,7 +214,7 @@ public final class SegmentRepairer {
 
         /** Scans the segment for the next corrupt range. */
         void scan() {
-            context.disk().run(() -> {
+            context.disk().run(partition.log().directory(), () -> {
                 try {
                     @Nullable SegmentDamage found = held.findCorruption();
                     context.loop().execute(() -> onScanned(found));
@@ -366,7 +366,7 @@ public final class SegmentRepairer {
                     .put(records)
                     .flip();
             ByteBuffer batches = fetched;
-            context.disk().run(() -> {
+            context.disk().run(partition.log().directory(), () -> {
                 try {
                     HeldSegment.Mending result = held.repair(range, batches);
                     context.loop().execute(() -> onRepairApplied(source, range, result));
@@ -467,7 +467,7 @@ public final class SegmentRepairer {
 
         private void finish() {
             running.remove(partition.key());
-            context.disk().run(() -> {
+            context.disk().run(partition.log().directory(), () -> {
                 try {
                     held.close();
                 } catch (IOException e) {

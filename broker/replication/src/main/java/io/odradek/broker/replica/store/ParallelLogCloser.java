@@ -1,13 +1,11 @@
 package io.odradek.broker.replica.store;
 
+import io.odradek.broker.replica.disk.IoExecutor;
 import io.odradek.common.runtime.Futures;
 import io.odradek.log.partition.LogException;
 import io.odradek.log.partition.PartitionLog;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
-import java.util.function.Function;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -22,13 +20,11 @@ public final class ParallelLogCloser {
      * Closes every log, even if some fail.
      *
      * @param clean whether to fsync them first
-     * @param io the threads for a log's directory
      * @return a future that completes when all are closed, with whether all their data is fsynced
      */
-    public static CompletableFuture<Boolean> closeAll(
-            Stream<PartitionLog> logs, boolean clean, Function<Path, Executor> io) {
+    public static CompletableFuture<Boolean> closeAll(Stream<PartitionLog> logs, boolean clean, IoExecutor io) {
         List<CompletableFuture<Boolean>> closing = logs.map(
-                        log -> CompletableFuture.supplyAsync(() -> close(log, clean), io.apply(log.directory())))
+                        log -> CompletableFuture.supplyAsync(() -> close(log, clean), io.of(log.directory())))
                 .toList();
         return Futures.all(closing).thenApply(closed -> clean && !closed.contains(false));
     }

@@ -8,11 +8,9 @@ import io.odradek.broker.replica.ReplicaManager;
 import io.odradek.config.ReplicationKeys;
 import io.odradek.config.node.BrokerConfig;
 import io.odradek.controller.image.config.TopicConfigs;
-import io.odradek.log.io.Disk;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
-import java.util.concurrent.Executor;
 import java.util.random.RandomGenerator;
 
 /** Creates the handlers of the APIs that access partitions and log directories. */
@@ -47,9 +45,7 @@ public final class DataApis {
             ReplicaManager replicas,
             MetadataView metadata,
             List<FetchSessionCache> sessions,
-            TopicConfigs topicConfigs,
-            Disk disk,
-            Executor io) {
+            TopicConfigs topicConfigs) {
         return List.of(
                 new ProduceHandler(replicas, metadata, replicas.conversions()),
                 new FetchHandler(replicas.shards(), sessions),
@@ -59,6 +55,6 @@ public final class DataApis {
                 new WriteTxnMarkersHandler(replicas, metadata),
                 new DescribeProducersHandler(replicas, metadata),
                 new AlterReplicaLogDirsHandler(replicas, metadata),
-                new DescribeLogDirsHandler(replicas, disk, io));
+                new DescribeLogDirsHandler(replicas));
     }
 }

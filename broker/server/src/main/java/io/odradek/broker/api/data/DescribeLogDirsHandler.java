@@ -7,9 +7,9 @@ import io.odradek.broker.replica.FutureReplica;
 import io.odradek.broker.replica.ReplicaManager;
 import io.odradek.broker.replica.ReplicaSizeScanner;
 import io.odradek.broker.replica.ShardReplicas;
+import io.odradek.broker.replica.disk.LogDirSpace;
 import io.odradek.broker.replica.partition.PartitionAccess;
 import io.odradek.config.node.ConfiguredLogDirs;
-import io.odradek.log.io.Disk;
 import io.odradek.wire.api.ApiKey;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.codec.Response;
@@ -19,7 +19,6 @@ import io.odradek.wire.message.DescribeLogDirsResponse;
 import io.odradek.wire.message.DescribeLogDirsResponse.DescribeLogDirsPartition;
 import io.odradek.wire.message.DescribeLogDirsResponse.DescribeLogDirsResult;
 import io.odradek.wire.message.DescribeLogDirsResponse.DescribeLogDirsTopic;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -32,15 +31,11 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
-import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Handles DescribeLogDirs: returns the replicas, their sizes and the free space of each log directory. */
-record DescribeLogDirsHandler(ReplicaManager replicas, Disk disk, Executor io)
-        implements ApiHandler<DescribeLogDirsRequest> {
-    private static final Logger LOG = LoggerFactory.getLogger(DescribeLogDirsHandler.class);
+record DescribeLogDirsHandler(ReplicaManager replicas) implements ApiHandler<DescribeLogDirsRequest> {
+
     private static final long UNKNOWN_BYTES = -1;
     private static final short TOP_LEVEL_ERROR_VERSION = 3;
     private static final short UNKNOWN = ErrorCode.UNKNOWN_SERVER_ERROR.code();
@@ -60,7 +55,11 @@ record DescribeLogDirsHandler(ReplicaManager replicas, Disk disk, Executor io)
                         replica -> isRequested(
                                 requested, replica.topic(), replica.key().partition()),
                         DescribeLogDirsHandler::replicaSize)
-                .thenCombineAsync(replicas.gather(part -> futures(part, requested)), this::response, io)
+                .thenCompose(sizes -> replicas.gather(part -> futures(part, requested))
+                        .thenCombineAsync(
+                                replicas.diskUsage(),
+                                (futures, disks) -> response(sizes, futures, disks),
+                                replicas.io()))
                 .exceptionally(_ -> new DescribeLogDirsResponse(
                         0, context.apiVersion() >= TOP_LEVEL_ERROR_VERSION ? UNKNOWN : 0, List.of()))
                 .thenAccept(responder::reply);
@@ -97,7 +96,8 @@ record DescribeLogDirsHandler(ReplicaManager replicas, Disk disk, Executor io)
                 .toList();
     }
 
-    private DescribeLogDirsResponse response(List<ReplicaSize> sizes, List<List<FutureReplica>> futures) {
+    private DescribeLogDirsResponse response(
+            List<ReplicaSize> sizes, List<List<FutureReplica>> futures, Map<Path, LogDirSpace.Usage> disks) {
         Map<Path, Map<String, List<DescribeLogDirsPartition>>> byDirectory = new TreeMap<>();
         Map<UUID, Path> paths = new HashMap<>();
         Set<Path> offline = new TreeSet<>();
@@ -133,7 +133,14 @@ record DescribeLogDirsHandler(ReplicaManager replicas, Disk disk, Executor io)
         byDirectory.forEach((path, topics) -> {
             List<DescribeLogDirsTopic> list = new ArrayList<>();
             topics.forEach((name, parts) -> list.add(new DescribeLogDirsTopic(name, parts)));
-            results.add(online(path, list, cordoned.contains(path)));
+            LogDirSpace.Usage usage = disks.getOrDefault(path, LogDirSpace.Usage.UNKNOWN);
+            results.add(new DescribeLogDirsResult(
+                    ErrorCode.NONE.code(),
+                    path.toAbsolutePath().toString(),
+                    list,
+                    usage.totalBytes(),
+                    usage.usableBytes(),
+                    cordoned.contains(path)));
         });
         for (Path path : offline) {
             results.add(new DescribeLogDirsResult(
@@ -145,19 +152,6 @@ record DescribeLogDirsHandler(ReplicaManager replicas, Disk disk, Executor io)
                     false));
         }
         return new DescribeLogDirsResponse(0, ErrorCode.NONE.code(), results);
-    }
-
-    private DescribeLogDirsResult online(Path path, List<DescribeLogDirsTopic> topics, boolean cordoned) {
-        long total = UNKNOWN_BYTES;
-        long usable = UNKNOWN_BYTES;
-        try {
-            usable = disk.usableBytes(path);
-            total = disk.totalBytes(path);
-        } catch (IOException e) {
-            LOG.warn("Failed to read the free space of {}", path, e);
-        }
-        return new DescribeLogDirsResult(
-                ErrorCode.NONE.code(), path.toAbsolutePath().toString(), topics, total, usable, cordoned);
     }
 
     @Override
