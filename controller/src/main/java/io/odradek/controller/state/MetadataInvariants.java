@@ -13,6 +13,7 @@ import io.odradek.controller.state.context.CommandContext;
 import io.odradek.controller.state.context.PartitionIndex;
 import io.odradek.controller.state.context.TopicPartition;
 import io.odradek.controller.state.tiering.TieringInvariants;
+import io.odradek.log.io.Invariants;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
@@ -180,6 +181,6 @@ public final class MetadataInvariants {
     }
 
     private static Violation violation(String description) {
-        return new Violation("Metadata invariant violated: " + description + ".");
+        return Invariants.violated(new Violation("Metadata invariant violated: " + description + "."));
     }
 }

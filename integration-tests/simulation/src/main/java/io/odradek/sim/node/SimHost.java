@@ -25,6 +25,7 @@ import io.odradek.log.dir.InitialUsers;
 import io.odradek.log.io.AsyncWriteDisk;
 import io.odradek.log.io.Disk;
 import io.odradek.log.io.FlakyDisk;
+import io.odradek.log.io.Invariants;
 import io.odradek.log.io.SimBucket;
 import io.odradek.log.io.SimDisk;
 import io.odradek.log.io.SimulatedCrash;
@@ -380,16 +381,21 @@ public final class SimHost {
                 return;
             }
             try {
-                task.run();
+                Invariants.observe(this::onBug, task);
             } catch (SimulatedCrash powerCut) {
                 // Handled below.
             } catch (Throwable problem) {
-                if (!disk.isDown()) {
-                    world.fail(problem);
-                }
+                onBug(problem);
             }
             if (current == this && disk.isDown()) {
                 cutPower();
+            }
+        }
+
+        /** The code that unwinds after a power cut would not run on a real machine. */
+        private void onBug(Throwable problem) {
+            if (!disk.isDown()) {
+                world.fail(problem);
             }
         }
 
