@@ -221,8 +221,6 @@ final class FaultInjector {
         if (error == Errno.EACCES) {
             denied.add(victim);
             scheduler().after(random.nextLong(5000) * MS, () -> restorePermission(victim));
-        } else if (error != Errno.EMFILE) {
-            victim.lackedSpace();
         }
         world.note("the broker of %d meets %s".formatted(victim.id(), error));
         victim.brokerDisk().fail(error, random.nextInt(50), random.nextBoolean() ? 1 : random.nextInt(100));
@@ -291,7 +289,6 @@ final class FaultInjector {
     /** Fills the disk almost completely, as another process might, and frees the space some seconds later. */
     private void fill(SimHost victim) {
         count("full disk");
-        victim.lackedSpace();
         world.note("the disk of %d is nearly full".formatted(victim.id()));
         victim.disk().capacity(victim.disk().usedBytes() + random.nextInt(FREE_BYTES_MAX));
         scheduler().after(random.nextLong(6000) * MS, () -> {

@@ -3,10 +3,12 @@ package io.odradek.sim.check;
 import io.odradek.broker.app.BrokerCore;
 import io.odradek.broker.replica.partition.PartitionAccess;
 import io.odradek.broker.replica.rules.PartitionKey;
+import io.odradek.common.schemas.validation.Violation;
 import io.odradek.controller.image.BrokerImage;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.PartitionImage;
 import io.odradek.log.partition.LogCondition;
+import io.odradek.log.partition.PartitionLog;
 import io.odradek.sim.node.SimHost;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -21,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Checks that every ISR member and eligible leader replica has every committed record, meaning everything that was ever
  * below a leader's high watermark. An eligible replica whose files were damaged may lack some, as long as it does not
- * claim to be complete.
+ * claim to be complete. With {@code log.flush.policy=sync}, only flushed records count.
  */
 public final class InSyncHoldCommitted implements ClusterChecker {
     private record Copy(int host, PartitionKey partition) {}
@@ -81,15 +83,14 @@ public final class InSyncHoldCommitted implements ClusterChecker {
                         && partition != null
                         && (partition.isr().contains(host.id())
                                 || (partition.eligibleLeaderReplicas().contains(host.id())
-                                        && !wasPurgedForSpace(image, host, copy)
                                         && (!host.hasLostFiles()
                                                 || copy.log().integrity().condition() == LogCondition.COMPLETE)))
                         && isInAssignedDirectory(host, copy, partition)
-                        && copy.log().logEndOffset() < offset
+                        && durableEnd(host, copy.log()) < offset
                         && partition.partitionEpoch() >= known.getOrDefault(key, 0)) {
                     throw new Violation(
                             InSyncHoldCommitted.class,
-                            ("node %d is in the ISR or ELR of %s-%d (isr %s, elr %s) but its log ends at"
+                            ("node %d is in the ISR or ELR of %s-%d (isr %s, elr %s) but its log is durable to"
                                             + " %d, below the committed offset %d; %s; %s")
                                     .formatted(
                                             host.id(),
@@ -97,7 +98,7 @@ public final class InSyncHoldCommitted implements ClusterChecker {
                                             key.partition(),
                                             partition.isr(),
                                             partition.eligibleLeaderReplicas(),
-                                            copy.log().logEndOffset(),
+                                            durableEnd(host, copy.log()),
                                             offset,
                                             partition,
                                             describe(key, copies)));
@@ -106,11 +107,11 @@ public final class InSyncHoldCommitted implements ClusterChecker {
         }
     }
 
-    /** A full disk keeps no replica of a deleted topic, and a restore may come before the broker has reported that. */
-    private static boolean wasPurgedForSpace(ClusterImage image, SimHost host, PartitionAccess copy) {
-        return host.hasLackedSpace()
-                && image.deletedTopics().byId().containsKey(copy.key().topicId())
-                && copy.log().integrity().condition() == LogCondition.INCOMPLETE;
+    /** A log that was emptied to restart at a later offset has nothing to flush below it. */
+    private static long durableEnd(SimHost host, PartitionLog log) {
+        return "page-cache".equals(host.plan().properties().get("log.flush.policy"))
+                ? log.logEndOffset()
+                : Math.max(log.flushedOffset(), log.logStartOffset());
     }
 
     /** Whether the metadata refers to this copy, and not to one in a directory that was removed. */

@@ -86,7 +86,6 @@ public final class SimHost {
     private long ioDelayNanos;
     private int startCount;
     private boolean lostFiles;
-    private boolean lackedSpace;
     private @Nullable HostProcess current;
     private @Nullable MetadataBitFlip bitFlip;
 
@@ -231,15 +230,6 @@ public final class SimHost {
     /** Records that a replica's file was damaged on this host. */
     public void lostFile() {
         lostFiles = true;
-    }
-
-    /** Records that writes have failed, or may fail, for lack of space. */
-    public void lackedSpace() {
-        lackedSpace = true;
-    }
-
-    public boolean hasLackedSpace() {
-        return lackedSpace;
     }
 
     public boolean hasLostFiles() {
