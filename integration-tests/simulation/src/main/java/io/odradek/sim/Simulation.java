@@ -8,6 +8,7 @@ import io.odradek.raft.core.RaftCore;
 import io.odradek.raft.sim.Scheduler;
 import io.odradek.raft.sim.SimNetwork;
 import io.odradek.sim.check.AcknowledgedIsKept;
+import io.odradek.sim.check.ChecksumsAgree;
 import io.odradek.sim.check.ClusterChecker;
 import io.odradek.sim.check.CommittedOffsetsKept;
 import io.odradek.sim.check.ControllerRaftSafety;
@@ -184,6 +185,7 @@ public final class Simulation implements SimEnvironment {
                 new LeaderEpochsUnique(),
                 new WatermarkNeverFalls(LossyWorkload::ownsTopic),
                 new InSyncHoldCommitted(LossyWorkload::ownsTopic),
+                new ChecksumsAgree(topic -> MixedWorkload.ownsTopic(topic) || LossyWorkload.ownsTopic(topic)),
                 new MetadataAgrees(),
                 new LogsAgree(MixedWorkload::ownsTopic),
                 new NoStrayReplicas(),

@@ -1,6 +1,7 @@
 package io.odradek.log.io;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
@@ -103,6 +104,13 @@ public final class SimDisk implements Disk {
                 .filter(entry -> entry.getValue() != DIRECTORY)
                 .map(Map.Entry::getKey)
                 .toList();
+    }
+
+    /** Returns a view of a file until its next change; empty if it is missing. Not an operation, and caches nothing. */
+    public synchronized ByteBuffer peek(Path path) {
+        return names.get(key(path)) instanceof SimInode inode
+                ? ByteBuffer.wrap(inode.bytes(), 0, inode.size())
+                : ByteBuffer.allocate(0);
     }
 
     /** Files opened and not closed since the last crash. */
