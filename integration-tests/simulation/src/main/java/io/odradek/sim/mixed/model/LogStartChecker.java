@@ -106,7 +106,7 @@ public final class LogStartChecker {
         });
     }
 
-    /** Log start offsets are checkpointed lazily, so only the processes that were in the ISR must remember a deletion. */
+    /** A confirmed deletion outlasts restarts and elections. Only a replica that is out of sync may have missed it. */
     public void served(PartitionKey key, long offset, RoundTrip trip) {
         if (offset < model.partition(key).localStarts.getOrDefault(trip.broker(), 0L)) {
             model.observe(key, Feature.REMOTE_READ, trip.receivedMs());
@@ -117,7 +117,7 @@ public final class LogStartChecker {
                     && offset < deletion.offset
                     && key.equals(deletion.target)
                     && model.follows(trip, confirmation)
-                    && wasInSync(key, trip, confirmation)) {
+                    && (isInSync(key, trip) || wasInSync(key, trip, confirmation))) {
                 throw new Violation(
                         LogStartChecker.class,
                         "%s received offset %d of %s after %s deleted the records before %d"
@@ -126,9 +126,14 @@ public final class LogStartChecker {
         }
     }
 
-    private boolean wasInSync(PartitionKey key, RoundTrip read, RoundTrip deletion) {
+    private boolean isInSync(PartitionKey key, RoundTrip read) {
+        return wasInSync(key, read, read);
+    }
+
+    /** Whether the process that served the read was in the ISR throughout another request. */
+    private boolean wasInSync(PartitionKey key, RoundTrip read, RoundTrip during) {
         Optional<UUID> process = incarnation(model.images(read).getFirst(), read.broker());
-        return model.images(deletion).stream()
+        return model.images(during).stream()
                 .allMatch(image -> incarnation(image, read.broker()).equals(process)
                         && image.partition(key.topicId(), key.partition())
                                 .filter(partition -> partition.isr().contains(read.broker()))
