@@ -3,6 +3,7 @@ package io.odradek.sim;
 import io.odradek.sim.client.ShareGroupPlan;
 import io.odradek.sim.mixed.client.MixedPlan;
 import io.odradek.sim.tier.TierPlan;
+import java.util.List;
 import java.util.SplittableRandom;
 
 /**
@@ -19,14 +20,24 @@ record RunPlan(
         MixedPlan mixed,
         TierPlan tier,
         boolean uncleanElections,
-        long faultPhaseMs) {
+        long faultPhaseMs,
+        List<Stress> stresses) {
     private static final long FAULT_PHASE_MS = 56_000;
     private static final long TIERED_FAULT_PHASE_MS = 36_000;
 
     static RunPlan of(long seed) {
         TierPlan tier = TierPlan.of(seed);
         MixedPlan mixed = MixedPlan.of(seed);
-        return tier.isEnabled() ? tiered(seed, tier, mixed) : untiered(seed, swarmOf(seed), mixed);
+        RunPlan plan = tier.isEnabled() ? tiered(seed, tier, mixed) : untiered(seed, swarmOf(seed), mixed);
+        return plan.with(Stress.of(seed));
+    }
+
+    RunPlan with(List<Stress> drawn) {
+        return new RunPlan(swarm, transactionalIds, shareGroup, mixed, tier, uncleanElections, faultPhaseMs, drawn);
+    }
+
+    boolean has(Stress stress) {
+        return stresses.contains(stress);
     }
 
     static ClusterSwarm swarmOf(long seed) {
@@ -41,7 +52,8 @@ record RunPlan(
                 mixed,
                 TierPlan.NONE,
                 false,
-                FAULT_PHASE_MS);
+                FAULT_PHASE_MS,
+                List.of());
     }
 
     /**
@@ -63,6 +75,7 @@ record RunPlan(
                 mixed.isEmpty() ? mixed : mixed.withTiering(tier.switches()),
                 tier,
                 uncleanElections,
-                TIERED_FAULT_PHASE_MS);
+                TIERED_FAULT_PHASE_MS,
+                List.of());
     }
 }

@@ -29,6 +29,7 @@ import io.odradek.sim.client.GroupMember;
 import io.odradek.sim.client.IdempotentProducer;
 import io.odradek.sim.client.LogReader;
 import io.odradek.sim.client.RecordId;
+import io.odradek.sim.client.RecordSizes;
 import io.odradek.sim.client.ShareEvent;
 import io.odradek.sim.client.ShareGroupPlan;
 import io.odradek.sim.client.SimClient;
@@ -299,6 +300,9 @@ public final class Simulation implements SimEnvironment {
             if (tiering != null) {
                 startTiering(tiering);
             }
+            if (plan.has(Stress.LARGE_RECORDS)) {
+                enlargeRecords();
+            }
             faultInjector.begin();
             advance(plan.faultPhaseMs() * MS);
             faultInjector.end();
@@ -372,6 +376,14 @@ public final class Simulation implements SimEnvironment {
                 done,
                 trace.hash(),
                 mixed.coverage());
+    }
+
+    private void enlargeRecords() {
+        var sizes = new RecordSizes(Stress.LARGE_RECORDS.random(seed));
+        producers.forEach(producer -> producer.padSome(sizes));
+        if (tiering != null) {
+            tiering.expectLargeRecords();
+        }
     }
 
     private void startTiering(TierWorkload workload) {

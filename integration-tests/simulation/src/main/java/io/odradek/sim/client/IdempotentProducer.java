@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.OptionalInt;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An idempotent producer with acks=all that pipelines like the Java client. It has several batches per partition in
@@ -52,6 +53,7 @@ public final class IdempotentProducer {
     private short producerEpoch;
     private boolean ended;
     private long delayMsMax;
+    private @Nullable RecordSizes sizes;
 
     /**
      * @param inFlightMax in-flight batches per partition and leader, at most 5
@@ -77,6 +79,10 @@ public final class IdempotentProducer {
     /** Gives one record in five a {@code delivery.time} up to {@code msMax} in the future. */
     public void delaySome(long msMax) {
         delayMsMax = msMax;
+    }
+
+    public void padSome(RecordSizes drawn) {
+        sizes = drawn;
     }
 
     private List<LogRecord.Header> headers(long nowMs) {
@@ -143,7 +149,7 @@ public final class IdempotentProducer {
         return text.toString();
     }
 
-    private record Batch(RecordId first, int ordinal, int sequence, int count, long sinceNanos) {}
+    private record Batch(RecordId first, int ordinal, int sequence, int count, int padding, long sinceNanos) {}
 
     /** One partition's batches, in order. */
     private final class PartitionSender {
@@ -182,8 +188,9 @@ public final class IdempotentProducer {
             }
             if (unacknowledged.size() < UNACKNOWLEDGED_MAX) {
                 int count = 1 + client.random().nextInt(3);
+                int padding = sizes == null ? 0 : sizes.nextPadding(client.nowNanos());
                 Batch batch = new Batch(
-                        new RecordId(client.host(), nextNumber), nextOrdinal++, nextSequence, count, client.nowNanos());
+                        new RecordId(client.host(), nextNumber), nextOrdinal++, nextSequence, count, padding, client.nowNanos());
                 nextNumber += count;
                 nextSequence += count;
                 unacknowledged.add(batch);
@@ -218,7 +225,7 @@ public final class IdempotentProducer {
             for (int i = 0; i < batch.count; i++) {
                 RecordId record = new RecordId(batch.first.writer(), batch.first.number() + i);
                 long nowMs = ShareGroupPlan.BEGIN_MS + client.nowNanos() / MS;
-                builder.add(nowMs, null, record.bytes(), headers(nowMs));
+                builder.add(nowMs, null, RecordSizes.value(record, batch.padding / batch.count), headers(nowMs));
             }
             inFlight.merge(leader, 1, Integer::sum);
             highestSent = Math.max(highestSent, batch.ordinal);

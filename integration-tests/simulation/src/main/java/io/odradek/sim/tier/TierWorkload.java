@@ -10,6 +10,7 @@ import io.odradek.sim.check.BucketInspector;
 import io.odradek.sim.check.ClusterChecker;
 import io.odradek.sim.client.ClientHistory;
 import io.odradek.sim.client.RecordId;
+import io.odradek.sim.client.RecordSizes;
 import io.odradek.sim.client.SimClient;
 import io.odradek.sim.client.SimPartition;
 import io.odradek.sim.client.TransactionalProducer;
@@ -104,6 +105,10 @@ public final class TierWorkload implements ClusterChecker {
         all.stream().map(SimPartition::topic).distinct().forEach(topics::add);
         admin = new TierAdmin(clients.get(), history, plan, topics);
         admin.begin();
+    }
+
+    public void expectLargeRecords() {
+        bounds.expectBatchesOf(RecordSizes.BATCH_BYTES_MAX);
     }
 
     /** Names the transactions that backups must keep whole. */

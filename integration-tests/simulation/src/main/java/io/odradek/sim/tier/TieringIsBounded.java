@@ -3,6 +3,7 @@ package io.odradek.sim.tier;
 import io.odradek.broker.app.BrokerCore;
 import io.odradek.broker.remote.TierServices;
 import io.odradek.broker.remote.TieringProblem;
+import io.odradek.common.schemas.validation.Violation;
 import io.odradek.sim.check.ClusterChecker;
 import io.odradek.sim.node.SimHost;
 import io.odradek.sim.node.SimStore;
@@ -26,12 +27,18 @@ final class TieringIsBounded implements ClusterChecker {
     private static final Pattern BUG = Pattern.compile("java\\.(lang|util|nio)\\.[\\w.]*(Exception|Error)");
 
     private final SimStore store;
+    private long downloadBytesMax = ONE_DOWNLOAD_BYTES;
 
     /** By host, the largest budget so far; what is in use when a budget shrinks is released later. */
     private final Map<Integer, Long> cacheBudgets = new HashMap<>();
 
     TieringIsBounded(SimStore store) {
         this.store = store;
+    }
+
+    /** A block ends with a whole batch. */
+    void expectBatchesOf(int bytes) {
+        downloadBytesMax = ONE_DOWNLOAD_BYTES + bytes;
     }
 
     @Override
@@ -54,7 +61,7 @@ final class TieringIsBounded implements ClusterChecker {
             throw violation("node %d has %d requests in flight".formatted(host, store.pendingRequests(host)));
         }
         long budget = cacheBudgets.merge(host, tier.settings().cacheBytes(), Math::max);
-        if (tier.cache().usedBytes() > budget + ONE_DOWNLOAD_BYTES) {
+        if (tier.cache().usedBytes() > budget + downloadBytesMax) {
             throw violation("node %d caches %d bytes with a budget of %d"
                     .formatted(host, tier.cache().usedBytes(), budget));
         }

@@ -1,0 +1,27 @@
+package io.odradek.sim;
+
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.stream.Stream;
+
+/** A condition of production that only some seeds have. Each has a random stream of its own. */
+enum Stress {
+    /** See {@link io.odradek.sim.client.RecordSizes}. */
+    LARGE_RECORDS(5);
+
+    private final int oneIn;
+
+    Stress(int oneIn) {
+        this.oneIn = oneIn;
+    }
+
+    static List<Stress> of(long seed) {
+        return Stream.of(values())
+                .filter(stress -> stress.random(seed).split().nextInt(stress.oneIn) == 0)
+                .toList();
+    }
+
+    SplittableRandom random(long seed) {
+        return new SplittableRandom(seed ^ ((long) name().hashCode() << Integer.SIZE));
+    }
+}
