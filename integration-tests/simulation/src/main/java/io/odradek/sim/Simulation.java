@@ -103,6 +103,7 @@ public final class Simulation implements SimEnvironment {
     private final TransactionWorkload transactions;
     private final ShareGroupWorkload shareGroupWorkload;
     private final MixedWorkload mixed;
+    private final ImportedTopic imported;
     private final SimStore store;
     private final @Nullable TierWorkload tiering;
     private int clients;
@@ -148,6 +149,7 @@ public final class Simulation implements SimEnvironment {
         this.shareGroupWorkload =
                 new ShareGroupWorkload(seed, plan.shareGroup(), hosts, scheduler, history(), this::client);
         this.mixed = new MixedWorkload(plan.mixed(), scheduler, swarm.clockDrift());
+        this.imported = new ImportedTopic(seed, plan);
         this.store = new SimStore(scheduler, new SplittableRandom(seed ^ 0x1f83d9abfb41bd6bL));
         this.tiering = plan.tier().isEnabled()
                 ? new TierWorkload(this, store, plan.tier(), hosts, mixed, plainPartitions(), swarm.clockDrift())
@@ -290,6 +292,9 @@ public final class Simulation implements SimEnvironment {
         try {
             hosts.forEach(SimHost::start);
             scheduleChecks();
+            if (!imported.partitions().isEmpty()) {
+                importTopic();
+            }
             if (mixed.isEnabled()) {
                 startMixedWorkload();
             }
@@ -310,6 +315,7 @@ public final class Simulation implements SimEnvironment {
             producers.forEach(IdempotentProducer::end);
             consumerGroupWorkload.settle();
             adminWorkload.settle();
+            imported.settle();
             transactions.settle();
             shareGroupWorkload.settle();
             mixed.stop();
@@ -376,6 +382,14 @@ public final class Simulation implements SimEnvironment {
                 done,
                 trace.hash(),
                 mixed.coverage());
+    }
+
+    private void importTopic() {
+        imported.begin(hosts, client(), history(), (what, reached) -> await(what, SETUP_NANOS, reached));
+        producers.add(new IdempotentProducer(
+                client(), history(), imported.partitions(), swarm.load().inFlight(), 400 * MS, PRODUCE_TIMEOUT_MS));
+        producers.getLast().begin();
+        imported.partitions().forEach(this::readerOf);
     }
 
     private void enlargeRecords() {
@@ -467,7 +481,7 @@ public final class Simulation implements SimEnvironment {
     }
 
     private LogReader readerOf(SimPartition at) {
-        LogReader reader = new LogReader(client(), history(), at);
+        LogReader reader = new LogReader(client(), history(), at, imported.startOf(at));
         readers.add(reader);
         reader.begin();
         return reader;
@@ -509,6 +523,7 @@ public final class Simulation implements SimEnvironment {
             readerOf(at).finish();
         }
         shareGroupWorkload.partitions().forEach(at -> readerOf(at).finish());
+        imported.partitions().forEach(at -> readerOf(at).finish());
         await(
                 "everything is read",
                 () -> CONVERGE_NANOS + remoteReadNanos(),

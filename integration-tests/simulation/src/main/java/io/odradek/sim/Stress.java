@@ -7,7 +7,10 @@ import java.util.stream.Stream;
 /** A condition of production that only some seeds have. Each has a random stream of its own. */
 enum Stress {
     /** See {@link io.odradek.sim.client.RecordSizes}. */
-    LARGE_RECORDS(5);
+    LARGE_RECORDS(5),
+
+    /** An {@link ImportedTopic} has a log that starts just below 2^31 or 2^32. */
+    HIGH_OFFSETS(5);
 
     private final int oneIn;
 

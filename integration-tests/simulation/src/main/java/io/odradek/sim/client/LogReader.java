@@ -24,7 +24,11 @@ public final class LogReader {
     private boolean done;
 
     public LogReader(SimClient client, ClientHistory history, SimPartition at) {
-        this(client, history, at, 0, 10);
+        this(client, history, at, 0);
+    }
+
+    public LogReader(SimClient client, ClientHistory history, SimPartition at, long from) {
+        this(client, history, at, from, 10);
     }
 
     /**
