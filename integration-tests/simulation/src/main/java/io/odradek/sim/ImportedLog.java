@@ -42,6 +42,16 @@ final class ImportedLog {
         return log;
     }
 
+    /** What compaction leaves of a log that had billions of records. */
+    static ImportedLog sparse(SplittableRandom random) {
+        var log = new ImportedLog(0);
+        for (int i = random.nextInt(1, 60); i > 0; i--) {
+            long gap = 1L << (random.nextInt(4) == 0 ? random.nextInt(29, 34) : random.nextInt(29));
+            log.add(log.end() + (random.nextBoolean() ? gap - random.nextInt(2) : random.nextLong(gap)), random);
+        }
+        return log;
+    }
+
     private void add(long offset, SplittableRandom random) {
         if (offset - bases.last() > Integer.MAX_VALUE || random.nextInt(10) == 0) {
             // Compaction keeps a segment's name when it removes its first records.

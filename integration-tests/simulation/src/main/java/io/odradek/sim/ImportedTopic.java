@@ -41,6 +41,9 @@ final class ImportedTopic {
         if (plan.has(Stress.HIGH_OFFSETS)) {
             logs.put(new SimPartition(NAME, logs.size()), ImportedLog.high(Stress.HIGH_OFFSETS.random(seed)));
         }
+        if (plan.has(Stress.SPARSE_LOG)) {
+            logs.put(new SimPartition(NAME, logs.size()), ImportedLog.sparse(Stress.SPARSE_LOG.random(seed)));
+        }
     }
 
     List<SimPartition> partitions() {

@@ -10,7 +10,10 @@ enum Stress {
     LARGE_RECORDS(5),
 
     /** An {@link ImportedTopic} has a log that starts just below 2^31 or 2^32. */
-    HIGH_OFFSETS(5);
+    HIGH_OFFSETS(5),
+
+    /** An {@link ImportedTopic} has a log with gaps of up to billions of offsets. */
+    SPARSE_LOG(5);
 
     private final int oneIn;
 

@@ -3,6 +3,7 @@ package io.odradek.sim.check;
 import io.odradek.broker.remote.PartitionTier;
 import io.odradek.broker.replica.partition.PartitionAccess;
 import io.odradek.broker.replica.rules.PartitionKey;
+import io.odradek.common.schemas.validation.Violation;
 import io.odradek.controller.image.tiering.RemoteLogHead;
 import io.odradek.log.partition.PartitionLog;
 import io.odradek.sim.node.SimHost;
@@ -14,7 +15,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import java.util.stream.LongStream;
 
 /**
  * Checks that a replica's high watermark never decreases within one process, and never exceeds its log end offset. It
@@ -51,14 +51,17 @@ public final class WatermarkNeverFalls implements ClusterChecker {
 
         /** The first offset at which {@code other} has committed a different record; the end if there is none. */
         long divergesFrom(PartitionAccess other) {
-            return LongStream.range(
-                            Math.max(watermark, other.log().logStartOffset()),
-                            Math.min(end, other.replica().highWatermark()))
-                    .filter(offset -> other.log().epochAt(offset)
-                            != Objects.requireNonNull(tailEpochs.floorEntry(offset))
-                                    .getValue())
-                    .findFirst()
-                    .orElse(end);
+            long to = Math.min(end, other.replica().highWatermark());
+            long offset = Math.max(watermark, other.log().logStartOffset());
+            while (offset < to) {
+                int epoch = Objects.requireNonNull(tailEpochs.floorEntry(offset)).getValue();
+                if (other.log().epochAt(offset) != epoch) {
+                    return offset;
+                }
+                long ownEnd = Objects.requireNonNullElse(tailEpochs.higherKey(offset), to);
+                offset = Math.clamp(other.log().endOffsetForEpoch(epoch).endOffset(), offset + 1, ownEnd);
+            }
+            return end;
         }
     }
 
