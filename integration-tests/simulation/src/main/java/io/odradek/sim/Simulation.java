@@ -308,6 +308,11 @@ public final class Simulation implements SimEnvironment {
             if (plan.has(Stress.LARGE_RECORDS)) {
                 enlargeRecords();
             }
+            if (plan.has(Stress.FILLED_DISK)) {
+                var restart = new FullDiskRestart(this, hosts, Stress.FILLED_DISK.random(seed));
+                checkers.add(restart);
+                restart.run((what, reached) -> await(what, SETUP_NANOS, reached));
+            }
             faultInjector.begin();
             advance(plan.faultPhaseMs() * MS);
             faultInjector.end();

@@ -13,7 +13,10 @@ enum Stress {
     HIGH_OFFSETS(5),
 
     /** An {@link ImportedTopic} has a log with gaps of up to billions of offsets. */
-    SPARSE_LOG(5);
+    SPARSE_LOG(5),
+
+    /** See {@link FullDiskRestart}. */
+    FILLED_DISK(5);
 
     private final int oneIn;
 

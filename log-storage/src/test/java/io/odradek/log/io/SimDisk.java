@@ -16,6 +16,7 @@ import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -76,6 +77,7 @@ public final class SimDisk implements Disk {
     private long crashAt = -1;
     private long capacity = Long.MAX_VALUE;
     private boolean isQuota;
+    private Predicate<Path> limited = _ -> true;
     private boolean down;
     private int generation;
     private int inodes;
@@ -145,11 +147,19 @@ public final class SimDisk implements Disk {
     public synchronized void capacity(long bytes) {
         capacity = bytes;
         isQuota = false;
+        limited = _ -> true;
+    }
+
+    /** Takes all free space of the file system with these paths, as another program might, until the next {@link #capacity}. */
+    public synchronized void fill(Predicate<Path> paths) {
+        limited = paths;
+        capacity = limitedBytes();
+        isQuota = false;
     }
 
     /** Like {@link #capacity}, but {@link #usableBytes} does not show the limit. */
     public synchronized void quota(long bytes) {
-        capacity = bytes;
+        capacity(bytes);
         isQuota = true;
     }
 
@@ -472,7 +482,7 @@ public final class SimDisk implements Disk {
     public synchronized long usableBytes(Path path) throws IOException {
         begin(Operation.LIST, path);
         crashIfDown(path);
-        return capacity == Long.MAX_VALUE || isQuota ? 1L << 40 : Math.max(0, capacity - usedBytes());
+        return capacity == Long.MAX_VALUE || isQuota || !limited.test(path) ? 1L << 40 : Math.max(0, capacity - limitedBytes());
     }
 
     // ---------------------------------------------------------------- for SimFile
@@ -515,17 +525,25 @@ public final class SimDisk implements Disk {
     /**
      * Returns the free space that would remain if {@code inode} grew to {@code newSize}; negative if it does not fit.
      */
-    long freeBytes(SimInode inode, long newSize) {
-        return capacity == Long.MAX_VALUE
+    long freeBytes(Path path, SimInode inode, long newSize) {
+        return capacity == Long.MAX_VALUE || !limited.test(path)
                 ? Long.MAX_VALUE
-                : capacity - usedBytes() - Math.max(0, newSize - inode.size());
+                : capacity - limitedBytes() - Math.max(0, newSize - inode.size());
     }
 
     /** Returns the total size of all files. */
     public synchronized long usedBytes() {
+        return sizeOf(_ -> true);
+    }
+
+    private long limitedBytes() {
+        return sizeOf(limited);
+    }
+
+    private long sizeOf(Predicate<Path> paths) {
         long used = 0;
-        for (Object node : names.values()) {
-            used += node instanceof SimInode inode ? inode.size() : 0;
+        for (Map.Entry<Path, Object> entry : names.entrySet()) {
+            used += entry.getValue() instanceof SimInode inode && paths.test(entry.getKey()) ? inode.size() : 0;
         }
         return used;
     }

@@ -72,7 +72,7 @@ final class SimFile implements DiskFile {
                 source.get(bytes, filled, n);
                 filled += n;
             }
-            long freeBytes = disk.freeBytes(inode, position + total);
+            long freeBytes = disk.freeBytes(path, inode, position + total);
             if (freeBytes < 0) {
                 int fits = (int) Math.max(0, total + freeBytes);
                 if (fits > 0) {

@@ -72,6 +72,15 @@ public final class ReplicaInspector {
         return stamps;
     }
 
+    /** The offset up to which the local log can be read without meeting a corrupt batch. */
+    public static long endOfValidBatches(PartitionAccess replica) {
+        long start = replica.log().logStartOffset();
+        return batches(readLocal(replica, start, replica.log().logEndOffset())).stream()
+                .takeWhile(BatchIdentity::valid)
+                .mapToLong(batch -> batch.lastOffset() + 1)
+                .reduce(start, Math::max);
+    }
+
     /** The last record of a key. */
     record LastValue(long offset, boolean isTombstone, int valueHash) {}
 
