@@ -6,9 +6,10 @@
   <name>Odradek :: integration-tests :: simulation</name>
   <properties>
     <!-- Identity hashes decide the order of some maps; here they must not differ from run to run. -->
+    <!-- Fiber needs java.lang to be open. -->
     <!-- The profile is flat, so by default the optimizing compiler takes more CPU time than the first 20 seeds. The last two lines restrain it. -->
     <test.jvm.more>
-      -Xmx2g -Xmn1500m -XX:+UnlockExperimentalVMOptions -XX:hashCode=2
+      -Xmx2g -Xmn1500m -XX:+UnlockExperimentalVMOptions -XX:hashCode=2 --add-opens=java.base/java.lang=ALL-UNNAMED
       -XX:MaxInlineLevel=9 -XX:FreqInlineSize=120 -XX:InlineSmallCode=1000
       -XX:Tier4InvocationThreshold=15000 -XX:Tier4MinInvocationThreshold=2000 -XX:Tier4CompileThreshold=40000
     </test.jvm.more>

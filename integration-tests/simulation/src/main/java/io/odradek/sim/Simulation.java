@@ -289,6 +289,7 @@ public final class Simulation implements SimEnvironment {
      * @throws ClusterFailure if a property is violated
      */
     public Result run() {
+        var pauses = new RandomIoPauses(this, Stress.IO_PAUSES.random(seed));
         try {
             hosts.forEach(SimHost::start);
             scheduleChecks();
@@ -313,9 +314,13 @@ public final class Simulation implements SimEnvironment {
                 checkers.add(restart);
                 restart.run((what, reached) -> await(what, SETUP_NANOS, reached));
             }
+            if (plan.has(Stress.IO_PAUSES)) {
+                hosts.forEach(host -> host.pauseIo(pauses));
+            }
             faultInjector.begin();
             advance(plan.faultPhaseMs() * MS);
             faultInjector.end();
+            hosts.forEach(host -> host.pauseIo(null));
             raftNetwork.quality(SimNetwork.Quality.PERFECT);
             producers.forEach(IdempotentProducer::end);
             consumerGroupWorkload.settle();
@@ -363,12 +368,15 @@ public final class Simulation implements SimEnvironment {
             checkers.forEach(checker -> checker.finished(hosts));
             transactions.check();
             transactions.checkPrefixes(tiering == null ? Map.of() : tiering.prefixes());
+            pauses.requireNoLoopWaited();
         } catch (ClusterChecker.Violation violation) {
             throw failed(violation.property(), String.valueOf(violation.getMessage()), violation);
         } catch (ClusterFailure known) {
             throw known;
         } catch (RuntimeException unexpected) {
             throw failed("NoSurprises", String.valueOf(unexpected), unexpected);
+        } finally {
+            hosts.forEach(host -> host.pauseIo(null));
         }
         if (failure != null) {
             throw failure;

@@ -16,7 +16,10 @@ enum Stress {
     SPARSE_LOG(5),
 
     /** See {@link FullDiskRestart}. */
-    FILLED_DISK(5);
+    FILLED_DISK(5),
+
+    /** See {@link RandomIoPauses}. */
+    IO_PAUSES(2);
 
     private final int oneIn;
 

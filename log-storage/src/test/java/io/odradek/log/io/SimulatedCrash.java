@@ -5,7 +5,7 @@ package io.odradek.log.io;
  * simply stops.
  */
 public final class SimulatedCrash extends RuntimeException {
-    SimulatedCrash(String where) {
+    public SimulatedCrash(String where) {
         super(where);
     }
 }

@@ -8,21 +8,21 @@ import io.odradek.log.shard.Shard;
  */
 final class GuardedShard implements Shard {
     private final Shard shard;
-    private final SimHost.HostProcess current;
+    private final IoThreads threads;
 
-    GuardedShard(Shard shard, SimHost.HostProcess current) {
+    GuardedShard(Shard shard, IoThreads threads) {
         this.shard = shard;
-        this.current = current;
+        this.threads = threads;
     }
 
     @Override
     public void execute(Runnable task) {
-        shard.execute(() -> current.guard(task));
+        shard.execute(() -> threads.runOnLoop(task));
     }
 
     @Override
     public Timer schedule(Runnable task, long delayNanos) {
-        return shard.schedule(() -> current.guard(task), delayNanos);
+        return shard.schedule(() -> threads.runOnLoop(task), delayNanos);
     }
 
     @Override
@@ -37,6 +37,6 @@ final class GuardedShard implements Shard {
 
     @Override
     public boolean inShard() {
-        return shard.inShard();
+        return shard.inShard() && !threads.inPausableTask();
     }
 }

@@ -81,6 +81,7 @@ public final class SimHost {
     private final Set<UUID> incarnations = new HashSet<>();
     private IdleSettings idle = IdleSettings.DEFAULT;
     private @Nullable BiFunction<Shard, Executor, SchemaValidation> validation;
+    private @Nullable IoPauses ioPauses;
     private int maintenanceHolds;
     private long ioNanosMax;
     private long ioDelayNanos;
@@ -266,6 +267,14 @@ public final class SimHost {
         directoryDelayNanos.put(directory, nanos);
     }
 
+    /** Lets I/O tasks pause at disk calls. Null ends that, and finishes a paused task. */
+    public void pauseIo(@Nullable IoPauses pauses) {
+        ioPauses = pauses;
+        if (pauses == null && current != null) {
+            current.ioThreads.finishPaused();
+        }
+    }
+
     public long plannedIoNanosMax() {
         return plan.ioNanosMax();
     }
@@ -303,6 +312,9 @@ public final class SimHost {
         if (dying != null) {
             world.note("node %d %s".formatted(id(), how));
             dying.process.kill();
+            if (ioPauses != null) {
+                world.scheduler().after(0, dying.ioThreads::finishPaused);
+            }
             current = null;
             world.raftNetwork().leave(id(), hostAlive);
             world.streams().processDied(id(), hostAlive);
@@ -345,6 +357,7 @@ public final class SimHost {
     /** One process. */
     final class HostProcess {
         private final SimProcess process;
+        private final IoThreads ioThreads;
         private final Shard control;
         private final List<Shard> shards = new ArrayList<>();
         private @Nullable BrokerCore broker;
@@ -354,6 +367,7 @@ public final class SimHost {
         HostProcess() {
             double drift = 1 + (random.nextDouble() - 0.5) * 2 * plan.clockDrift();
             process = new SimProcess(world.scheduler(), drift);
+            ioThreads = new IoThreads(process, () -> ioPauses, this::guard);
             control = shard();
             for (int i = 0; i < plan.shards(); i++) {
                 shards.add(shard());
@@ -361,7 +375,7 @@ public final class SimHost {
         }
 
         private Shard shard() {
-            return new GuardedShard(process.newShard(), this);
+            return new GuardedShard(process.newShard(), ioThreads);
         }
 
         /** Runs {@code task} as code of this process. */
@@ -382,9 +396,9 @@ public final class SimHost {
             }
         }
 
-        /** The code that unwinds after a power cut would not run on a real machine. */
+        /** The code that unwinds after a power cut, or in the paused task of a dead process, would not really run. */
         private void onBug(Throwable problem) {
-            if (!disk.isDown()) {
+            if (!disk.isDown() && (current == this || !ioThreads.inPausableTask())) {
                 world.fail(problem);
             }
         }
@@ -422,7 +436,7 @@ public final class SimHost {
                             InitialFeatures.NONE,
                             ForwardChecks.NONE),
                     new ControllerCore.ControllerContext(
-                            world.bugs().disk(id(), disk),
+                            ioThreads.pausing(world.bugs().disk(id(), disk)),
                             raftShard,
                             io(1),
                             random.split(),
@@ -475,7 +489,7 @@ public final class SimHost {
                     NodeTopology.of(config),
                     new BrokerCore.Identity(plan.clusterId(), drives.mounted()),
                     new BrokerCore.Environment(
-                            withAsyncWrites(world.bugs().disk(id(), brokerDisk)),
+                            withAsyncWrites(ioThreads.pausing(world.bugs().disk(id(), brokerDisk))),
                             shards,
                             control,
                             io(4),
@@ -552,7 +566,7 @@ public final class SimHost {
         private Executor io(int threads) {
             List<Executor> lanes = new ArrayList<>();
             for (int i = 0; i < threads; i++) {
-                lanes.add(process.newLane(() ->
+                lanes.add(ioThreads.newThread(() ->
                         ioDelayNanos + random.nextLong(FASTEST_IO_NANOS, Math.max(ioNanosMax, FASTEST_IO_NANOS) + 1)));
             }
             int[] next = {0};
@@ -560,7 +574,7 @@ public final class SimHost {
                 if (opening && threads > 1) {
                     task.run();
                 } else {
-                    lanes.get(next[0]++ % threads).execute(() -> guard(task));
+                    lanes.get(next[0]++ % threads).execute(task);
                 }
             };
         }
@@ -655,7 +669,7 @@ public final class SimHost {
 
             @Override
             public void received(int from, RaftMessage message) {
-                guard(() -> {
+                ioThreads.runOnLoop(() -> {
                     if (livenessMonitor.tieringLevels().admits(from, ControllerLevel.CURRENT)) {
                         receiver.received(from, message);
                     }
@@ -664,7 +678,7 @@ public final class SimHost {
 
             @Override
             public void connected(int peer) {
-                guard(() -> {
+                ioThreads.runOnLoop(() -> {
                     livenessMonitor.onPeerConnected(peer);
                     receiver.connected(peer);
                 });
@@ -672,7 +686,7 @@ public final class SimHost {
 
             @Override
             public void disconnected(int peer) {
-                guard(() -> {
+                ioThreads.runOnLoop(() -> {
                     livenessMonitor.onPeerDied(peer);
                     receiver.disconnected(peer);
                 });
