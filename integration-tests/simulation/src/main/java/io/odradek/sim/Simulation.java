@@ -306,6 +306,9 @@ public final class Simulation implements SimEnvironment {
             if (tiering != null) {
                 startTiering(tiering);
             }
+            if (hasBitRot()) {
+                createRottingTopic();
+            }
             if (plan.has(Stress.LARGE_RECORDS)) {
                 enlargeRecords();
             }
@@ -316,6 +319,10 @@ public final class Simulation implements SimEnvironment {
             }
             if (plan.has(Stress.IO_PAUSES)) {
                 hosts.forEach(host -> host.pauseIo(pauses));
+            }
+            if (hasBitRot()) {
+                new BitRot(this, hosts.get(FaultyDiskInjector.HOST - 1), Stress.BIT_ROT.random(seed))
+                        .schedule(plan.faultPhaseMs() * MS);
             }
             faultInjector.begin();
             advance(plan.faultPhaseMs() * MS);
@@ -399,10 +406,26 @@ public final class Simulation implements SimEnvironment {
 
     private void importTopic() {
         imported.begin(hosts, client(), history(), (what, reached) -> await(what, SETUP_NANOS, reached));
-        producers.add(new IdempotentProducer(
-                client(), history(), imported.partitions(), swarm.load().inFlight(), 400 * MS, PRODUCE_TIMEOUT_MS));
-        producers.getLast().begin();
+        produceTo(imported.partitions(), 400);
         imported.partitions().forEach(this::readerOf);
+    }
+
+    private boolean hasBitRot() {
+        return plan.has(Stress.BIT_ROT) && FaultyDiskInjector.existsIn(seed, swarm);
+    }
+
+    private void createRottingTopic() {
+        boolean[] created = {false};
+        new TopicAdmin(client(), history())
+                .create(BitRot.PARTITION.topic(), 1, brokers.size(), Map.of("segment.ms", "20000"), () -> created[0] = true);
+        await("the rotting topic is created", SETUP_NANOS, () -> created[0]);
+        produceTo(List.of(BitRot.PARTITION), 100);
+    }
+
+    private void produceTo(List<SimPartition> partitions, long pauseMsMax) {
+        producers.add(new IdempotentProducer(
+                client(), history(), partitions, swarm.load().inFlight(), pauseMsMax * MS, PRODUCE_TIMEOUT_MS));
+        producers.getLast().begin();
     }
 
     private void enlargeRecords() {
@@ -455,10 +478,7 @@ public final class Simulation implements SimEnvironment {
         await("the topics are created", SETUP_NANOS, () -> created[0] == topics);
         List<SimPartition> all = addresses();
         for (int i = 0; i < load.producers(); i++) {
-            IdempotentProducer producer = new IdempotentProducer(
-                    client(), history(), all, load.inFlight(), load.pauseMsMax() * MS, PRODUCE_TIMEOUT_MS);
-            producers.add(producer);
-            producer.begin();
+            produceTo(all, load.pauseMsMax());
         }
         for (int i = 0; i < load.readers(); i++) {
             for (SimPartition at : all) {
@@ -537,6 +557,9 @@ public final class Simulation implements SimEnvironment {
         }
         shareGroupWorkload.partitions().forEach(at -> readerOf(at).finish());
         imported.partitions().forEach(at -> readerOf(at).finish());
+        if (hasBitRot()) {
+            readerOf(BitRot.PARTITION).finish();
+        }
         await(
                 "everything is read",
                 () -> CONVERGE_NANOS + remoteReadNanos(),

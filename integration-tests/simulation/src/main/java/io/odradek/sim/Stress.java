@@ -19,7 +19,10 @@ enum Stress {
     FILLED_DISK(5),
 
     /** See {@link RandomIoPauses}. */
-    IO_PAUSES(2);
+    IO_PAUSES(2),
+
+    /** See {@link BitRot}. Only in runs with a {@link FaultyDiskInjector}. */
+    BIT_ROT(1);
 
     private final int oneIn;
 

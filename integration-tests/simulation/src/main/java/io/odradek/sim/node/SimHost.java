@@ -41,6 +41,7 @@ import io.odradek.raft.sim.SimProcess;
 import io.odradek.raft.store.CorruptStoreException;
 import io.odradek.sim.net.StreamNetwork;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -79,6 +80,7 @@ public final class SimHost {
     private final Drives drives;
     private final Map<Path, Long> directoryDelayNanos = new HashMap<>();
     private final Set<UUID> incarnations = new HashSet<>();
+    private final Set<Map.Entry<Path, Integer>> flippedBatches = new HashSet<>();
     private IdleSettings idle = IdleSettings.DEFAULT;
     private @Nullable BiFunction<Shard, Executor, SchemaValidation> validation;
     private @Nullable IoPauses ioPauses;
@@ -231,6 +233,21 @@ public final class SimHost {
     /** Records that a replica's file was damaged on this host. */
     public void lostFile() {
         lostFiles = true;
+    }
+
+    /** Flips a bit of a segment, in the batch at {@code batchPosition}. A process may be running. */
+    public void flipBit(Path segment, int batchPosition, long bit) {
+        try {
+            disk.flipBit(segment, bit);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        flippedBatches.add(Map.entry(segment, batchPosition));
+        lostFile();
+    }
+
+    public boolean hasFlippedBit(Path segment, int batchPosition) {
+        return flippedBatches.contains(Map.entry(segment, batchPosition));
     }
 
     public boolean hasLostFiles() {
