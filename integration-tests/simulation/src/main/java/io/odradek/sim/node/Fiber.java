@@ -6,6 +6,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A task that can stop halfway: a virtual thread whose only carrier is the caller of {@link #run}. Nothing runs
@@ -31,10 +32,11 @@ final class Fiber {
 
     private final Thread thread;
     private boolean suspended;
+    private @Nullable Throwable failure;
 
     Fiber(Runnable task) {
         try {
-            thread = ((Thread.Builder) BUILDER.newInstance((Executor) steps::add)).start(task);
+            thread = ((Thread.Builder) BUILDER.newInstance((Executor) steps::add)).uncaughtExceptionHandler((_, e) -> failure = e).start(task);
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException(e);
         }
@@ -54,6 +56,9 @@ final class Fiber {
     State run() {
         do {
             nextStep().run();
+            if (failure != null) {
+                throw new IllegalStateException(failure);
+            }
             if (!thread.isAlive()) {
                 return State.DONE;
             }

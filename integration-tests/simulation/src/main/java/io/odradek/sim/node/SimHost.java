@@ -402,22 +402,29 @@ public final class SimHost {
                 return;
             }
             try {
-                Invariants.observe(this::onBug, task);
+                Invariants.observe(this::onViolation, task);
             } catch (SimulatedCrash powerCut) {
                 // Handled below.
             } catch (Throwable problem) {
-                onBug(problem);
+                if (!isUnwinding()) {
+                    world.fail(problem);
+                }
             }
             if (current == this && disk.isDown()) {
                 cutPower();
             }
         }
 
-        /** The code that unwinds after a power cut, or in the paused task of a dead process, would not really run. */
-        private void onBug(Throwable problem) {
-            if (!disk.isDown() && (current == this || !ioThreads.inPausableTask())) {
-                world.fail(problem);
+        /** Reported outside the node, which could catch what an environment throws. */
+        private void onViolation(IllegalStateException violation) {
+            if (!isUnwinding()) {
+                world.scheduler().after(0, () -> world.fail(violation));
             }
+        }
+
+        /** The code that unwinds after a power cut, or in the paused task of a dead process, would not really run. */
+        private boolean isUnwinding() {
+            return disk.isDown() || (current != this && ioThreads.inPausableTask());
         }
 
         void open() {

@@ -1,0 +1,4 @@
+@NullMarked
+package io.odradek.sim.node;
+
+import org.jspecify.annotations.NullMarked;
