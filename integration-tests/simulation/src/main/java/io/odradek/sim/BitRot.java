@@ -35,17 +35,21 @@ final class BitRot {
 
     void schedule(long durationNanos) {
         for (long at = 0; at < durationNanos; at += random.nextLong(INTERVAL_NANOS_MAX)) {
-            world.scheduler().after(at, () -> ReplicaInspector.each(List.of(host), (_, replica) -> {
-                if (replica.topic().equals(PARTITION.topic())) {
-                    flip(replica);
-                }
-            }));
+            world.scheduler()
+                    .after(
+                            at,
+                            () -> ReplicaInspector.each(List.of(host), (_, replica) -> {
+                                if (replica.topic().equals(PARTITION.topic())) {
+                                    flip(replica);
+                                }
+                            }));
         }
     }
 
     private void flip(PartitionAccess replica) {
         long committed = replica.replica().highWatermark();
-        Path segment = SegmentFiles.of(replica.log().directory(), replica.log().segmentBase(committed - 1), SegmentFiles.LOG);
+        Path segment =
+                SegmentFiles.of(replica.log().directory(), replica.log().segmentBase(committed - 1), SegmentFiles.LOG);
         List<Integer> bounds = new ArrayList<>(List.of(0));
         var batches = new BatchCursor(host.disk().peek(segment));
         while (batches.next() && batches.view().nextOffset() <= committed) {

@@ -36,7 +36,8 @@ final class FullDiskRestart implements ClusterChecker {
     private final Map<PartitionKey, Long> committed = new HashMap<>();
 
     FullDiskRestart(SimEnvironment world, List<SimHost> hosts, SplittableRandom random) {
-        List<SimHost> brokers = hosts.stream().filter(one -> one.plan().broker()).toList();
+        List<SimHost> brokers =
+                hosts.stream().filter(one -> one.plan().broker()).toList();
         this.world = world;
         this.host = brokers.get(random.nextInt(brokers.size()));
         this.random = random;
@@ -70,7 +71,9 @@ final class FullDiskRestart implements ClusterChecker {
     }
 
     private void stop() {
-        ReplicaInspector.each(List.of(host), (_, replica) -> committed.put(replica.key(), replica.replica().highWatermark()));
+        ReplicaInspector.each(
+                List.of(host),
+                (_, replica) -> committed.put(replica.key(), replica.replica().highWatermark()));
         if (random.nextInt(4) == 0) {
             host.kill();
         } else {
@@ -81,9 +84,11 @@ final class FullDiskRestart implements ClusterChecker {
     /** Forgets the replicas that are deleted or reassigned: there is no space to create them again. */
     @Override
     public void metadataApplied(ClusterImage image) {
-        committed.keySet().removeIf(key -> image.partition(key.topicId(), key.partition())
-                .filter(partition -> partition.isReplica(host.id()))
-                .isEmpty());
+        committed
+                .keySet()
+                .removeIf(key -> image.partition(key.topicId(), key.partition())
+                        .filter(partition -> partition.isReplica(host.id()))
+                        .isEmpty());
     }
 
     private boolean serves() {

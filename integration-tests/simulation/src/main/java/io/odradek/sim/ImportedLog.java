@@ -87,7 +87,8 @@ final class ImportedLog {
                 file.sync();
             }
         }
-        disk.open(SegmentFiles.of(directory, end(), SegmentFiles.LOG), Disk.Mode.CREATE).close();
+        disk.open(SegmentFiles.of(directory, end(), SegmentFiles.LOG), Disk.Mode.CREATE)
+                .close();
         ReplicaState.writeImported(disk, directory, end());
         PartitionLog log = PartitionLog.open(
                 disk, directory, LogConfig.DEFAULT, new OpenInfo(false, 0, start()), ShareGroupPlan.BEGIN_MS);

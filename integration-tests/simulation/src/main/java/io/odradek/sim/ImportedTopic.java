@@ -34,7 +34,8 @@ final class ImportedTopic {
 
     ImportedTopic(long seed, RunPlan plan) {
         // Where possible, one broker is left to reassign to. Disk faults rely on a second copy.
-        replicas = Math.min(plan.swarm().load().replicas(), Math.max(2, plan.swarm().brokers() - 1));
+        replicas = Math.min(
+                plan.swarm().load().replicas(), Math.max(2, plan.swarm().brokers() - 1));
         if (plan.tier().isEnabled()) {
             return;
         }
@@ -61,12 +62,16 @@ final class ImportedTopic {
      *
      * @param await runs the cluster until a condition holds
      */
-    void begin(List<SimHost> hosts, SimClient client, ClientHistory history, BiConsumer<String, BooleanSupplier> await) {
+    void begin(
+            List<SimHost> hosts, SimClient client, ClientHistory history, BiConsumer<String, BooleanSupplier> await) {
         boolean[] created = {false};
         new TopicAdmin(client, history).create(NAME, logs.size(), replicas, () -> created[0] = true);
-        await.accept("the topic to import is created", () -> created[0] && copies(hosts).size() == logs.size() * replicas);
+        await.accept(
+                "the topic to import is created",
+                () -> created[0] && copies(hosts).size() == logs.size() * replicas);
         List<Copy> copies = copies(hosts);
-        List<SimHost> brokers = hosts.stream().filter(host -> host.plan().broker()).toList();
+        List<SimHost> brokers =
+                hosts.stream().filter(host -> host.plan().broker()).toList();
         brokers.forEach(SimHost::stop);
         await.accept("the brokers have stopped", () -> brokers.stream().noneMatch(SimHost::isUp));
         try {
@@ -87,7 +92,8 @@ final class ImportedTopic {
     private List<Copy> copies(List<SimHost> hosts) {
         List<Copy> copies = new ArrayList<>();
         ReplicaInspector.each(hosts, (host, replica) -> {
-            ImportedLog log = logs.get(new SimPartition(replica.topic(), replica.key().partition()));
+            ImportedLog log =
+                    logs.get(new SimPartition(replica.topic(), replica.key().partition()));
             if (log != null) {
                 copies.add(new Copy(host, replica.log().directory(), log));
             }

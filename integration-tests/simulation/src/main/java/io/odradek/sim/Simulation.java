@@ -417,7 +417,12 @@ public final class Simulation implements SimEnvironment {
     private void createRottingTopic() {
         boolean[] created = {false};
         new TopicAdmin(client(), history())
-                .create(BitRot.PARTITION.topic(), 1, brokers.size(), Map.of("segment.ms", "20000"), () -> created[0] = true);
+                .create(
+                        BitRot.PARTITION.topic(),
+                        1,
+                        brokers.size(),
+                        Map.of("segment.ms", "20000"),
+                        () -> created[0] = true);
         await("the rotting topic is created", SETUP_NANOS, () -> created[0]);
         produceTo(List.of(BitRot.PARTITION), 100);
     }

@@ -482,7 +482,9 @@ public final class SimDisk implements Disk {
     public synchronized long usableBytes(Path path) throws IOException {
         begin(Operation.LIST, path);
         crashIfDown(path);
-        return capacity == Long.MAX_VALUE || isQuota || !limited.test(path) ? 1L << 40 : Math.max(0, capacity - limitedBytes());
+        return capacity == Long.MAX_VALUE || isQuota || !limited.test(path)
+                ? 1L << 40
+                : Math.max(0, capacity - limitedBytes());
     }
 
     // ---------------------------------------------------------------- for SimFile

@@ -107,7 +107,9 @@ public final class ChecksumsAgree implements ClusterChecker {
     }
 
     private static boolean mayBeDamaged(SimHost host, Cursor cursor) {
-        return host.hasLostFiles() && (cursor.offset < cursor.log.endOffsetAtOpening() || host.hasFlippedBit(cursor.segment, cursor.position));
+        return host.hasLostFiles()
+                && (cursor.offset < cursor.log.endOffsetAtOpening()
+                        || host.hasFlippedBit(cursor.segment, cursor.position));
     }
 
     private static void requireInjected(SimHost host, Cursor cursor, String problem) {

@@ -54,7 +54,8 @@ public final class WatermarkNeverFalls implements ClusterChecker {
             long to = Math.min(end, other.replica().highWatermark());
             long offset = Math.max(watermark, other.log().logStartOffset());
             while (offset < to) {
-                int epoch = Objects.requireNonNull(tailEpochs.floorEntry(offset)).getValue();
+                int epoch =
+                        Objects.requireNonNull(tailEpochs.floorEntry(offset)).getValue();
                 if (other.log().epochAt(offset) != epoch) {
                     return offset;
                 }

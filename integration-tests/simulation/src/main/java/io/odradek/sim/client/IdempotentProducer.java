@@ -190,7 +190,12 @@ public final class IdempotentProducer {
                 int count = 1 + client.random().nextInt(3);
                 int padding = sizes == null ? 0 : sizes.nextPadding(client.nowNanos());
                 Batch batch = new Batch(
-                        new RecordId(client.host(), nextNumber), nextOrdinal++, nextSequence, count, padding, client.nowNanos());
+                        new RecordId(client.host(), nextNumber),
+                        nextOrdinal++,
+                        nextSequence,
+                        count,
+                        padding,
+                        client.nowNanos());
                 nextNumber += count;
                 nextSequence += count;
                 unacknowledged.add(batch);

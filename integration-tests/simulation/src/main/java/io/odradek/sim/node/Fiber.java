@@ -16,7 +16,11 @@ import org.jspecify.annotations.Nullable;
 final class Fiber {
     private static final long LOCK_TIMEOUT_SECONDS = 20;
     private static final List<String> LOCK_CLASSES = List.of(
-            "java.lang.VirtualThread", "java.lang.System", "jdk.internal.", "java.util.concurrent.locks.", "java.util.concurrent.Semaphore");
+            "java.lang.VirtualThread",
+            "java.lang.System",
+            "jdk.internal.",
+            "java.util.concurrent.locks.",
+            "java.util.concurrent.Semaphore");
     private static final Constructor<?> BUILDER = builder();
 
     enum State {
@@ -36,7 +40,9 @@ final class Fiber {
 
     Fiber(Runnable task) {
         try {
-            thread = ((Thread.Builder) BUILDER.newInstance((Executor) steps::add)).uncaughtExceptionHandler((_, e) -> failure = e).start(task);
+            thread = ((Thread.Builder) BUILDER.newInstance((Executor) steps::add))
+                    .uncaughtExceptionHandler((_, e) -> failure = e)
+                    .start(task);
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException(e);
         }
@@ -44,7 +50,8 @@ final class Fiber {
 
     private static Constructor<?> builder() {
         try {
-            var constructor = Class.forName("java.lang.ThreadBuilders$VirtualThreadBuilder").getDeclaredConstructor(Executor.class);
+            var constructor = Class.forName("java.lang.ThreadBuilders$VirtualThreadBuilder")
+                    .getDeclaredConstructor(Executor.class);
             constructor.setAccessible(true);
             return constructor;
         } catch (ReflectiveOperationException e) {
