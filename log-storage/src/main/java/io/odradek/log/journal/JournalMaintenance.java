@@ -7,6 +7,7 @@ import io.odradek.log.io.Fsync;
 import io.odradek.log.io.OpenFilesException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Executor;
@@ -197,6 +198,13 @@ final class JournalMaintenance {
             }
         } catch (DiskFullException full) {
             // The ring stays smaller.
+        } catch (NoSuchFileException deleted) {
+            synchronized (this) {
+                // Closing the journal deletes its file, and does not wait for this step.
+                if (!stopped) {
+                    throw deleted;
+                }
+            }
         }
         synchronized (this) {
             if (grown) {

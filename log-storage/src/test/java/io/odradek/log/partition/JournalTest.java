@@ -13,6 +13,7 @@ import io.odradek.log.io.DiskFile;
 import io.odradek.log.io.NioDisk;
 import io.odradek.log.io.SimDisk;
 import io.odradek.log.io.SimulatedCrash;
+import io.odradek.log.io.WrappedDisk;
 import io.odradek.log.journal.Journal;
 import io.odradek.log.journal.JournalConfig;
 import io.odradek.log.segment.SegmentFiles;
@@ -125,6 +126,28 @@ final class JournalTest {
         try (DiskFile open = disk.open(file, Disk.Mode.READ_WRITE)) {
             open.truncate(size);
         }
+    }
+
+    @Test
+    void closingWhileTheFileGrowsIsNoDiskFailure() throws IOException {
+        boolean[] closing = {false};
+        disk = new WrappedDisk(sim) {
+            @Override
+            public DiskFile open(Path path, Mode mode) throws IOException {
+                if (closing[0] && mode == Mode.BLOCKS) {
+                    journal.close(true);
+                }
+                return super.open(path, mode);
+            }
+        };
+        start(1, LARGE);
+        appendToAll(10);
+        maintenanceTasks.remove().run();
+        appendToAll(10);
+        closing[0] = true;
+        runMaintenance();
+        assertFalse(journal.hasFile());
+        assertEquals(List.of(), failures);
     }
 
     @Test
