@@ -219,8 +219,11 @@ public final class FollowerAppender implements IdleReplicaSweeper.Part {
     /** The log start offset to report to the leader. During a recall it shows whether this replica still needs the bucket. */
     public long reportedLogStart() {
         @Nullable PartitionTier tier = access.tier();
-        @Nullable
-        RecallProgress recall = tier == null || tier.settings().enabled() ? null : tier.part(RecallProgress.class);
+        if (tier == null) {
+            // The leader confirms a deletion by it. A tiered partition's start is in the metadata.
+            return deleter.durableStart();
+        }
+        @Nullable RecallProgress recall = tier.settings().enabled() ? null : tier.part(RecallProgress.class);
         return recall == null ? log.logStartOffset() : recall.completeFrom();
     }
 

@@ -43,6 +43,11 @@ public final class RecordDeleter implements IdleReplicaSweeper.Part {
     private boolean retentionPending;
     /** The local start offset that a deletion has made durable in this role. */
     private long storedStart;
+    /** The deletions that are not stored yet, and the local start offset that a crash would bring back meanwhile. */
+    private int unstored;
+
+    private long startAfterCrash;
+
     /** Counts the roles: between two of them, a truncation may have cancelled a deletion. */
     private int role;
 
@@ -234,10 +239,17 @@ public final class RecordDeleter implements IdleReplicaSweeper.Part {
 
     /** Returns the number of deleted segments. */
     private int deleteBefore(long start) throws LogException {
+        startAfterCrash = durableStart();
         SegmentDeletion deletion = log.advanceLogStart(start, context.wallClockMs());
+        unstored++;
         long reached = log.logStartOffset();
         int inRole = role;
         context.disk().delete(host, access, deletion, stored -> {
+            if (stored && !host.isClosed()) {
+                unstored--;
+                startAfterCrash = reached;
+                onProgress.run();
+            }
             if (inRole == role && !host.isClosed()) {
                 onDeleted(reached, stored);
             }
@@ -252,6 +264,11 @@ public final class RecordDeleter implements IdleReplicaSweeper.Part {
             watches.notifyOffsets();
         }
         return deletion.segmentCount();
+    }
+
+    /** The local start offset without the deletions that a crash would undo. */
+    long durableStart() {
+        return unstored == 0 ? log.logStartOffset() : Math.min(startAfterCrash, log.logStartOffset());
     }
 
     private void onDeleted(long start, boolean stored) {
@@ -289,7 +306,7 @@ public final class RecordDeleter implements IdleReplicaSweeper.Part {
     /** Whether no deletion is waiting for followers or for the disk. */
     @Override
     public boolean isIdle() {
-        return !retentionPending && deletions.isEmpty();
+        return !retentionPending && unstored == 0 && deletions.isEmpty();
     }
 
     /**

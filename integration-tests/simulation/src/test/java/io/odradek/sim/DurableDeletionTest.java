@@ -1,0 +1,26 @@
+package io.odradek.sim;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.odradek.testing.VirtualTime;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+@VirtualTime
+final class DurableDeletionTest {
+    @Test
+    void aConfirmedDeletionSurvivesTheRestartOfAFollower() {
+        var script = new TieredScript(Map.of(), 5, 1);
+        ScriptedPartition events = script.createTopic("t", List.of(List.of(4, 5)), Map.of("remote.storage.enable", "false")).getFirst();
+        events.fill(5);
+        script.host(5).delayIo(200_000_000);
+        assertEquals(3, events.deleteRecords(3).lowWatermark());
+        script.host(4).cutPower();
+        script.host(5).cutPower();
+        script.host(5).delayIo(0);
+        script.host(5).start();
+        script.await("the follower's log is open", () -> events.findReplica(5).isPresent());
+        assertEquals(3, events.localStart(5));
+    }
+}
