@@ -56,7 +56,7 @@ public enum PlantedBug implements BugHooks {
     JOURNAL_NOT_SYNCED("records are acknowledged before the journal is fsynced") {
         @Override
         public Disk disk(int host, Disk real) {
-            return BuggyDisk.withoutSync(real, path -> ends(path, Journal.NAME));
+            return BuggyDisk.withoutSync(real, path -> ends(path, Journal.VISIBLE_NAME));
         }
     },
     /** A follower claims that its whole log is fsynced. */
