@@ -26,7 +26,8 @@ final class ProducerReplay {
     /** Within a non-blocking read, has an I/O thread read what {@link #restore} will need. */
     static void prefetch(LogState parts, long end) throws IOException {
         SegmentList segments = parts.segments;
-        long from = Math.max(segments.baseOffset(0), parts.snapshots.floor(end));
+        long from = Math.max(segments.baseOffset(0), parts.snapshots.expectedAtMost(end));
+        List<Long> later = parts.snapshots.between(from + 1, end + 1);
         List<SharedFile> files = new ArrayList<>();
         List<HeaderScan> scans = new ArrayList<>();
         for (int i = segments.floor(from); i < segments.count() && segments.baseOffset(i) < end; i++) {
@@ -36,7 +37,10 @@ final class ProducerReplay {
             files.add(segment.log().shared());
         }
         NonBlockingReader.deferOnce(ProducerSnapshotFiles.path(parts.directory, from), files, () -> {
-            var _ = ProducerSnapshotFiles.read(parts.disk, parts.directory, from);
+            parts.snapshots.prefetch(from);
+            for (long offset : later) {
+                parts.snapshots.prefetch(offset);
+            }
             for (HeaderScan scan : scans) {
                 boolean more = true;
                 while (more) {

@@ -25,6 +25,9 @@ final class ProducerSnapshotFiles {
     /** Some were deleted, and a crash could still bring them back. */
     private boolean hasUnsyncedDeletions;
 
+    /** The earliest that a {@link #prefetch} has found missing or torn since the last load. */
+    private volatile long unreadable = Long.MAX_VALUE;
+
     ProducerSnapshotFiles(LogDisk disk, Path directory) {
         this.disk = disk;
         this.directory = directory;
@@ -60,9 +63,17 @@ final class ProducerSnapshotFiles {
         return offsets.contains(offset);
     }
 
-    /** The latest one at or below {@code offset}, or -1. */
-    long floor(long offset) {
-        return offsets.floor(offset);
+    /** The one that {@link #loadAtMost} is expected to load, or -1. */
+    long expectedAtMost(long offset) {
+        return offsets.floor(Math.min(offset, unreadable - 1));
+    }
+
+    /** Brings a snapshot into the page cache. Runs on an I/O thread. */
+    void prefetch(long offset) throws IOException {
+        if (!load(disk, directory, offset, new ProducerStateTable())) {
+            long earliest = Math.min(unreadable, offset);
+            unreadable = earliest;
+        }
     }
 
     /**
@@ -71,6 +82,7 @@ final class ProducerSnapshotFiles {
      */
     long loadAtMost(long offset, ProducerStateTable table) throws IOException {
         table.clear();
+        unreadable = Long.MAX_VALUE;
         long at = offsets.floor(offset);
         while (at >= 0) {
             if (load(disk, directory, at, table)) {

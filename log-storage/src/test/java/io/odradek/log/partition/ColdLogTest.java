@@ -134,6 +134,19 @@ final class ColdLogTest {
     }
 
     @Test
+    void aTruncationPrefetchesTheSnapshotBeforeATornOne() throws IOException {
+        disk.flipBit(ProducerSnapshotFiles.path(DIRECTORY, log.segmentBase(5_000)), 20);
+        retryUntilDone(
+                () -> {
+                    log.prefetchTruncation(5_000);
+                    return true;
+                },
+                () -> {});
+        log.truncateTo(5_000);
+        assertEquals(List.of(), blockingReads.stream().filter(file -> file.toString().matches(".*(snapshot|log)")).toList());
+    }
+
+    @Test
     void compactionOpensAGroupOfManyCleanSegmentsWithoutBlocking() throws IOException {
         long end = log.logEndOffset();
         log.close(true);
