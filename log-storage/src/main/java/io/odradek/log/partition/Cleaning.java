@@ -101,6 +101,7 @@ public final class Cleaning {
             failed(e);
             running = new CleaningStep(this::cleanUp);
         }
+        parts.segments.keepLoaded(false);
         if (running == null) {
             state = finalState;
         }
@@ -206,6 +207,7 @@ public final class Cleaning {
                 return null;
             }
             Group next = groupFrom(first);
+            parts.segments.keepLoaded(true);
             for (int i = 0; i < next.bases.size(); i++) {
                 // Open all segments first, so that a page cache miss aborts before any file is retained.
                 var _ = parts.segments.get(first + i, interval());

@@ -78,6 +78,8 @@ final class SegmentList {
     private final List<Entry> entries = new ArrayList<>(1);
     private long endOfUnopened;
 
+    private boolean keepsLoaded;
+
     SegmentList(WriteQueue writes, Path directory) {
         this.writes = writes;
         this.directory = directory;
@@ -403,6 +405,11 @@ final class SegmentList {
         }
     }
 
+    /** For a non-blocking read that needs many segments at once, and would start over after each {@link #releaseSealed}. */
+    void keepLoaded(boolean keep) {
+        keepsLoaded = keep;
+    }
+
     /** Closes the sealed segments and drops their in-memory state, except for the cached summary. */
     void releaseSealed(List<Segment> except) throws IOException {
         for (int i = 0; i + 1 < entries.size(); i++) {
@@ -414,7 +421,7 @@ final class SegmentList {
                     entry.aborts = AbortedSummary.NONE;
                 }
                 segment.closeHandles();
-                entry.segment = null;
+                entry.segment = keepsLoaded ? segment : null;
             }
         }
     }

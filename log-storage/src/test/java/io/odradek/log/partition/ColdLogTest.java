@@ -157,7 +157,7 @@ final class ColdLogTest {
         disk.dropCaches();
         blockingReads.clear();
         int mostAttempts = 0;
-        while (retryUntilDone(() -> Objects.requireNonNullElse(cleaning.next(), "done"), () -> {})
+        while (retryUntilDone(() -> Objects.requireNonNullElse(cleaning.next(), "done"), log::releaseHandles)
                 instanceof CleaningStep step) {
             mostAttempts = Math.max(mostAttempts, attempts);
             assertEquals(List.of(), blockingReads);
