@@ -58,9 +58,9 @@ final class FeatureCoverageTest {
                     deleteWithPendingWork(cluster, admin);
                     mixed.stop();
                     cluster.world.await("the producers have stopped", mixed::isStopped);
-// Replicas are compared at rest, when all know that the last markers are committed.
-cluster.recover();
-cluster.world.run(2_000);
+                    // Replicas are compared at rest, when all know that the last markers are committed.
+                    cluster.recover();
+                    cluster.world.run(2_000);
                     assertEquals(List.of(), mixed.coverage().missing(), "never met with -Dodradek.seed=" + seed);
                 }));
     }
