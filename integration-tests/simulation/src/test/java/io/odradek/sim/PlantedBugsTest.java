@@ -25,13 +25,14 @@ final class PlantedBugsTest {
             case LOG_NOT_SYNCED -> losesRecords(ReplicaScenarios::powerCutWithoutJournal);
             case JOURNAL_NOT_SYNCED -> losesRecords(ReplicaScenarios::powerCut);
             case FOLLOWER_CLAIMS_FLUSHED -> losesRecords(ReplicaScenarios::powerCutWithSlowFollower);
-            case TRUNCATION_SKIPPED -> new Scenario(ReplicaScenarios::divergentLeaderReturns, "Convergence", "isr [2]");
+            case TRUNCATION_SKIPPED ->
+                new Scenario(ReplicaScenarios::divergentLeaderReturns, "ChecksumsAgree", "differs from");
             case WATERMARK_FORGED -> losesRecords(ReplicaScenarios::failoverWithLaggingFollower);
             case STALE_EPOCH_ACCEPTED ->
                 new Scenario(ReplicaScenarios::oneFollowerCatchesUp, "Convergence", "rejoins the ISR");
             case ISR_NOT_CHECKED -> losesRecords(ReplicaScenarios::oneFollowerCatchesUp);
             case EPOCHS_NOT_KEPT ->
-                new Scenario(ReplicaScenarios::divergentLeaderReturns, "LogsAgree", "node 1 and node 2");
+                new Scenario(ReplicaScenarios::divergentLeaderReturns, "ChecksumsAgree", "differs from");
             case CHECKPOINTS_LEFT_OPEN ->
                 new Scenario(ReplicaScenarios::manyCheckpoints, "NoUnboundedGrowth", "open files");
             case DISKS_KNOWN_BY_NODE -> losesRecords(ReplicaScenarios::blankDisk);
