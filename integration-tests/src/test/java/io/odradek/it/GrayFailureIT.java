@@ -21,8 +21,13 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -46,11 +51,11 @@ final class GrayFailureIT {
                 var producer = new KafkaProducer<>(
                         cluster.client(LongTimeouts.CLIENT), new StringSerializer(), new StringSerializer())) {
             cluster.createTopic("t", 3, 3, Map.of("min.insync.replicas", "2"));
-            writeToAll(producer);
+            writeToAll(producer, "t");
             NodeProcess slowNode = cluster.activeController();
             Path hang = Files.writeString(Path.of(slowNode.config().dataDir() + ".slow"), "600000");
             try {
-                writeToAll(producer);
+                writeToAll(producer, "t");
                 await(slowNode, "/health/ready?verbose", 503, "its disk is much slower");
                 await(slowNode, "/health/safe-to-stop", 200, "safe to stop");
                 await(slowNode, "/metrics", 200, "odradek_broker_demoted 1");
@@ -106,6 +111,77 @@ final class GrayFailureIT {
         }
     }
 
+    @Test
+    void workThatSpansDirectoriesGoesOnWithoutAHungOne() throws Exception {
+        ClusterSpec spec = LongTimeouts.of(ClusterSpec.combined("hung-work", 2))
+                .with("log.dirs", "{dir}/data,{dir}/more")
+                .with("broker.slow.fsync.ms", "2000")
+                .with("log.cleaner.backoff.ms", "100")
+                .with("num.io.threads", "2")
+                .withEnvironment("KAFKA_OPTS", "-XX:TieredStopAtLevel=1 -Dodradek.disk=" + FailingDisk.class.getName())
+                .withEnvironment("CLASSPATH", classesOf(FailingDisk.class));
+        try (var cluster = ProcessCluster.start(spec);
+                var admin = Admin.create(cluster.client(Map.of()));
+                var producer = producer(cluster, "all")) {
+            admin.createTopics(List.of(topic("t", 2, 1), topic("c", 2).configs(Map.of("segment.ms", "1"))))
+                    .all()
+                    .get();
+            for (int i = 0; i < 3; i++) {
+                writeToAll(producer, "c");
+            }
+            NodeProcess node = cluster.node(2);
+            Path more = node.config().dataDir().resolveSibling("more");
+            int healthy = Files.exists(more.resolve("c-0")) ? 1 : 0;
+            Path hang = Files.createFile(Path.of(more + ".hung"));
+            try {
+                var compact = new AlterConfigOp(new ConfigEntry("cleanup.policy", "compact"), AlterConfigOp.OpType.SET);
+                admin.incrementalAlterConfigs(
+                                Map.of(new ConfigResource(ConfigResource.Type.TOPIC, "c"), List.of(compact)))
+                        .all()
+                        .get();
+                node.awaitLog("This broker is demoted");
+                for (int i = 0; i < 6; i++) {
+                    producer.send(new ProducerRecord<>("c", healthy, System.currentTimeMillis() + 10 * i, "k", "v"))
+                            .get();
+                }
+                Await.until(
+                        "the healthy directory is compacted",
+                        TIMEOUT,
+                        () -> Files.readString(node.logFile())
+                                .matches("(?s).*Compacted c-" + healthy + " to offset [4-9].*"));
+
+                var directories = admin.describeLogDirs(List.of(2))
+                        .descriptions()
+                        .values()
+                        .iterator()
+                        .next()
+                        .get();
+                directories.forEach((path, directory) -> directory
+                        .replicaInfos()
+                        .forEach((partition, replica) ->
+                                assertEquals(path.endsWith("more"), replica.size() < 0, partition + " in " + path)));
+
+                admin.deleteTopics(List.of("t")).all().get();
+                admin.createTopics(List.of(topic("t", 2, 1), topic("new", 2)))
+                        .all()
+                        .get();
+                writeToAll(producer, "new");
+                writeToAll(producer, "t");
+            } finally {
+                Files.delete(hang);
+            }
+            Await.until(
+                    "the replicas that had to wait are in sync",
+                    TIMEOUT,
+                    () -> cluster.partitions("t").stream()
+                            .allMatch(partition -> partition.isr().size() == 2));
+        }
+    }
+
+    private static NewTopic topic(String name, Integer... brokers) {
+        return new NewTopic(name, Map.of(0, List.of(brokers), 1, List.of(brokers), 2, List.of(brokers)));
+    }
+
     private static KafkaProducer<String, String> producer(ProcessCluster cluster, String acks) {
         return new KafkaProducer<>(
                 cluster.client(Map.of("acks", acks)), new StringSerializer(), new StringSerializer());
@@ -115,9 +191,9 @@ final class GrayFailureIT {
         return type.getProtectionDomain().getCodeSource().getLocation().getPath();
     }
 
-    private static void writeToAll(KafkaProducer<String, String> producer) throws Exception {
+    private static void writeToAll(KafkaProducer<String, String> producer, String topic) throws Exception {
         var sent = IntStream.range(0, 3)
-                .mapToObj(p -> producer.send(new ProducerRecord<>("t", p, "k", "v")))
+                .mapToObj(p -> producer.send(new ProducerRecord<>(topic, p, "k", "v")))
                 .toList();
         for (var record : sent) {
             record.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);

@@ -3,16 +3,18 @@ package io.odradek.broker.replica;
 import io.odradek.broker.replica.partition.CleanerSettings;
 import io.odradek.broker.replica.partition.ShardCompactionCandidates;
 import io.odradek.log.shard.Shard;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.PriorityQueue;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Schedules log compaction across this broker's partitions: the dirtiest first, and at most {@code log.cleaner.threads}
- * at a time. Confined to the control event loop.
+ * at a time. Logs on a hung disk are skipped. Confined to the control event loop.
  */
 final class LogCleaner {
     private record QueuedCandidate(int shard, ShardCompactionCandidates.Candidate candidate) {}
@@ -21,10 +23,12 @@ final class LogCleaner {
     private final List<ShardCompactionCandidates> shardCleaners;
     private final Shard control;
     private final BooleanSupplier closed;
+    private final Predicate<Path> isHung;
+    private final List<Path> running = new ArrayList<>();
     private final PriorityQueue<QueuedCandidate> waiting =
             new PriorityQueue<>(Comparator.comparingDouble((QueuedCandidate c) -> -c.candidate.dirtyRatio()));
     private CleanerSettings settings;
-    private int running;
+
     private int pendingScans;
     private volatile long lastRunNanos;
     private volatile double maxDirtyRatio;
@@ -35,7 +39,9 @@ final class LogCleaner {
             PartitionShards shards,
             List<ShardCompactionCandidates> shardCleaners,
             Shard control,
+            Predicate<Path> isHung,
             BooleanSupplier closed) {
+        this.isHung = isHung;
         this.settings = settings;
         this.shards = shards;
         this.shardCleaners = shardCleaners;
@@ -61,7 +67,7 @@ final class LogCleaner {
 
     /** Collects compaction candidates from every event loop, unless all cleaner threads are busy. */
     void scan() {
-        if (running >= settings.threads() || pendingScans > 0) {
+        if (!mayStart() || pendingScans > 0) {
             return;
         }
         waiting.clear();
@@ -70,7 +76,7 @@ final class LogCleaner {
             int index = i;
             ShardCompactionCandidates shardCleaner = shardCleaners.get(i);
             shards.shard(i).execute(() -> {
-                List<ShardCompactionCandidates.Candidate> found = new ArrayList<>(shardCleaner.candidates());
+                List<ShardCompactionCandidates.Candidate> found = new ArrayList<>(shardCleaner.candidates(isHung));
                 control.execute(() -> onCandidates(index, found));
             });
         }
@@ -87,22 +93,31 @@ final class LogCleaner {
     private void startMore() {
         long now = control.nanoTime();
         lastRunNanos = now;
-        while (running < settings.threads() && !closed.getAsBoolean()) {
+        while (mayStart() && !closed.getAsBoolean()) {
             @Nullable QueuedCandidate next = waiting.poll();
             if (next == null) {
                 return;
             }
-            running++;
+            Path log = next.candidate.directory();
+            if (isHung.test(log)) {
+                continue;
+            }
+            running.add(log);
             ShardCompactionCandidates shardCleaner = shardCleaners.get(next.shard);
             shards.shard(next.shard)
                     .execute(() -> shardCleaner.start(
-                            next.candidate.partition(), settings, () -> control.execute(() -> onCleaned(now))));
+                            next.candidate.partition(), settings, () -> control.execute(() -> onCleaned(log, now))));
         }
     }
 
-    private void onCleaned(long startNanos) {
+    /** A run that hangs keeps its offset map, so only one more may start in place of all such runs. */
+    private boolean mayStart() {
+        return running.size() < settings.threads() + (running.stream().anyMatch(isHung) ? 1 : 0);
+    }
+
+    private void onCleaned(Path log, long startNanos) {
         lastCleanNanos = control.nanoTime() - startNanos;
-        running--;
+        running.remove(log);
         startMore();
     }
 }

@@ -1,11 +1,13 @@
 package io.odradek.broker.replica;
 
+import io.odradek.broker.replica.disk.LogDirThreads;
 import io.odradek.broker.replica.partition.PartitionAccess;
 import io.odradek.broker.replica.rules.PartitionKey;
 import io.odradek.log.io.NonBlockingReader;
 import io.odradek.log.io.PageCacheMissException;
 import io.odradek.log.partition.LogException;
 import io.odradek.log.shard.Shard;
+import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,11 +26,12 @@ import org.slf4j.LoggerFactory;
  * @param <T> the result for each replica
  */
 public final class ReplicaSizeScanner<T> {
-    /** The size of a log that cannot be read. */
+    /** The size of a log that cannot be read, or whose disk hangs. */
     public static final long UNKNOWN = -1;
 
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaSizeScanner.class);
     private static final int LOGS_PER_STEP = 16;
+    private static final long HANG_CHECK_NANOS = 500_000_000;
 
     /** Measures a log, or part of it. It is called again after a page-cache miss. */
     public interface Measure {
@@ -36,6 +39,7 @@ public final class ReplicaSizeScanner<T> {
     }
 
     private final Shard shard;
+    private final LogDirThreads io;
     private final Measure measure;
     private final ShardReplicas shardReplicas;
     private final BiFunction<PartitionAccess, Long, T> mapper;
@@ -45,9 +49,14 @@ public final class ReplicaSizeScanner<T> {
     private final CompletableFuture<List<T>> done = new CompletableFuture<>();
 
     private ReplicaSizeScanner(
-            Shard shard, ShardReplicas shardReplicas, Measure measure, BiFunction<PartitionAccess, Long, T> mapper) {
+            Shard shard,
+            LogDirThreads io,
+            ShardReplicas shardReplicas,
+            Measure measure,
+            BiFunction<PartitionAccess, Long, T> mapper) {
         this.measure = measure;
         this.shard = shard;
+        this.io = io;
         this.shardReplicas = shardReplicas;
         this.mapper = mapper;
     }
@@ -70,7 +79,8 @@ public final class ReplicaSizeScanner<T> {
             BiFunction<PartitionAccess, Long, T> mapper) {
         CompletableFuture<List<T>> all = CompletableFuture.completedFuture(List.of());
         for (int i = 0; i < replicas.shards().count(); i++) {
-            var sizes = new ReplicaSizeScanner<>(replicas.shards().shard(i), replicas.replicas(i), measure, mapper);
+            var sizes = new ReplicaSizeScanner<>(
+                    replicas.shards().shard(i), replicas.io(), replicas.replicas(i), measure, mapper);
             sizes.submit(() -> sizes.begin(filter));
             all = all.thenCombine(
                     sizes.done,
@@ -111,16 +121,27 @@ public final class ReplicaSizeScanner<T> {
                 results.add(mapper.apply(replica, size(replica)));
             } catch (PageCacheMissException miss) {
                 remaining.addFirst(key);
-                shardReplicas.prefetch(miss, () -> submit(this::measureNext));
+                var resume = new CompletableFuture<Void>();
+                var _ = resume.thenRun(() -> submit(this::measureNext));
+                shardReplicas.prefetch(miss, () -> resume.complete(null));
+                resumeIfHung(replica.log().directory(), resume);
                 return;
             }
         }
         submit(this::measureNext);
     }
 
+    private void resumeIfHung(Path log, CompletableFuture<Void> resume) {
+        if (io.isHung(log)) {
+            resume.complete(null);
+        } else if (!resume.isDone()) {
+            Shard.Timer _ = shard.schedule(() -> resumeIfHung(log, resume), HANG_CHECK_NANOS);
+        }
+    }
+
     private long size(PartitionAccess replica) throws PageCacheMissException {
         try {
-            return reader.tryRead(() -> measure.bytesOf(replica));
+            return io.isHung(replica.log().directory()) ? UNKNOWN : reader.tryRead(() -> measure.bytesOf(replica));
         } catch (LogException e) {
             LOG.debug(
                     "Failed to read the size of {}-{}.",

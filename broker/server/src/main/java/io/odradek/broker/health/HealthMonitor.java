@@ -112,6 +112,7 @@ public final class HealthMonitor implements HealthExchange {
         }
         updateStatus();
         directories.nextRound(replicas.directories().states());
+        replicas.io().setHung(directories.hungDirectories());
         if (gathering) {
             // An event loop is blocked.
             probePeers();
@@ -156,7 +157,10 @@ public final class HealthMonitor implements HealthExchange {
             LOG.info("This broker is no longer demoted.");
         }
         if (now.fsyncMs() >= LogDirHealth.STALLED_MS && before.fsyncMs() < LogDirHealth.STALLED_MS) {
-            LOG.warn("An fsync has taken {} ms. Check the disks of log.dirs.", now.fsyncMs());
+            LOG.warn(
+                    "An fsync has taken {} ms. Check the disks of log.dirs. These do not respond: {}",
+                    now.fsyncMs(),
+                    directories.hungDirectories());
         }
     }
 }

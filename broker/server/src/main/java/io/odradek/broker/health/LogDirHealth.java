@@ -15,6 +15,9 @@ import java.util.UUID;
 public final class LogDirHealth {
     /** The fsync of a whole segment can take seconds on a healthy disk, so it counts as stalled only after this time. */
     static final long STALLED_MS = 10_000;
+
+    /** With this latency, a directory is not worth waiting for. */
+    private static final long HUNG_MS = 3_000;
     /** How many rounds a rejected write counts for: longer than a producer's backoff, shorter than a demotion takes. */
     private static final int REJECTION_ROUNDS = 2;
     /** How many rounds a directory stays faulty; longer than the controller's probation. */
@@ -75,6 +78,10 @@ public final class LogDirHealth {
     /** The directories with a recent fault, including those that have gone offline since: the demotion outlasts them. */
     List<Path> faultyDirectories() {
         return faultyUntil.keySet().stream().filter(this::isFaulty).sorted().toList();
+    }
+
+    List<Path> hungDirectories() {
+        return paths().stream().filter(path -> fsyncMs(path) >= HUNG_MS).toList();
     }
 
     long slowFsyncMs() {

@@ -2,6 +2,7 @@ package io.odradek.controller.image;
 
 import io.odradek.wire.control.HealthVerdict;
 import io.odradek.wire.control.metadata.UuidList;
+import java.util.UUID;
 
 /** Which brokers and replicas the active controller has demoted for a gray failure. */
 public record Demotions(HealthVerdict verdict) {
@@ -22,9 +23,14 @@ public record Demotions(HealthVerdict verdict) {
 
     /** Such a replica is only in an ISR that is too small without it. */
     public boolean ofReplica(PartitionImage partition, int id) {
+        return verdict.containsDemoted(id) && ofDirectory(id, partition.directory(id));
+    }
+
+    /** Whether the broker's demotion applies to the replicas in this log directory. */
+    public boolean ofDirectory(int id, UUID directory) {
         return verdict.containsDemoted(id)
                 && !verdict.getHealthyDirectoriesOrDefault(id, UuidList.getDefaultInstance())
                         .getValuesList()
-                        .contains(Uuids.toProto(partition.directory(id)));
+                        .contains(Uuids.toProto(directory));
     }
 }

@@ -25,6 +25,7 @@ public final class LogDirThreads implements IoExecutor {
 
     private final Lanes shared;
     private final ByLogDir<Lanes> directories;
+    private volatile List<Path> hung = List.of();
 
     /** @param newPool creates the threads of one directory; a single directory uses the shared ones */
     public LogDirThreads(
@@ -58,6 +59,16 @@ public final class LogDirThreads implements IoExecutor {
     /** Leaves some threads free for flushes. */
     public Executor openings(Path path) {
         return lanes(path).openings;
+    }
+
+    /** Names the directories whose disks do not respond at present. */
+    public void setHung(List<Path> paths) {
+        hung = List.copyOf(paths);
+    }
+
+    /** Whether work that serves several directories should go on without the one that holds {@code path}. Never for the only one. */
+    public boolean isHung(Path path) {
+        return hung.stream().anyMatch(path::startsWith) && directories.find(path) != null;
     }
 
     private Lanes lanes(@Nullable Path path) {

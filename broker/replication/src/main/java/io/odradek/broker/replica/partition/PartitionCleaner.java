@@ -13,6 +13,7 @@ import io.odradek.log.partition.CleaningStep;
 import io.odradek.log.partition.LogException;
 import io.odradek.log.shard.Shard;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -73,6 +74,10 @@ final class PartitionCleaner {
 
     boolean isEnabled() {
         return rules != null;
+    }
+
+    Path directory() {
+        return partition.log().directory();
     }
 
     /** No segment is swapped while it is paused. */

@@ -3,11 +3,13 @@ package io.odradek.broker.replica.partition;
 import io.odradek.log.clean.CleanPlan;
 import io.odradek.log.clean.CleanRules;
 import io.odradek.log.shard.Shard;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,7 +23,7 @@ public final class ShardCompactionCandidates {
      *
      * @param dirtyRatio partitions with a higher ratio go first
      */
-    public record Candidate(PartitionCleaner partition, double dirtyRatio) {}
+    public record Candidate(PartitionCleaner partition, Path directory, double dirtyRatio) {}
 
     private final Shard shard;
     private final Set<PartitionCleaner> listed = new LinkedHashSet<>();
@@ -45,17 +47,18 @@ public final class ShardCompactionCandidates {
     }
 
     /** The partitions that need compaction now. */
-    public List<Candidate> candidates() {
+    public List<Candidate> candidates(Predicate<Path> isHung) {
         long now = shard.wallClockMs();
         List<Candidate> found = new ArrayList<>();
         Iterator<PartitionCleaner> each = listed.iterator();
         while (each.hasNext()) {
             PartitionCleaner partition = each.next();
-            if (partition.isRunning() || partition.nextCheckMs > now) {
+            if (partition.isRunning() || partition.nextCheckMs > now || isHung.test(partition.directory())) {
                 continue;
             }
             switch (partition.evaluate()) {
-                case CleanPlan.Clean(long _, long _, double ratio) -> found.add(new Candidate(partition, ratio));
+                case CleanPlan.Clean(long _, long _, double ratio) ->
+                    found.add(new Candidate(partition, partition.directory(), ratio));
                 case CleanPlan.NotYet(long againAtMs) -> {
                     partition.nextCheckMs = againAtMs;
                     if (againAtMs == CleanPlan.NEVER) {

@@ -21,10 +21,16 @@ import org.jspecify.annotations.Nullable;
  * loop; disk work runs on I/O threads, in order for each partition name.
  */
 public final class LogStore {
+    private static final long HANG_CHECK_NANOS = 1_000_000_000;
+
     /** A request to open a log; confined to the control event loop. */
     public static final class OpenRequest {
         private final UUID assigned;
         private final boolean isNew;
+
+        /** Its directory as far as the controller has been told. */
+        private UUID reported;
+
         private boolean started;
         private boolean abandoned;
 
@@ -34,6 +40,7 @@ public final class LogStore {
          */
         public OpenRequest(UUID assigned, boolean isNew) {
             this.assigned = assigned;
+            this.reported = assigned;
             this.isNew = isNew;
         }
     }
@@ -261,6 +268,21 @@ public final class LogStore {
             }
         };
         serializer.submit(topicPartition, turn == null ? prepare : () -> turn.run(prepare));
+        reportIfHeldUp(key, topicPartition, request);
+    }
+
+    /** A replica that waits for the removal of its namesake from a hung directory counts as one of that directory, and is demoted with it. */
+    private void reportIfHeldUp(PartitionKey key, Partition topicPartition, OpenRequest request) {
+        @Nullable LogDirectory directory = serializer.removingFrom(topicPartition);
+        if (directory == null || request.started || request.abandoned || opensStopped) {
+            return;
+        }
+        if (io.isHung(directory.path())) {
+            reports.setActual(key, directory.id(), request.reported);
+            request.reported = directory.id();
+        } else {
+            Shard.Timer _ = control.schedule(() -> reportIfHeldUp(key, topicPartition, request), HANG_CHECK_NANOS);
+        }
     }
 
     private void locateAndOpen(
@@ -272,11 +294,11 @@ public final class LogStore {
             Consumer<LogOpenResult> done) {
         switch (assignments.find(topicPartition, request.assigned, request.isNew)) {
             case LogDirAssignments.Location.Online(LogDirectory directory) -> {
-                reports.setActual(key, directory.id(), request.assigned);
+                reports.setActual(key, directory.id(), request.reported);
                 open(directory, topicPartition, key.topicId(), config, replace, request.isNew && !replace, done);
             }
             case LogDirAssignments.Location.Offline(UUID id) -> {
-                reports.setActual(key, id, request.assigned);
+                reports.setActual(key, id, request.reported);
                 done.accept(new LogOpenResult.Offline());
                 openDone(topicPartition);
             }
@@ -390,7 +412,7 @@ public final class LogStore {
         return new Removal(
                 key,
                 topicPartition,
-                serializer.reserve(topicPartition),
+                serializer.reserve(topicPartition, assignments.of(topicPartition)),
                 retained.isNeeded(key) ? retained.index().nextTurn(key) : null);
     }
 

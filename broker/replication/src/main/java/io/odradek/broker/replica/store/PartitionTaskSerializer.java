@@ -27,6 +27,7 @@ final class PartitionTaskSerializer {
     }
 
     private final Map<Partition, ArrayDeque<Runnable>> queues = new HashMap<>();
+    private final Map<Partition, LogDirectory> removingFrom = new HashMap<>();
 
     /** Runs {@code work} when no other task holds that name; it must end with {@link #finished}. */
     void submit(Partition partition, Runnable work) {
@@ -44,16 +45,26 @@ final class PartitionTaskSerializer {
         @Nullable Runnable next = queue == null ? null : queue.poll();
         if (next == null) {
             queues.remove(partition);
+            removingFrom.remove(partition);
         } else {
             next.run();
         }
     }
 
     /** Reserves the name for a partition that is being removed, from its place in the queue until {@link #complete}. */
-    Reservation reserve(Partition partition) {
+    Reservation reserve(Partition partition, @Nullable LogDirectory directory) {
+        if (directory != null) {
+            removingFrom.put(partition, directory);
+        }
         Reservation next = new Reservation();
         submit(partition, next::acquire);
         return next;
+    }
+
+    /** The directory of the removed partition that the tasks for this name have to wait for, if any. */
+    @Nullable
+    LogDirectory removingFrom(Partition partition) {
+        return removingFrom.get(partition);
     }
 
     /**

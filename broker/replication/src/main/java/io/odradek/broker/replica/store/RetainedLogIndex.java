@@ -32,7 +32,7 @@ public final class RetainedLogIndex {
 
         private Turn(PartitionKey key) {
             this.key = key;
-            this.reservation = queues.reserve(queueName(key));
+            this.reservation = queues.reserve(queueName(key), null);
         }
 
         /** Runs {@code task} after the earlier turns; it must finish with {@link #end}. */
