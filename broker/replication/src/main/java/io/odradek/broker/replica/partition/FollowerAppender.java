@@ -200,6 +200,7 @@ public final class FollowerAppender implements IdleReplicaSweeper.Part {
      */
     public void restartAt(long offset) throws LogException {
         long before = log.logEndOffset();
+        truncationReader = null;
         log.truncateFullyAndStartAt(offset);
         host.flush();
         context.eventLogger().restart(access, before, offset);
@@ -246,6 +247,6 @@ public final class FollowerAppender implements IdleReplicaSweeper.Part {
     /** Whether no quota is configured, and the log has what the leader has committed. */
     @Override
     public boolean isIdle() {
-        return !throttled && !prefetching && leaderHighWatermark <= log.logEndOffset();
+        return !throttled && !prefetching && truncationReader == null && leaderHighWatermark <= log.logEndOffset();
     }
 }
