@@ -50,6 +50,11 @@ public final class TailWriter {
 
     private final AtomicBoolean workerQueued = new AtomicBoolean();
 
+    /** Shared with the I/O threads. A segment has up to four files, and their closes share one hand-off. */
+    private final Queue<Runnable> closes = new ConcurrentLinkedQueue<>();
+
+    private final AtomicBoolean closerQueued = new AtomicBoolean();
+
     /** @param writesAtOnce whether acknowledgements wait for the write, and not for a flush */
     public TailWriter(Shard shard, Executor io, LogDirSpace space, boolean writesAtOnce) {
         this.shard = shard;
@@ -135,7 +140,18 @@ public final class TailWriter {
 
         @Override
         public void runBlocking(Runnable task) {
-            io.execute(task);
+            closes.add(task);
+            if (closerQueued.compareAndSet(false, true)) {
+                io.execute(TailWriter.this::closeFiles);
+            }
+        }
+    }
+
+    /** On an I/O thread. */
+    private void closeFiles() {
+        closerQueued.set(false);
+        for (Runnable close = closes.poll(); close != null; close = closes.poll()) {
+            close.run();
         }
     }
 

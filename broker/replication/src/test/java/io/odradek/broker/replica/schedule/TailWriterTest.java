@@ -93,6 +93,20 @@ final class TailWriterTest {
     }
 
     @Test
+    void closesShareOneTask() throws LogException {
+        var replica = new Replica(0);
+        io.clear();
+        int[] closed = {0};
+        for (int round = 1; round <= 2; round++) {
+            replica.tail.runBlocking(() -> closed[0]++);
+            replica.tail.runBlocking(() -> closed[0]++);
+            assertEquals(1, io.size());
+            io.remove().run();
+            assertEquals(2 * round, closed[0]);
+        }
+    }
+
+    @Test
     void smallAppendsWaitForTheSweepAndTheirMemoryReturns() throws LogException {
         var replica = new Replica(0);
         replica.append(10, 100);
