@@ -217,7 +217,7 @@ public final class CheckpointWriter {
             }
         }
         write(directory);
-        if (failure != null && directory.isOnline()) {
+        if (failure != null && directory.isOnline() && !writing.contains(directory)) {
             dirty.add(directory);
         }
     }
