@@ -12,21 +12,22 @@ final class JournalFile {
     private final Path visible;
 
     /** The name of a new file. */
-    private volatile Path preferred;
+    private Path preferred;
+
+    private volatile Path lastFound;
 
     JournalFile(Disk disk, Path directory) {
         this.disk = disk;
         this.hidden = directory.resolve(Journal.NAME);
         this.visible = directory.resolve(Journal.VISIBLE_NAME);
         this.preferred = hidden;
+        this.lastFound = hidden;
     }
 
     /** If both exist, a release that knows only the hidden name has run last. */
     private Path find() throws IOException {
-        if (disk.exists(hidden)) {
-            return hidden;
-        }
-        return disk.exists(visible) ? visible : preferred;
+        lastFound = disk.exists(hidden) ? hidden : disk.exists(visible) ? visible : preferred;
+        return lastFound;
     }
 
     synchronized DiskFile open(Disk.Mode mode) throws IOException {
@@ -48,11 +49,12 @@ final class JournalFile {
         Path found = find();
         if (!found.equals(preferred)) {
             disk.rename(found, preferred);
+            lastFound = preferred;
         }
     }
 
     @Override
     public String toString() {
-        return preferred.toString();
+        return lastFound.toString();
     }
 }
