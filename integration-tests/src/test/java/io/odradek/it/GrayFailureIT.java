@@ -1,6 +1,7 @@
 package io.odradek.it;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.it.cluster.Await;
 import io.odradek.it.cluster.ClusterSpec;
@@ -103,11 +104,15 @@ final class GrayFailureIT {
             } finally {
                 Files.delete(hang);
             }
-            Await.until(
-                    "every partition has all its records",
-                    TIMEOUT,
-                    () -> TopicReader.readAll(cluster.client(Map.of()), "t", 8).stream()
-                            .allMatch(records -> records.size() == 17));
+            for (int p = 0; p < 8; p++) {
+                healthy.send(new ProducerRecord<>("t", p, "k", "v")).get();
+            }
+            var records = TopicReader.readAll(cluster.client(Map.of()), "t", 8);
+            inMore.getOrDefault(false, List.of())
+                    .forEach(p -> assertEquals(18, records.get(p).size()));
+            // Those that found the tail full may have been refused.
+            inMore.getOrDefault(true, List.of())
+                    .forEach(p -> assertTrue(records.get(p).size() > 2));
         }
     }
 

@@ -68,6 +68,26 @@ final class DelayedAppendTest {
         assertEquals(1, events.produce(null, "next"));
     }
 
+    /** Waiting batches hold request memory, which the other directories need. */
+    @Test
+    void batchesDoNotWaitForADirectoryThatIsKnownToHang() {
+        script.host(BROKER).delayIo(directoryOf(events), 60_000 * MS);
+        var _ = send(null, batch(LARGE), 50_000);
+        script.run(50);
+        var waiting = List.of(send(null, batch("first"), 50_000), send(null, batch("second"), 50_000));
+        script.run(6_000);
+        var late = send(null, batch("late"), 50_000);
+        script.run(100);
+
+        for (var response : List.of(waiting.getFirst(), waiting.getLast(), late)) {
+            assertTrue(response.isDone());
+            assertEquals(ErrorCode.REQUEST_TIMED_OUT.code(), response.join().errorCode());
+        }
+        script.host(BROKER).delayIo(directoryOf(events), 0);
+        script.run(60_000);
+        assertEquals(1, events.produce(null, "next"));
+    }
+
     @Test
     void aMarkerDoesNotOvertakeADelayedBatch() {
         ScriptedProducer producer = script.producer("app");

@@ -1,6 +1,7 @@
 package io.odradek.broker.replica;
 
 import io.odradek.broker.convert.ConversionExecutor;
+import io.odradek.broker.replica.disk.LogDirThreads;
 import io.odradek.broker.replica.partition.HostedPartition;
 import io.odradek.broker.replica.partition.LeaderAppender;
 import io.odradek.broker.replica.producer.TxnMarkerRequest;
@@ -19,6 +20,7 @@ import io.odradek.log.batch.Repacking;
 import io.odradek.log.shard.Shard;
 import io.odradek.wire.api.ErrorCode;
 import java.nio.ByteBuffer;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -39,6 +41,7 @@ final class AppendQueue {
     private static final long VALIDATION_NANOS_MAX = 30_000_000_000L;
 
     private final Shard loop;
+    private final LogDirThreads io;
     private final AssignedPartitions partitions;
     private final ConversionExecutor conversions;
     private final ShardTraffic traffic;
@@ -48,8 +51,14 @@ final class AppendQueue {
 
     private @Nullable ShardValidator validator;
 
-    AppendQueue(Shard loop, AssignedPartitions partitions, ConversionExecutor conversions, ShardTraffic traffic) {
+    AppendQueue(
+            Shard loop,
+            LogDirThreads io,
+            AssignedPartitions partitions,
+            ConversionExecutor conversions,
+            ShardTraffic traffic) {
         this.loop = loop;
+        this.io = io;
         this.partitions = partitions;
         this.conversions = conversions;
         this.traffic = traffic;
@@ -160,6 +169,7 @@ final class AppendQueue {
         private boolean inWork;
 
         private boolean awaitsBudget;
+        private Shard.Timer hangWatch = () -> {};
 
         /** Its records are in the topic's format, or will not be written. */
         private boolean packed;
@@ -256,6 +266,12 @@ final class AppendQueue {
             request.startTimer(loop); // Fires at once if the timeout has passed meanwhile.
         }
 
+        private void endDelay() {
+            awaitsBudget = false;
+            hangWatch.cancel();
+            advance(key);
+        }
+
         @Override
         boolean proceed() {
             if (isFinished() || inWork || awaitsBudget) {
@@ -269,11 +285,20 @@ final class AppendQueue {
                     return false;
                 }
                 if (assigned.hosted.mustDelayAppend()) {
+                    // Waiting batches hold request memory, which the other log directories need.
+                    Path log = assigned.hosted.log().directory();
+                    if (io.isHung(log)) {
+                        assigned.hosted.asLeader().onTimedOut(item);
+                        complete(PartitionAppendResult.failed(
+                                ErrorCode.REQUEST_TIMED_OUT,
+                                "The records were not written: the partition's disk does not respond.",
+                                -1,
+                                -1));
+                        return true;
+                    }
+                    hangWatch = io.whenHung(loop, log, this::endDelay);
                     awaitsBudget = true;
-                    assigned.hosted.delayAppend(() -> {
-                        awaitsBudget = false;
-                        advance(key);
-                    });
+                    assigned.hosted.delayAppend(this::endDelay);
                     return false;
                 }
             }
@@ -304,6 +329,7 @@ final class AppendQueue {
         @Override
         public void finish() {
             super.finish();
+            hangWatch.cancel();
             releaseMemory.run();
             request.markConsumed();
         }

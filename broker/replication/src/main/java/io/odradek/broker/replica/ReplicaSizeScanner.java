@@ -7,7 +7,6 @@ import io.odradek.log.io.NonBlockingReader;
 import io.odradek.log.io.PageCacheMissException;
 import io.odradek.log.partition.LogException;
 import io.odradek.log.shard.Shard;
-import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,7 +30,6 @@ public final class ReplicaSizeScanner<T> {
 
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaSizeScanner.class);
     private static final int LOGS_PER_STEP = 16;
-    private static final long HANG_CHECK_NANOS = 500_000_000;
 
     /** Measures a log, or part of it. It is called again after a page-cache miss. */
     public interface Measure {
@@ -123,20 +121,15 @@ public final class ReplicaSizeScanner<T> {
                 remaining.addFirst(key);
                 var resume = new CompletableFuture<Void>();
                 var _ = resume.thenRun(() -> submit(this::measureNext));
-                shardReplicas.prefetch(miss, () -> resume.complete(null));
-                resumeIfHung(replica.log().directory(), resume);
+                Shard.Timer watch = io.whenHung(shard, replica.log().directory(), () -> resume.complete(null));
+                shardReplicas.prefetch(miss, () -> {
+                    watch.cancel();
+                    resume.complete(null);
+                });
                 return;
             }
         }
         submit(this::measureNext);
-    }
-
-    private void resumeIfHung(Path log, CompletableFuture<Void> resume) {
-        if (io.isHung(log)) {
-            resume.complete(null);
-        } else if (!resume.isDone()) {
-            Shard.Timer _ = shard.schedule(() -> resumeIfHung(log, resume), HANG_CHECK_NANOS);
-        }
     }
 
     private long size(PartitionAccess replica) throws PageCacheMissException {

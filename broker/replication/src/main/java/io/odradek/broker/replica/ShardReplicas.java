@@ -152,7 +152,7 @@ public final class ShardReplicas {
         this.tiers = new TieredReplicas(context, ground.tier());
         this.partitions = new AssignedPartitions(
                 context, maintenance, shared, store, ground.control(), fetchers, repairs, integrity, tiers);
-        this.appends = new AppendQueue(loop, partitions, conversions, traffic);
+        this.appends = new AppendQueue(loop, ground.io(), partitions, conversions, traffic);
         this.retention = spaces.map((path, _) -> new RetentionCheck(disk, path));
         this.moves = new LogDirMoveQueue(
                 context, partitions, store.futures(), throttles.alterLogDirs().newShardThrottle(loop));

@@ -50,6 +50,7 @@ import io.odradek.broker.replica.PartitionShards;
 import io.odradek.broker.replica.ReplicaContext;
 import io.odradek.broker.replica.ReplicaManager;
 import io.odradek.broker.replica.ReplicaSettings;
+import io.odradek.broker.replica.disk.IoExecutor;
 import io.odradek.broker.replica.disk.LogDirThreads;
 import io.odradek.broker.schemas.store.TopicSchemaLog;
 import io.odradek.broker.share.SharePartitionConfig;
@@ -166,7 +167,7 @@ public final class BrokerCore {
             Shard control,
             Executor io,
             Function<Path, Executor> newIoPool,
-            Executor probeIo,
+            IoExecutor probeIo,
             ControlTransport transport,
             PeerTransport peers,
             RandomGenerator random,

@@ -195,7 +195,7 @@ final class BrokerRole implements AutoCloseable {
                                 ioPools.add(IoPool.of(io.getCorePoolSize()));
                                 return ioPools.getLast();
                             },
-                            probeIo,
+                            probeIo::execute,
                             transport,
                             new PeerClient(
                                     shards,

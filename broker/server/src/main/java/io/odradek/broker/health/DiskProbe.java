@@ -1,5 +1,6 @@
 package io.odradek.broker.health;
 
+import io.odradek.broker.replica.disk.IoExecutor;
 import io.odradek.broker.replica.disk.LogDirSpace;
 import io.odradek.log.io.Disk;
 import io.odradek.log.io.DiskFile;
@@ -14,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,7 +37,7 @@ public final class DiskProbe {
 
     private final Disk disk;
     private final Shard control;
-    private final Executor io;
+    private final IoExecutor io;
     private final Map<Path, Result> results = new HashMap<>();
 
     /** Directories whose last probe failed. Shared by the probes in flight. */
@@ -50,7 +50,7 @@ public final class DiskProbe {
     private final Map<Path, Long> sinceNanos = new HashMap<>();
 
     /** @param io has a thread for each directory and runs nothing else, so that a wait for a thread does not look like a slow disk */
-    public DiskProbe(Disk disk, Shard control, Executor io) {
+    public DiskProbe(Disk disk, Shard control, IoExecutor io) {
         this.disk = disk;
         this.control = control;
         this.io = io;
@@ -89,7 +89,7 @@ public final class DiskProbe {
 
     private void start(Path directory) {
         boolean grow = suspects.remove(directory);
-        io.execute(() -> {
+        io.of(directory).execute(() -> {
             boolean full = syncAndCheckFull(directory, grow);
             control.execute(() -> {
                 results.put(directory, new Result(inFlightMs(directory), full));

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.odradek.broker.app.BrokerCore;
 import io.odradek.broker.app.MetadataCatchUp;
 import io.odradek.broker.replica.HostLimits;
+import io.odradek.broker.replica.disk.IoExecutor;
 import io.odradek.broker.replica.schedule.IdleSettings;
 import io.odradek.broker.validation.SchemaValidation;
 import io.odradek.common.history.HistorySink;
@@ -517,8 +518,8 @@ public final class SimHost {
                             shards,
                             control,
                             io(4),
-                            this::directoryIo,
-                            io(1),
+                            directory -> directoryIo(directory, io(4)),
+                            probeIo(),
                             new SimControlTransport(
                                     world.streams(), world.bugs(), id(), process, control, plan.controllers()),
                             new SimPeerTransport(world.streams(), world.bugs(), id(), process),
@@ -544,14 +545,28 @@ public final class SimHost {
             opened.start(List.of(new BrokerImage.Endpoint(LISTENER, nameOf(id()), 9092, "PLAINTEXT")));
         }
 
-        private Executor directoryIo(Path directory) {
-            Executor threads = io(4);
+        private Executor directoryIo(@Nullable Path directory, Executor threads) {
             return task -> {
                 long nanos = directoryDelayNanos.getOrDefault(directory, 0L);
                 if (nanos == 0) {
                     threads.execute(task);
                 } else {
                     process.after(nanos, () -> threads.execute(task));
+                }
+            };
+        }
+
+        private IoExecutor probeIo() {
+            Executor thread = io(1);
+            return new IoExecutor() {
+                @Override
+                public void execute(Runnable task) {
+                    thread.execute(task);
+                }
+
+                @Override
+                public Executor of(@Nullable Path directory) {
+                    return directoryIo(directory, thread);
                 }
             };
         }

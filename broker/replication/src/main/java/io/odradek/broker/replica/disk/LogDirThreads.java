@@ -17,6 +17,8 @@ public final class LogDirThreads implements IoExecutor {
     /** Half of the default number of I/O threads. */
     private static final int MAX_CONCURRENT_OPENS = 4;
 
+    private static final long HANG_CHECK_NANOS = 500_000_000;
+
     private record Lanes(Executor all, Executor deletions, Executor openings) {
         Lanes(Shard control, Executor all) {
             this(all, new BoundedExecutor(control, all, 1), new BoundedExecutor(control, all, MAX_CONCURRENT_OPENS));
@@ -69,6 +71,29 @@ public final class LogDirThreads implements IoExecutor {
     /** Whether work that serves several directories should go on without the one that holds {@code path}. Never for the only one. */
     public boolean isHung(Path path) {
         return hung.stream().anyMatch(path::startsWith) && directories.find(path) != null;
+    }
+
+    /** Runs {@code action} in a later task of the caller's loop if that directory hangs before the result is cancelled. */
+    public Shard.Timer whenHung(Shard loop, Path path, Runnable action) {
+        var watch = new Object() {
+            Shard.Timer next = () -> {};
+
+            void checkLater() {
+                next = loop.schedule(
+                        () -> {
+                            if (isHung(path)) {
+                                action.run();
+                            } else {
+                                checkLater();
+                            }
+                        },
+                        HANG_CHECK_NANOS);
+            }
+        };
+        if (directories.find(path) != null) {
+            watch.checkLater();
+        }
+        return () -> watch.next.cancel();
     }
 
     private Lanes lanes(@Nullable Path path) {

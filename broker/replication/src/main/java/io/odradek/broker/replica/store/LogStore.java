@@ -21,7 +21,6 @@ import org.jspecify.annotations.Nullable;
  * loop; disk work runs on I/O threads, in order for each partition name.
  */
 public final class LogStore {
-    private static final long HANG_CHECK_NANOS = 1_000_000_000;
 
     /** A request to open a log; confined to the control event loop. */
     public static final class OpenRequest {
@@ -257,7 +256,9 @@ public final class LogStore {
                 locateAndOpen(key, topicPartition, config, request, replace, done);
             }
         };
+        Shard.Timer watch = reportIfHeldUp(key, topicPartition, request);
         Runnable prepare = () -> {
+            watch.cancel();
             request.started = !request.abandoned;
             if (!PartitionDirScan.isValidReplicaName(topicPartition)) {
                 proceed.accept(invalidName(topicPartition));
@@ -268,21 +269,20 @@ public final class LogStore {
             }
         };
         serializer.submit(topicPartition, turn == null ? prepare : () -> turn.run(prepare));
-        reportIfHeldUp(key, topicPartition, request);
     }
 
     /** A replica that waits for the removal of its namesake from a hung directory counts as one of that directory, and is demoted with it. */
-    private void reportIfHeldUp(PartitionKey key, Partition topicPartition, OpenRequest request) {
+    private Shard.Timer reportIfHeldUp(PartitionKey key, Partition topicPartition, OpenRequest request) {
         @Nullable LogDirectory directory = serializer.removingFrom(topicPartition);
-        if (directory == null || request.started || request.abandoned || opensStopped) {
-            return;
+        if (directory == null) {
+            return () -> {};
         }
-        if (io.isHung(directory.path())) {
-            reports.setActual(key, directory.id(), request.reported);
-            request.reported = directory.id();
-        } else {
-            Shard.Timer _ = control.schedule(() -> reportIfHeldUp(key, topicPartition, request), HANG_CHECK_NANOS);
-        }
+        return io.whenHung(control, directory.path(), () -> {
+            if (!request.abandoned) {
+                reports.setActual(key, directory.id(), request.reported);
+                request.reported = directory.id();
+            }
+        });
     }
 
     private void locateAndOpen(
