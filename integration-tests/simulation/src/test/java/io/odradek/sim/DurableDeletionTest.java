@@ -12,7 +12,9 @@ final class DurableDeletionTest {
     @Test
     void aConfirmedDeletionSurvivesTheRestartOfAFollower() {
         var script = new TieredScript(Map.of(), 5, 1);
-        ScriptedPartition events = script.createTopic("t", List.of(List.of(4, 5)), Map.of("remote.storage.enable", "false")).getFirst();
+        ScriptedPartition events = script.createTopic(
+                        "t", List.of(List.of(4, 5)), Map.of("remote.storage.enable", "false"))
+                .getFirst();
         events.fill(5);
         script.host(5).delayIo(200_000_000);
         assertEquals(3, events.deleteRecords(3).lowWatermark());

@@ -14,7 +14,8 @@ final class IdleTruncationTest {
     void aFollowerTruncatesAlthoughAFetchTakesLongerThanItsIdleTime() {
         var script = new TieredScript(Map.of(), 5, 1);
         var configs = Map.of("remote.storage.enable", "false", "min.insync.replicas", "1");
-        ScriptedPartition events = script.createTopic("t", List.of(List.of(4, 5)), configs).getFirst();
+        ScriptedPartition events =
+                script.createTopic("t", List.of(List.of(4, 5)), configs).getFirst();
         events.fill(5);
         script.host(4).blockKafkaPort(script.host(5));
         events.produceUncommitted("diverged");

@@ -143,7 +143,11 @@ final class ColdLogTest {
                 },
                 () -> {});
         log.truncateTo(5_000);
-        assertEquals(List.of(), blockingReads.stream().filter(file -> file.toString().matches(".*(snapshot|log)")).toList());
+        assertEquals(
+                List.of(),
+                blockingReads.stream()
+                        .filter(file -> file.toString().matches(".*(snapshot|log)"))
+                        .toList());
     }
 
     @Test
