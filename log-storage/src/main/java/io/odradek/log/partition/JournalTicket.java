@@ -29,7 +29,6 @@ public final class JournalTicket {
     static final int LEAD_BYTES = JournalOverlap.MAX_WRITES - 1;
 
     private final LogDisk disk;
-    private final Path directory;
     private final @Nullable Journal journal;
     private OptionalLong held = OptionalLong.empty();
 
@@ -77,9 +76,8 @@ public final class JournalTicket {
         }
     }
 
-    JournalTicket(LogDisk disk, Path directory, @Nullable Journal journal) {
+    JournalTicket(LogDisk disk, @Nullable Journal journal) {
         this.disk = disk;
-        this.directory = directory;
         this.journal = journal;
     }
 
@@ -192,7 +190,7 @@ public final class JournalTicket {
     /** Undoes the change of a flush that failed on a full disk or was overtaken by a truncation. */
     void discard(Change change) throws IOException {
         if (change.issued.isPresent()) {
-            disk.deleteInOrder(file(directory, change.issued.getAsLong()));
+            disk.deleteInOrder(file(disk.directory, change.issued.getAsLong()));
         }
     }
 
@@ -211,13 +209,13 @@ public final class JournalTicket {
     }
 
     private void submit(Change change) throws IOException {
-        disk.writes.submit(() -> change.run(disk, directory));
+        disk.writes.submit(() -> change.run(disk, disk.directory));
     }
 
     /** The log is being closed with queued writes, so the journal may have the only copy of flushed records. */
     void keepEntries() {
         if (journal != null) {
-            journal.keepEntriesFor(directory);
+            journal.keepEntriesFor(disk.directory);
         }
     }
 }

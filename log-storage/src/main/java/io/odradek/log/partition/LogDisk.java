@@ -14,7 +14,7 @@ import java.nio.file.Path;
 final class LogDisk extends WrappedDisk {
     final WriteQueue writes = new WriteQueue(this);
     final ReplicaStateFile state;
-    private final Path directory;
+    final Path directory;
     private volatile Runnable listener = () -> {};
 
     LogDisk(Disk delegate, Path directory) {

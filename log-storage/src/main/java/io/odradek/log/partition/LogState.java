@@ -59,7 +59,7 @@ final class LogState {
         this.config = config;
         this.health = new LogHealth(directory);
         this.cleaned = new CleanerOffset(state);
-        this.ticket = new JournalTicket(disk, directory, journal);
+        this.ticket = new JournalTicket(disk, journal);
         this.truncation = new PendingTruncation(disk, ticket);
         this.segments = new SegmentList(writes, directory);
         this.storedStart = new StoredLogStart(state);

@@ -37,10 +37,7 @@ final class ProducerReplay {
             files.add(segment.log().shared());
         }
         NonBlockingReader.deferOnce(ProducerSnapshotFiles.path(parts.directory, from), files, () -> {
-            parts.snapshots.prefetch(from);
-            for (long offset : later) {
-                parts.snapshots.prefetch(offset);
-            }
+            parts.snapshots.prefetch(from, later);
             for (HeaderScan scan : scans) {
                 boolean more = true;
                 while (more) {

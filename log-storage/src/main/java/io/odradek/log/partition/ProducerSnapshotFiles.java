@@ -25,8 +25,8 @@ final class ProducerSnapshotFiles {
     /** Some were deleted, and a crash could still bring them back. */
     private boolean hasUnsyncedDeletions;
 
-    /** The earliest that a {@link #prefetch} has found missing or torn since the last load. */
-    private volatile long unreadable = Long.MAX_VALUE;
+    /** How many a {@link #prefetch} has found missing or torn since the last load. An int would enlarge each idle log. */
+    private volatile short unreadable;
 
     ProducerSnapshotFiles(LogDisk disk, Path directory) {
         this.disk = disk;
@@ -65,14 +65,20 @@ final class ProducerSnapshotFiles {
 
     /** The one that {@link #loadAtMost} is expected to load, or -1. */
     long expectedAtMost(long offset) {
-        return offsets.floor(Math.min(offset, unreadable - 1));
+        long at = offsets.floor(offset);
+        for (int i = 0; i < unreadable && at >= 0; i++) {
+            at = offsets.floor(at - 1);
+        }
+        return at;
     }
 
-    /** Brings a snapshot into the page cache. Runs on an I/O thread. */
-    void prefetch(long offset) throws IOException {
-        if (!load(disk, directory, offset, new ProducerStateTable())) {
-            long earliest = Math.min(unreadable, offset);
-            unreadable = earliest;
+    /** Brings the expected snapshot and those after it into the page cache. Runs on an I/O thread. */
+    void prefetch(long expected, List<Long> later) throws IOException {
+        for (long offset : later) {
+            var _ = read(disk, directory, offset);
+        }
+        if (!load(disk, directory, expected, new ProducerStateTable())) {
+            unreadable = (short) Math.min(Short.MAX_VALUE, later.size() + 1);
         }
     }
 
@@ -82,7 +88,7 @@ final class ProducerSnapshotFiles {
      */
     long loadAtMost(long offset, ProducerStateTable table) throws IOException {
         table.clear();
-        unreadable = Long.MAX_VALUE;
+        unreadable = 0;
         long at = offsets.floor(offset);
         while (at >= 0) {
             if (load(disk, directory, at, table)) {
