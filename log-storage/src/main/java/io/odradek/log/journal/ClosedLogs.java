@@ -32,7 +32,7 @@ final class ClosedLogs {
 
     /** Blocks. */
     boolean needEntries() throws IOException {
-        for (Path log : directories) {
+        for (Path log : Set.copyOf(directories)) {
             if (!disk.exists(log)) {
                 directories.remove(log);
             }

@@ -25,7 +25,9 @@ public final class DiskMetrics implements MultiCollector {
         List<ConfiguredLogDirs.State> states = replicas.directories().states();
 
         MetricsBuilder metrics = new MetricsBuilder();
-        metrics.gauge("kafka_log_logmanager_offlinelogdirectorycount", "Log directories that are offline", (int)
+        metrics.gauge(
+                "kafka_log_logmanager_offlinelogdirectorycount",
+                "Log directories that are offline",
                 states.stream().filter(state -> !state.online()).count());
         metrics.gauges(
                 "odradek_log_directory_usable_bytes",

@@ -61,8 +61,9 @@ final class IoThreads {
         });
     }
 
+    @SuppressWarnings("ReferenceEquality") // A backlog identifies its thread.
     private void drain(Queue<Runnable> backlog) {
-        while (!backlog.isEmpty() && (pausable == null || !pausable.backlog.equals(backlog))) {
+        while (!backlog.isEmpty() && (pausable == null || pausable.backlog != backlog)) {
             Runnable next = backlog.remove();
             IoPauses policy = pauses.get();
             if (policy == null || pausable != null) {
