@@ -1,7 +1,7 @@
 package io.odradek.broker.replica;
 
 import io.odradek.broker.convert.ConversionExecutor;
-import io.odradek.broker.replica.disk.LogDirThreads;
+import io.odradek.broker.replica.disk.HungDisks;
 import io.odradek.broker.replica.partition.HostedPartition;
 import io.odradek.broker.replica.partition.LeaderAppender;
 import io.odradek.broker.replica.producer.TxnMarkerRequest;
@@ -17,10 +17,10 @@ import io.odradek.broker.validation.ValidationRequest;
 import io.odradek.config.SchemaValidationKeys;
 import io.odradek.log.batch.BatchProblem;
 import io.odradek.log.batch.Repacking;
+import io.odradek.log.partition.PartitionLog;
 import io.odradek.log.shard.Shard;
 import io.odradek.wire.api.ErrorCode;
 import java.nio.ByteBuffer;
-import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -41,7 +41,7 @@ final class AppendQueue {
     private static final long VALIDATION_NANOS_MAX = 30_000_000_000L;
 
     private final Shard loop;
-    private final LogDirThreads io;
+    private final HungDisks disks;
     private final AssignedPartitions partitions;
     private final ConversionExecutor conversions;
     private final ShardTraffic traffic;
@@ -53,12 +53,12 @@ final class AppendQueue {
 
     AppendQueue(
             Shard loop,
-            LogDirThreads io,
+            HungDisks disks,
             AssignedPartitions partitions,
             ConversionExecutor conversions,
             ShardTraffic traffic) {
         this.loop = loop;
-        this.io = io;
+        this.disks = disks;
         this.partitions = partitions;
         this.conversions = conversions;
         this.traffic = traffic;
@@ -286,8 +286,8 @@ final class AppendQueue {
                 }
                 if (assigned.hosted.mustDelayAppend()) {
                     // Waiting batches hold request memory, which the other log directories need.
-                    Path log = assigned.hosted.log().directory();
-                    if (io.isHung(log)) {
+                    PartitionLog log = assigned.hosted.log();
+                    if (disks.isHung(log)) {
                         assigned.hosted.asLeader().onTimedOut(item);
                         complete(PartitionAppendResult.failed(
                                 ErrorCode.REQUEST_TIMED_OUT,
@@ -296,7 +296,7 @@ final class AppendQueue {
                                 -1));
                         return true;
                     }
-                    hangWatch = io.whenHung(loop, log, this::endDelay);
+                    hangWatch = disks.whenHung(loop, log, this::endDelay);
                     awaitsBudget = true;
                     assigned.hosted.delayAppend(this::endDelay);
                     return false;

@@ -1,15 +1,15 @@
 package io.odradek.broker.replica;
 
+import io.odradek.broker.replica.disk.HungDisks;
 import io.odradek.broker.replica.partition.CleanerSettings;
 import io.odradek.broker.replica.partition.ShardCompactionCandidates;
+import io.odradek.log.partition.PartitionLog;
 import io.odradek.log.shard.Shard;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.PriorityQueue;
 import java.util.function.BooleanSupplier;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,8 +23,8 @@ final class LogCleaner {
     private final List<ShardCompactionCandidates> shardCleaners;
     private final Shard control;
     private final BooleanSupplier closed;
-    private final Predicate<Path> isHung;
-    private final List<Path> running = new ArrayList<>();
+    private final HungDisks disks;
+    private final List<PartitionLog> running = new ArrayList<>();
     private final PriorityQueue<QueuedCandidate> waiting =
             new PriorityQueue<>(Comparator.comparingDouble((QueuedCandidate c) -> -c.candidate.dirtyRatio()));
     private CleanerSettings settings;
@@ -39,9 +39,9 @@ final class LogCleaner {
             PartitionShards shards,
             List<ShardCompactionCandidates> shardCleaners,
             Shard control,
-            Predicate<Path> isHung,
+            HungDisks disks,
             BooleanSupplier closed) {
-        this.isHung = isHung;
+        this.disks = disks;
         this.settings = settings;
         this.shards = shards;
         this.shardCleaners = shardCleaners;
@@ -76,7 +76,7 @@ final class LogCleaner {
             int index = i;
             ShardCompactionCandidates shardCleaner = shardCleaners.get(i);
             shards.shard(i).execute(() -> {
-                List<ShardCompactionCandidates.Candidate> found = new ArrayList<>(shardCleaner.candidates(isHung));
+                List<ShardCompactionCandidates.Candidate> found = new ArrayList<>(shardCleaner.candidates(disks));
                 control.execute(() -> onCandidates(index, found));
             });
         }
@@ -98,8 +98,8 @@ final class LogCleaner {
             if (next == null) {
                 return;
             }
-            Path log = next.candidate.directory();
-            if (isHung.test(log)) {
+            PartitionLog log = next.candidate.log();
+            if (disks.isHung(log)) {
                 continue;
             }
             running.add(log);
@@ -112,10 +112,10 @@ final class LogCleaner {
 
     /** A run that hangs keeps its offset map, so only one more may start in place of all such runs. */
     private boolean mayStart() {
-        return running.size() < settings.threads() + (running.stream().anyMatch(isHung) ? 1 : 0);
+        return running.size() < settings.threads() + (running.stream().anyMatch(disks::isHung) ? 1 : 0);
     }
 
-    private void onCleaned(Path log, long startNanos) {
+    private void onCleaned(PartitionLog log, long startNanos) {
         lastCleanNanos = control.nanoTime() - startNanos;
         running.remove(log);
         startMore();

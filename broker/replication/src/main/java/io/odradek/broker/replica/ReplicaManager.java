@@ -191,7 +191,7 @@ public final class ReplicaManager implements MetadataListener {
                 shards,
                 replicas.stream().map(ShardReplicas::compaction).toList(),
                 control,
-                io::isHung,
+                io,
                 () -> closed);
         failures.addListener(directory -> {
             directories.notifyFailure();

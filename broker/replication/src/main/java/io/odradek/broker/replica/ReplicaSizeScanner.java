@@ -1,6 +1,6 @@
 package io.odradek.broker.replica;
 
-import io.odradek.broker.replica.disk.LogDirThreads;
+import io.odradek.broker.replica.disk.HungDisks;
 import io.odradek.broker.replica.partition.PartitionAccess;
 import io.odradek.broker.replica.rules.PartitionKey;
 import io.odradek.log.io.NonBlockingReader;
@@ -37,7 +37,7 @@ public final class ReplicaSizeScanner<T> {
     }
 
     private final Shard shard;
-    private final LogDirThreads io;
+    private final HungDisks disks;
     private final Measure measure;
     private final ShardReplicas shardReplicas;
     private final BiFunction<PartitionAccess, Long, T> mapper;
@@ -48,13 +48,13 @@ public final class ReplicaSizeScanner<T> {
 
     private ReplicaSizeScanner(
             Shard shard,
-            LogDirThreads io,
+            HungDisks disks,
             ShardReplicas shardReplicas,
             Measure measure,
             BiFunction<PartitionAccess, Long, T> mapper) {
         this.measure = measure;
         this.shard = shard;
-        this.io = io;
+        this.disks = disks;
         this.shardReplicas = shardReplicas;
         this.mapper = mapper;
     }
@@ -121,7 +121,7 @@ public final class ReplicaSizeScanner<T> {
                 remaining.addFirst(key);
                 var resume = new CompletableFuture<Void>();
                 var _ = resume.thenRun(() -> submit(this::measureNext));
-                Shard.Timer watch = io.whenHung(shard, replica.log().directory(), () -> resume.complete(null));
+                Shard.Timer watch = disks.whenHung(shard, replica.log(), () -> resume.complete(null));
                 shardReplicas.prefetch(miss, () -> {
                     watch.cancel();
                     resume.complete(null);
@@ -134,7 +134,7 @@ public final class ReplicaSizeScanner<T> {
 
     private long size(PartitionAccess replica) throws PageCacheMissException {
         try {
-            return io.isHung(replica.log().directory()) ? UNKNOWN : reader.tryRead(() -> measure.bytesOf(replica));
+            return disks.isHung(replica.log()) ? UNKNOWN : reader.tryRead(() -> measure.bytesOf(replica));
         } catch (LogException e) {
             LOG.debug(
                     "Failed to read the size of {}-{}.",

@@ -1,5 +1,6 @@
 package io.odradek.broker.replica.disk;
 
+import io.odradek.log.partition.PartitionLog;
 import io.odradek.log.shard.Shard;
 import java.nio.file.Path;
 import java.util.Collection;
@@ -13,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * A broker's I/O threads. Each log directory has its own, so that a hung disk holds up only its own replicas. Work for no
  * directory, or for several, runs on the shared ones. Thread-safe.
  */
-public final class LogDirThreads implements IoExecutor {
+public final class LogDirThreads implements IoExecutor, HungDisks {
     /** Half of the default number of I/O threads. */
     private static final int MAX_CONCURRENT_OPENS = 4;
 
@@ -68,12 +69,21 @@ public final class LogDirThreads implements IoExecutor {
         hung = List.copyOf(paths);
     }
 
-    /** Whether work that serves several directories should go on without the one that holds {@code path}. Never for the only one. */
-    public boolean isHung(Path path) {
+    @Override
+    public boolean isHung(PartitionLog log) {
+        return isHung(log.directory());
+    }
+
+    private boolean isHung(Path path) {
         return hung.stream().anyMatch(path::startsWith) && directories.find(path) != null;
     }
 
-    /** Runs {@code action} in a later task of the caller's loop if that directory hangs before the result is cancelled. */
+    @Override
+    public Shard.Timer whenHung(Shard loop, PartitionLog log, Runnable action) {
+        return whenHung(loop, log.directory(), action);
+    }
+
+    /** The same for any path in a log directory. */
     public Shard.Timer whenHung(Shard loop, Path path, Runnable action) {
         var watch = new Object() {
             Shard.Timer next = () -> {};

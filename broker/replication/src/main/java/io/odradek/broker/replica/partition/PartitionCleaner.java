@@ -11,9 +11,9 @@ import io.odradek.log.io.PageCacheMissException;
 import io.odradek.log.partition.Cleaning;
 import io.odradek.log.partition.CleaningStep;
 import io.odradek.log.partition.LogException;
+import io.odradek.log.partition.PartitionLog;
 import io.odradek.log.shard.Shard;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -76,8 +76,8 @@ final class PartitionCleaner {
         return rules != null;
     }
 
-    Path directory() {
-        return partition.log().directory();
+    PartitionLog log() {
+        return partition.log();
     }
 
     /** No segment is swapped while it is paused. */

@@ -1,15 +1,15 @@
 package io.odradek.broker.replica.partition;
 
+import io.odradek.broker.replica.disk.HungDisks;
 import io.odradek.log.clean.CleanPlan;
 import io.odradek.log.clean.CleanRules;
+import io.odradek.log.partition.PartitionLog;
 import io.odradek.log.shard.Shard;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,7 +23,7 @@ public final class ShardCompactionCandidates {
      *
      * @param dirtyRatio partitions with a higher ratio go first
      */
-    public record Candidate(PartitionCleaner partition, Path directory, double dirtyRatio) {}
+    public record Candidate(PartitionCleaner partition, PartitionLog log, double dirtyRatio) {}
 
     private final Shard shard;
     private final Set<PartitionCleaner> listed = new LinkedHashSet<>();
@@ -47,18 +47,18 @@ public final class ShardCompactionCandidates {
     }
 
     /** The partitions that need compaction now. */
-    public List<Candidate> candidates(Predicate<Path> isHung) {
+    public List<Candidate> candidates(HungDisks disks) {
         long now = shard.wallClockMs();
         List<Candidate> found = new ArrayList<>();
         Iterator<PartitionCleaner> each = listed.iterator();
         while (each.hasNext()) {
             PartitionCleaner partition = each.next();
-            if (partition.isRunning() || partition.nextCheckMs > now || isHung.test(partition.directory())) {
+            if (partition.isRunning() || partition.nextCheckMs > now || disks.isHung(partition.log())) {
                 continue;
             }
             switch (partition.evaluate()) {
                 case CleanPlan.Clean(long _, long _, double ratio) ->
-                    found.add(new Candidate(partition, partition.directory(), ratio));
+                    found.add(new Candidate(partition, partition.log(), ratio));
                 case CleanPlan.NotYet(long againAtMs) -> {
                     partition.nextCheckMs = againAtMs;
                     if (againAtMs == CleanPlan.NEVER) {
