@@ -240,6 +240,12 @@ public final class ShardIoScheduler {
 
     /** Takes the replica's log directory offline, unless the error is not a disk failure. Thread-safe. */
     public void failed(PartitionAccess partition, IOException e) {
-        directories.check(partition.log(), e);
+        PartitionLog log = partition.log();
+        if (LogException.categoryOf(e) == LogException.Category.BLOCKED) {
+            // Only this category makes the check read the disk.
+            run(log.directory(), () -> directories.check(log, e));
+        } else {
+            directories.check(log, e);
+        }
     }
 }

@@ -389,10 +389,7 @@ public final class LogStore {
                 () -> io.openings(directory.path())
                         .execute(() ->
                                 finish.accept(partitions.open(directory, topicPartition, topicId, config, info, 0))),
-                e -> {
-                    directories.check(directory, e);
-                    finish.accept(new LogOpenResult.Failed(PartitionDirOperations.cannotOpen(directory.path(), e)));
-                });
+                e -> finish.accept(new LogOpenResult.Failed(PartitionDirOperations.cannotOpen(directory.path(), e))));
     }
 
     private void openDone(Partition topicPartition) {
