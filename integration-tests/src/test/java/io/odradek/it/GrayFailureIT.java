@@ -146,7 +146,7 @@ final class GrayFailureIT {
                         .get();
                 node.awaitLog("This broker is demoted");
                 for (int i = 0; i < 6; i++) {
-                    producer.send(new ProducerRecord<>("c", healthy, System.currentTimeMillis() + 10 * i, "k", "v"))
+                    producer.send(new ProducerRecord<>("c", healthy, System.currentTimeMillis() + 10L * i, "k", "v"))
                             .get();
                 }
                 Await.until(
