@@ -122,10 +122,10 @@ final class HttpProduceIT {
                 .toString();
         List<String> ignored = new ArrayList<>();
         for (String line : Files.readAllLines(Path.of("src/test/resources/confluent-proxy-reference.txt"))) {
-            String[] words = line.replace("CLUSTER", v3)
-                    .replace("INSTANCE", "/consumers/g/instances/i")
+            String[] words = line.replace("INSTANCE", "/consumers/g/instances/i")
                     .replace("SCHEMA", ORDER)
                     .replace("ID", id)
+                    .replace("CLUSTER", v3) // Last, because a random cluster id can contain "ID".
                     .split(" +", 4);
             if (words[0].equals("-")) {
                 for (String method : words[1].split(",", -1)) {
