@@ -196,9 +196,9 @@ final class TierRemovals {
             return broker == null || broker.fenced();
         }
 
-        /** Afterwards the local start is the log start, so it must not be lower. */
+        /** Afterwards the local start is the log start, so it must not be lower, even after a crash. */
         private void removeHead(RemoteLogHead head) {
-            if (log.logStartOffset() >= head.startOffset()) {
+            if (hosted.durableStart() >= head.startOffset()) {
                 tier.removeHead();
             }
         }

@@ -602,6 +602,11 @@ public final class HostedPartition extends ManagedReplica
         marks.delay(this, retry);
     }
 
+    /** The local start offset without the deletions that a crash would undo. */
+    public long durableStart() {
+        return activity instanceof ActiveParts parts ? parts.deleter.durableStart() : log.logStartOffset();
+    }
+
     /** Called after a completed fsync. */
     private void onFlushed() {
         marks.flushed(this);
