@@ -364,8 +364,11 @@ final class LogRecovery {
                 replay.checkEnd(segment);
                 break;
             }
-            boolean joins =
-                    next == segment.nextOffset() || (next > segment.nextOffset() && next <= listing.importedTo());
+            boolean beforeGap = precedesGap(segment);
+            if (beforeGap && !checksums(segment.baseOffset()).allowsLogSize(segment.sizeInBytes())) {
+                parts.integrity.corrupt("the size of imported segment %d has changed".formatted(segment.baseOffset()));
+            }
+            boolean joins = next == segment.nextOffset() || beforeGap;
             if (!joins && segment.nextOffset() < next && next < info.durableOffset()) {
                 // No crash explains this gap, and the segments after it hold committed records.
                 parts.integrity.hole(segment.nextOffset(), next, "a segment is truncated or missing");
@@ -448,6 +451,12 @@ final class LogRecovery {
             check.add(sealed, Objects.requireNonNull(bases.higher(sealed)), listing.isIndexed(sealed));
         }
         parts.segments.endOfUnopened(base);
+    }
+
+    /** Whether it ends before the next segment begins, where Apache Kafka's compaction can explain that. */
+    private boolean precedesGap(Segment segment) {
+        Long next = bases.higher(segment.baseOffset());
+        return next != null && next > segment.nextOffset() && next <= listing.importedTo();
     }
 
     private List<Path> laterSegments(Segment segment) {
@@ -538,7 +547,9 @@ final class LogRecovery {
     private void sync(Segment segment) throws IOException {
         if (OptionalWrites.tryWrite(segment::sealIndexes)) {
             segment.sync();
-            if (segment.baseOffset() < parts.segments.active().baseOffset()
+            if (segment.baseOffset() < parts.segments.active().baseOffset() && precedesGap(segment)) {
+                SegmentChecksums.rewriteBeforeGap(disk, directory, segment.baseOffset(), segment.sizeInBytes());
+            } else if (segment.baseOffset() < parts.segments.active().baseOffset()
                     || !checksums(segment.baseOffset()).isUpToDate()) {
                 SegmentChecksums.rewrite(disk, directory, segment.baseOffset());
             }

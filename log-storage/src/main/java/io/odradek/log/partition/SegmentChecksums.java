@@ -21,7 +21,7 @@ final class SegmentChecksums {
             List.of(SegmentFiles.OFFSET_INDEX, SegmentFiles.TIME_INDEX, SegmentFiles.TRANSACTION_INDEX);
 
     /** The file's 64-bit fields: length and hash of each index, then these. */
-    private static final int COMPACTED_BYTES = 6;
+    private static final int FINAL_BYTES = 6;
 
     private static final int EPOCHS_HASH = 7;
     private static final int FIRST_BATCH_CRC = 8;
@@ -81,7 +81,14 @@ final class SegmentChecksums {
     /** Also records the segment's size: a copy from before the compaction has the same name and the same offsets. */
     static void writeCompacted(Disk disk, Path directory, long base) throws IOException {
         var checksums = new SegmentChecksums(disk, directory, base);
-        checksums.fields[COMPACTED_BYTES] = checksums.size(checksums.path(SegmentFiles.LOG));
+        checksums.fields[FINAL_BYTES] = checksums.size(checksums.path(SegmentFiles.LOG));
+        checksums.extend();
+    }
+
+    /** Also records the size of a segment that a gap follows, because its offsets cannot show a truncation. */
+    static void rewriteBeforeGap(Disk disk, Path directory, long base, long bytes) throws IOException {
+        var checksums = new SegmentChecksums(disk, directory, base);
+        checksums.fields[FINAL_BYTES] = bytes;
         checksums.extend();
     }
 
@@ -177,7 +184,7 @@ final class SegmentChecksums {
     }
 
     boolean allowsLogSize(long bytes) {
-        return fields[COMPACTED_BYTES] < 0 || fields[COMPACTED_BYTES] == bytes;
+        return fields[FINAL_BYTES] < 0 || fields[FINAL_BYTES] == bytes;
     }
 
     /** Fsyncs only where the old content would report corruption, not just rebuild an index. */
@@ -185,7 +192,7 @@ final class SegmentChecksums {
         if (size(path(SegmentFiles.LOG)) == 0) {
             disk.delete(path(SegmentFiles.CHECKSUMS));
         } else if (isOutdatedByTruncation()) {
-            new SegmentChecksums(disk, directory, base).extend(fields[COMPACTED_BYTES] >= 0);
+            new SegmentChecksums(disk, directory, base).extend(fields[FINAL_BYTES] >= 0);
         }
     }
 
@@ -195,7 +202,7 @@ final class SegmentChecksums {
                 return true;
             }
         }
-        return fields[COMPACTED_BYTES] >= 0;
+        return fields[FINAL_BYTES] >= 0;
     }
 
     private boolean matches(int i) throws IOException {
