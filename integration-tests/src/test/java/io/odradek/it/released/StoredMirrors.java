@@ -9,6 +9,7 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import io.odradek.it.cluster.Await;
 import io.odradek.it.cluster.ClusterSpec;
+import io.odradek.it.cluster.Distribution;
 import io.odradek.it.cluster.ProcessCluster;
 import io.odradek.it.cluster.Tools;
 import io.odradek.it.migrate.MigrationDataSet;
@@ -114,7 +115,10 @@ final class StoredMirrors {
     }
 
     private static String mirrors(ProcessCluster cluster, String... args) {
-        return Tools.of(cluster).command("kafka-cluster-mirrors.sh", args).run().ok();
+        return new Tools(Distribution.underTest(), cluster.bootstrap())
+                .command("kafka-cluster-mirrors.sh", args)
+                .run()
+                .ok();
     }
 
     private static List<JsonObject> list(JsonElement parent, String name) {
