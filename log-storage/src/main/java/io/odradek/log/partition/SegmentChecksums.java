@@ -184,7 +184,7 @@ final class SegmentChecksums {
     }
 
     boolean allowsLogSize(long bytes) {
-        return fields[FINAL_BYTES] < 0 || fields[FINAL_BYTES] == bytes;
+        return fields[FINAL_BYTES] < 0 ? bytes > 0 || !hasFirstBatch() : fields[FINAL_BYTES] == bytes;
     }
 
     /** Fsyncs only where the old content would report corruption, not just rebuild an index. */
