@@ -336,7 +336,8 @@ final class LogRecovery {
             parts.segments.add(segment);
             scanned.add(segment);
             int from = segment.sizeInBytes();
-            checksums(segment.baseOffset()).verifyFirstBatch(parts.integrity);
+            SegmentChecksums checksums = checksums(segment.baseOffset());
+            checksums.verifyFirstBatch(parts.integrity);
             int sizeFound = segment.fileSize();
             InvalidBatchReport invalid = scan.run(segment);
             // Replay before judging: a hole that the journal fills does not invalidate the batches after it, and an
@@ -364,11 +365,8 @@ final class LogRecovery {
                 replay.checkEnd(segment);
                 break;
             }
-            boolean beforeGap = precedesGap(segment);
-            if (beforeGap && !checksums(segment.baseOffset()).allowsLogSize(segment.sizeInBytes())) {
-                parts.integrity.corrupt("the size of imported segment %d has changed".formatted(segment.baseOffset()));
-            }
-            boolean joins = next == segment.nextOffset() || beforeGap;
+            var boundary = new SegmentBoundary(segment.nextOffset(), next);
+            boolean joins = boundary.isIntact(checksums, listing.importedTo());
             if (!joins && segment.nextOffset() < next && next < info.durableOffset()) {
                 // No crash explains this gap, and the segments after it hold committed records.
                 parts.integrity.hole(segment.nextOffset(), next, "a segment is truncated or missing");
@@ -383,6 +381,8 @@ final class LogRecovery {
                 deleteAfter(segment.baseOffset());
                 truncated = true;
                 break;
+            } else {
+                boundary.storeIfImported(checksums, listing.importedTo());
             }
             var _ = OptionalWrites.tryWrite(segment::sealIndexes);
             segment = SegmentLoader.openUntrusted(parts.writes, directory, next, config.indexIntervalBytes());
@@ -451,12 +451,6 @@ final class LogRecovery {
             check.add(sealed, Objects.requireNonNull(bases.higher(sealed)), listing.isIndexed(sealed));
         }
         parts.segments.endOfUnopened(base);
-    }
-
-    /** Whether it ends before the next segment begins, where Apache Kafka's compaction can explain that. */
-    private boolean precedesGap(Segment segment) {
-        Long next = bases.higher(segment.baseOffset());
-        return next != null && next > segment.nextOffset() && next <= listing.importedTo();
     }
 
     private List<Path> laterSegments(Segment segment) {
@@ -547,9 +541,7 @@ final class LogRecovery {
     private void sync(Segment segment) throws IOException {
         if (OptionalWrites.tryWrite(segment::sealIndexes)) {
             segment.sync();
-            if (segment.baseOffset() < parts.segments.active().baseOffset() && precedesGap(segment)) {
-                SegmentChecksums.rewriteBeforeGap(disk, directory, segment.baseOffset(), segment.sizeInBytes());
-            } else if (segment.baseOffset() < parts.segments.active().baseOffset()
+            if (segment.baseOffset() < parts.segments.active().baseOffset()
                     || !checksums(segment.baseOffset()).isUpToDate()) {
                 SegmentChecksums.rewrite(disk, directory, segment.baseOffset());
             }

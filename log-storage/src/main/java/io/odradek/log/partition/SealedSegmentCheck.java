@@ -52,14 +52,15 @@ record SealedSegmentCheck(LogState parts, long logStart, long importedTo, long n
         try (DiskFile log = parts.disk.open(path, Disk.Mode.READ_WRITE)) {
             long size = log.size();
             SegmentTail tail = SegmentTail.fromIndex(parts.disk, parts.directory, base, log);
-            if (!joins(tail, size, next)) {
+            if (!joins(tail, size, next, checksums)) {
                 tail = SegmentTail.from(0, base, log);
             }
-            if (joins(tail, size, next)) {
+            if (joins(tail, size, next, checksums)) {
                 if (!checksums.allowsLogSize(size)) {
                     parts.integrity.corrupt(
                             "offsets %d to %d in %s differ from what compaction wrote".formatted(base, next - 1, path));
                 }
+                new SegmentBoundary(tail.nextOffset(), next).storeIfImported(checksums, importedTo);
                 return;
             }
             long from = Math.clamp(tail.nextOffset(), base, next);
@@ -72,9 +73,8 @@ record SealedSegmentCheck(LogState parts, long logStart, long importedTo, long n
         }
     }
 
-    private boolean joins(SegmentTail tail, long size, long next) {
-        return tail.position() == size
-                && (tail.nextOffset() == next || (tail.nextOffset() < next && next <= importedTo));
+    private boolean joins(SegmentTail tail, long size, long next, SegmentChecksums checksums) {
+        return tail.position() == size && new SegmentBoundary(tail.nextOffset(), next).isIntact(checksums, importedTo);
     }
 
     /** So that the only replica of a partition can still serve the records around the hole. */

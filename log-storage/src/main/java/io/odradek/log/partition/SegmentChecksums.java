@@ -9,12 +9,14 @@ import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The file {@code BASE.checksums}: length and hash of each index of a segment, because Apache Kafka's index formats have no
  * checksum. An index that does not match is rebuilt from the log, so a false alarm costs only time, and this file needs no atomic
  * update. A segment without it, as releases 1 and 2 wrote them, is trusted. It also has the CRC of the segment's
- * first batch. Every method blocks.
+ * first batch, and may end with its {@link SegmentBoundary}. That part has its own hash, so that a rewrite of the rest keeps it, even in
+ * an earlier release. Every method blocks.
  */
 final class SegmentChecksums {
     private static final List<String> INDEXES =
@@ -26,7 +28,10 @@ final class SegmentChecksums {
     private static final int EPOCHS_HASH = 7;
     private static final int FIRST_BATCH_CRC = 8;
     private static final int OWN_HASH = 9;
-    private static final int FILE_BYTES = 10 * Long.BYTES;
+    private static final int FIELD_BYTES = 10 * Long.BYTES;
+
+    /** Its two offsets, and their hash. */
+    private static final int BOUNDARY_BYTES = 3 * Long.BYTES;
 
     /** Of FNV-1a, which can resume from its own result: a checkpoint reads only the new index entries. */
     private static final long PRIME = 0x100000001b3L;
@@ -39,6 +44,7 @@ final class SegmentChecksums {
     private final long base;
     private final long[] fields = {0, BASIS, 0, BASIS, 0, BASIS, -1, 0, 0};
     private boolean unreadable;
+    private @Nullable SegmentBoundary boundary;
 
     private SegmentChecksums(Disk disk, Path directory, long base) {
         this.disk = disk;
@@ -48,10 +54,10 @@ final class SegmentChecksums {
 
     static SegmentChecksums read(Disk disk, Path directory, long base) throws IOException {
         var checksums = new SegmentChecksums(disk, directory, base);
-        ByteBuffer bytes = ByteBuffer.allocate(FILE_BYTES);
+        ByteBuffer bytes = ByteBuffer.allocate(FIELD_BYTES + BOUNDARY_BYTES);
         try (DiskFile file = disk.open(checksums.path(SegmentFiles.CHECKSUMS), Disk.Mode.READ)) {
             int read = 0;
-            while (bytes.hasRemaining() && read >= 0) {
+            while (bytes.hasRemaining() && bytes.position() != FIELD_BYTES && read >= 0) {
                 read = file.read(bytes, bytes.position());
             }
         } catch (NoSuchFileException none) {
@@ -62,6 +68,8 @@ final class SegmentChecksums {
         if (!checksums.unreadable) {
             bytes.clear().asLongBuffer().get(checksums.fields);
         }
+        var found = new SegmentBoundary(bytes.getLong(FIELD_BYTES), bytes.getLong(FIELD_BYTES + Long.BYTES));
+        checksums.boundary = encode(found).equals(bytes.slice(FIELD_BYTES, BOUNDARY_BYTES)) ? found : null;
         return checksums;
     }
 
@@ -82,13 +90,6 @@ final class SegmentChecksums {
     static void writeCompacted(Disk disk, Path directory, long base) throws IOException {
         var checksums = new SegmentChecksums(disk, directory, base);
         checksums.fields[FINAL_BYTES] = checksums.size(checksums.path(SegmentFiles.LOG));
-        checksums.extend();
-    }
-
-    /** Also records the size of a segment that a gap follows, because its offsets cannot show a truncation. */
-    static void rewriteBeforeGap(Disk disk, Path directory, long base, long bytes) throws IOException {
-        var checksums = new SegmentChecksums(disk, directory, base);
-        checksums.fields[FINAL_BYTES] = bytes;
         checksums.extend();
     }
 
@@ -118,15 +119,46 @@ final class SegmentChecksums {
     }
 
     private void write(boolean fsync) throws IOException {
-        ByteBuffer bytes = ByteBuffer.allocate(FILE_BYTES);
-        bytes.asLongBuffer().put(fields);
-        bytes.putLong(OWN_HASH * Long.BYTES, hash(BASIS, bytes.array(), OWN_HASH * Long.BYTES));
         try (DiskFile file = disk.open(path(SegmentFiles.CHECKSUMS), Disk.Mode.CREATE)) {
-            file.write(bytes, 0);
+            file.write(withHash(fields), 0);
             if (fsync) {
                 file.sync();
             }
         }
+    }
+
+    @Nullable
+    SegmentBoundary boundary() {
+        return boundary;
+    }
+
+    /** Durable with the directory's next fsync. On a full disk, the segment is left without a boundary. */
+    void store(SegmentBoundary current) throws IOException {
+        Path path = path(SegmentFiles.CHECKSUMS);
+        boolean isNew = !disk.exists(path);
+        boolean written = OptionalWrites.tryWrite(() -> {
+            try (DiskFile file = disk.open(path, Disk.Mode.CREATE)) {
+                if (isNew) {
+                    file.write(withHash(fields), 0);
+                }
+                file.write(encode(current), FIELD_BYTES);
+                file.sync();
+            }
+        });
+        if ((!written && (isNew || boundary != null)) || !disk.exists(path(SegmentFiles.LOG))) {
+            disk.delete(path);
+        }
+    }
+
+    private static ByteBuffer encode(SegmentBoundary boundary) {
+        return withHash(boundary.end(), boundary.next());
+    }
+
+    private static ByteBuffer withHash(long... values) {
+        int length = values.length * Long.BYTES;
+        ByteBuffer bytes = ByteBuffer.allocate(length + Long.BYTES);
+        bytes.asLongBuffer().put(values);
+        return bytes.putLong(length, hash(BASIS, bytes.array(), length));
     }
 
     long base() {
@@ -184,7 +216,7 @@ final class SegmentChecksums {
     }
 
     boolean allowsLogSize(long bytes) {
-        return fields[FINAL_BYTES] < 0 ? bytes > 0 || !hasFirstBatch() : fields[FINAL_BYTES] == bytes;
+        return fields[FINAL_BYTES] < 0 || fields[FINAL_BYTES] == bytes;
     }
 
     /** Fsyncs only where the old content would report corruption, not just rebuild an index. */

@@ -63,11 +63,24 @@ final class SegmentRoller {
             parts.writes.submit(() -> Fsync.byPath(parts.disk, segment));
         }
         old.sealIndexes();
+        storeBoundaries(base);
         parts.disk.syncInOrder();
         parts.store(ReplicaFact.IMPORTED_TO, base);
         parts.disk.syncInOrder();
         startSegment(old, base, nowMs);
         var _ = OptionalWrites.tryWrite(() -> writeSnapshot(base));
+    }
+
+    /** Of the segments that are about to count as imported. */
+    private void storeBoundaries(long newBase) throws IOException {
+        int count = parts.segments.count();
+        for (int i = Math.max(0, parts.segments.floor(parts.state.get(ReplicaFact.IMPORTED_TO))); i < count; i++) {
+            long base = parts.segments.baseOffset(i);
+            long end = parts.segments.endOffset(i);
+            var boundary = new SegmentBoundary(end, i + 1 < count ? end : newBase);
+            parts.writes.submit(() ->
+                    SegmentChecksums.read(parts.disk, parts.directory, base).store(boundary));
+        }
     }
 
     /** A hash of the segment's name, so that it needs no state and a restart does not change it. */

@@ -30,6 +30,7 @@ final class SegmentSwap {
     private final LogDisk disk;
     private final Path directory;
     private final List<Long> bases;
+    private final long end;
     private final Path announcement;
     private volatile boolean announced;
     private volatile boolean renamed;
@@ -43,6 +44,7 @@ final class SegmentSwap {
         this.disk = disk;
         this.directory = directory;
         this.bases = List.copyOf(bases);
+        this.end = end;
         this.announcement =
                 directory.resolve(String.format(Locale.ROOT, "%020d-%020d%s", bases.getFirst(), end, SUFFIX));
     }
@@ -91,6 +93,7 @@ final class SegmentSwap {
         disk.writes.runExclusively(() -> {
             if (!withdrawn) {
                 SegmentChecksums.writeCompacted(disk, directory, bases.getFirst());
+                SegmentBoundary.storeCurrent(disk, directory, bases.getFirst(), end);
             }
         });
         disk.syncDirectory(directory);
