@@ -210,6 +210,32 @@ final class TieredRecallTest {
     }
 
     @Test
+    void deletedRecordsStayDeletedIfAFollowerHasNotStoredItsStart() {
+        var script = new TieredScript(SETTINGS, 5, 1);
+        ScriptedPartition events = script.createTopic("events", List.of(List.of(4, 5)), TieredRestartTest.KEEP_LOCAL)
+                .getFirst();
+        events.fill(10);
+        events.awaitUploaded();
+        script.run(1_000);
+
+        script.host(5).delayIo(5_000_000_000L);
+        assertEquals(6, events.deleteRecords(6).lowWatermark());
+        events.configure(OFF);
+        script.run(700);
+        script.kill(4);
+        script.run(500);
+        script.host(5).cutPower();
+        script.host(5).delayIo(0);
+        script.run(100);
+        script.start(5);
+        script.run(10_000);
+
+        assertEquals(6, events.offset(ScriptedPartition.EARLIEST));
+        script.start(4);
+        awaitUntiered(script, events);
+    }
+
+    @Test
     void anOldDiskFromTheTieredTimeIsCopiedAgain() {
         var script = new TieredScript(SETTINGS, 5, 1);
         ScriptedPartition events =

@@ -5,6 +5,9 @@ public interface RecallProgress {
     /** The offset up to which this replica has copied the log; -1 if no copy is in progress. */
     long recalledOffset();
 
-    /** The offset from which the local log can replace the remote log. At the log start offset, the recall is done. */
-    long completeFrom();
+    /**
+     * The start offset that a follower reports to its leader. It is below the remote log's until this replica has stored that start, and
+     * above it until the local log can replace the remote log.
+     */
+    long reportedStart();
 }

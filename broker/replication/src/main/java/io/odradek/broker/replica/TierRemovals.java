@@ -78,12 +78,19 @@ final class TierRemovals {
             return recall == null ? -1 : recall.copiedTo();
         }
 
+        @Override
+        public long reportedStart() {
+            @Nullable RemoteLogHead head = tier.head();
+            long durable = hosted.durableStart();
+            return head != null && durable < head.startOffset() ? durable : completeFrom();
+        }
+
         /**
+         * The offset from which the local log can replace the remote log.
          * Where the bucket is compacted, all replicas must take its version. A follower could otherwise copy a record
          * from one leader and miss its tombstone at the next.
          */
-        @Override
-        public long completeFrom() {
+        private long completeFrom() {
             @Nullable RemoteLogHead head = tier.head();
             return Math.max(tier.localIntactStart(), head == null || rebuilt ? 0 : head.cleanedTo());
         }

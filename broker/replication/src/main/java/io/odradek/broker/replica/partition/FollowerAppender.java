@@ -225,7 +225,7 @@ public final class FollowerAppender implements IdleReplicaSweeper.Part {
             return deleter.durableStart();
         }
         @Nullable RecallProgress recall = tier.settings().enabled() ? null : tier.part(RecallProgress.class);
-        return recall == null ? log.logStartOffset() : recall.completeFrom();
+        return recall == null ? log.logStartOffset() : recall.reportedStart();
     }
 
     /** Stores how far all replicas have compacted, because the copied log may lack tombstones below that. */

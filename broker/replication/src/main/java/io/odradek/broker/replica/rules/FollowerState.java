@@ -113,9 +113,9 @@ final class FollowerState {
         return logStartEpoch == brokerEpoch ? logStart : 0;
     }
 
-    /** Whether this incarnation has reported a log that covers these offsets, and that matches the leader's. */
+    /** Whether this incarnation has reported a log that starts at {@code from} and reaches {@code to}, and that matches the leader's. */
     boolean holds(long from, long to) {
-        return logMatches && logStartEpoch == brokerEpoch && logStart <= from && logEnd >= to;
+        return logMatches && logStartEpoch == brokerEpoch && logStart == from && logEnd >= to;
     }
 
     void progress(long end, long flushedOffset, long leaderEnd, Durability durability, long now) {
