@@ -15,6 +15,15 @@ public enum Durability {
         return this == SYNC ? Math.min(logEnd, flushed) : logEnd;
     }
 
+    /**
+     * The progress of a follower that starts to fetch from its log end. Under the page-cache policy, only what it has written counts.
+     *
+     * @param durable its own {@link #durableOffset(ReplicaLog)}; -1 if not provided
+     */
+    long progressOfFirstFetch(long logEnd, long durable) {
+        return this == SYNC || durable < 0 ? logEnd : Math.min(logEnd, durable);
+    }
+
     /** The same for this broker's own log. */
     public long durableOffset(ReplicaLog log) {
         return this == SYNC ? Math.min(log.logEndOffset(), log.flushedOffset()) : log.writtenOffset();

@@ -295,7 +295,8 @@ public final class PartitionReplica {
             return new FetchValidation.Rejected(ErrorCode.UNKNOWN_LEADER_EPOCH);
         }
         if (prefix) {
-            leaderState.progress(follower, brokerEpoch, offset, flushed, now);
+            leaderState.progress(
+                    follower, brokerEpoch, rules.durability().progressOfFirstFetch(offset, flushed), flushed, now);
         } else {
             leaderState.tick(now);
         }
@@ -374,7 +375,7 @@ public final class PartitionReplica {
         }
     }
 
-    /** The assigned followers that are not known to have the records from {@code from} up to {@code to}; none unless it leads. */
+    /** The assigned followers that are not known to start at {@code from} and to reach {@code to}; none unless it leads. */
     public List<Integer> followersLacking(long from, long to) {
         return leaderState == null ? List.of() : leaderState.followersLacking(from, to);
     }

@@ -116,6 +116,18 @@ class LeaderRulesTest {
     }
 
     @Test
+    void pageCacheDurabilityDoesNotCountWhatAFirstFetchReportsAsUnwritten() {
+        leader = replica(Durability.PAGE_CACHE);
+        lead(ALL, 1);
+        append(10);
+        fetch(2, 10, 4);
+        fetch(3, 10, 10);
+        assertEquals(4, leader.highWatermark());
+        progress(2, 10, 10);
+        assertEquals(10, leader.highWatermark());
+    }
+
+    @Test
     void highWatermarkDoesNotAdvanceBelowMinIsr() {
         lead(List.of(1, 2), 2);
         append(3);
