@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  */
 @SuppressWarnings("serial") // Never serialized.
 public final class PageCacheMissException extends Exception {
-    /** Reads the missing data without side effects. */
+    /** Does the blocking part of a read, so that its retry need not wait. */
     public interface Prefetch {
         void run() throws IOException;
     }

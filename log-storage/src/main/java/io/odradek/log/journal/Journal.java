@@ -353,7 +353,7 @@ public final class Journal {
 
     /**
      * @param clean whether all open logs were closed cleanly; the file is then deleted, unless a log that could
-     *     not be opened still needs it
+     *     not be opened or written still needs it
      */
     public void close(boolean clean) throws IOException {
         JournalMaintenance activeUpkeep = upkeep;

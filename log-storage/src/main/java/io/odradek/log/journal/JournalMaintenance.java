@@ -5,6 +5,7 @@ import io.odradek.log.io.DiskFile;
 import io.odradek.log.io.DiskFullException;
 import io.odradek.log.io.Fsync;
 import io.odradek.log.io.OpenFilesException;
+import io.odradek.log.tail.AbortedChangeException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
@@ -112,9 +113,10 @@ final class JournalMaintenance {
             // Logs fsync their own files meanwhile.
         } catch (IOException e) {
             onFailure.accept(e);
-        }
-        synchronized (this) {
-            running = false;
+        } finally {
+            synchronized (this) {
+                running = false;
+            }
         }
         if (done) {
             wake();
@@ -149,9 +151,13 @@ final class JournalMaintenance {
         return true;
     }
 
-    /** Makes a piece durable in its segment. Returns false if a closed log may have dropped it. */
+    /** Makes a piece durable in its segment. Returns false if its log must be recovered first. */
     boolean sync(Piece piece) throws IOException {
-        piece.file().writeOut();
+        try {
+            piece.file().writeOut();
+        } catch (AbortedChangeException _) {
+            return false;
+        }
         if (closedLogs.needEntries()) {
             return false;
         }

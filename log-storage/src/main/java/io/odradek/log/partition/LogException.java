@@ -3,6 +3,7 @@ package io.odradek.log.partition;
 import io.odradek.log.io.BlockedPathException;
 import io.odradek.log.io.DiskFullException;
 import io.odradek.log.io.OpenFilesException;
+import io.odradek.log.tail.AbortedChangeException;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.DirectoryNotEmptyException;
@@ -81,6 +82,7 @@ public sealed class LogException extends IOException permits CorruptLogException
             case LogException known -> known.category();
             case DiskFullException _ -> Category.FULL;
             case OpenFilesException _ -> Category.RETRIABLE;
+            case AbortedChangeException _ -> Category.CLOSED;
             case BlockedPathException _,
                     AccessDeniedException _,
                     DirectoryNotEmptyException _,

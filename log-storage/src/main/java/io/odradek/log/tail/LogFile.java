@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.channels.WritableByteChannel;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
@@ -96,7 +97,11 @@ public final class LogFile implements DiskFile {
                 if (truncating) {
                     writes.drain();
                 }
-                var _ = handle();
+                try {
+                    var _ = handle();
+                } catch (NoSuchFileException _) {
+                    // Compaction may be replacing it. The retry reports a file that is really missing.
+                }
             });
             reopenPrefetched();
         }

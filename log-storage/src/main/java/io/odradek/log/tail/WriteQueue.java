@@ -200,6 +200,12 @@ public final class WriteQueue {
         return failure != null;
     }
 
+    /** Whether the first change has met a shortage, and so will be repeated. */
+    public boolean awaitsResource() {
+        IOException known = failure;
+        return known instanceof DiskFullException || known instanceof OpenFilesException;
+    }
+
     /** The first offset that the files lack; {@link Long#MAX_VALUE} if there is none. */
     public synchronized long firstUnwrittenOffset() {
         long offset = Long.MAX_VALUE;
@@ -246,7 +252,7 @@ public final class WriteQueue {
 
     private void apply(Node node) throws IOException {
         IOException earlier = failure;
-        if (earlier != null && !(earlier instanceof DiskFullException || earlier instanceof OpenFilesException)) {
+        if (earlier != null && !awaitsResource()) {
             throw earlier;
         }
         try {
@@ -258,7 +264,7 @@ public final class WriteQueue {
             failure = e;
             throw e;
         } catch (RuntimeException | Error e) {
-            failure = new IOException(e);
+            failure = new AbortedChangeException(e);
             throw e;
         }
     }

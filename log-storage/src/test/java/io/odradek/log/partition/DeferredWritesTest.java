@@ -10,6 +10,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.log.io.Disk;
 import io.odradek.log.io.InterceptedDisk;
+import io.odradek.log.io.NonBlockingReader;
+import io.odradek.log.io.PageCacheMissException;
 import io.odradek.log.io.SimDisk;
 import io.odradek.log.io.SimulatedCrash;
 import io.odradek.log.io.WholeFile;
@@ -323,5 +325,44 @@ final class DeferredWritesTest {
             log = open(DIRECTORY);
             assertComplete();
         }
+    }
+
+    @Test
+    void anUncheckedExceptionInADeferredChangeIsNoDiskFailure() throws IOException {
+        appendToJournal(3);
+        duringNextWrite = () -> {
+            throw new ArithmeticException("a bug");
+        };
+        assertThrows(ArithmeticException.class, log.writes()::drain);
+
+        assertEquals(
+                LogException.Category.CLOSED,
+                assertThrows(LogException.class, log::checkWrites).category());
+        log.close(false);
+        log = open(DIRECTORY);
+        assertComplete();
+    }
+
+    /** As during a compaction's swap. */
+    @Test
+    void aFileThatIsAbsentOnlyDuringAPrefetchIsNoDiskFailure() throws Exception {
+        log.close(true);
+        log = open(DIRECTORY);
+        var reader = new NonBlockingReader();
+        Path aside = DIRECTORY.resolve("aside");
+        int misses = 0;
+        while (true) {
+            try {
+                assertInstanceOf(LogSlice.class, reader.tryRead(() -> log.read(0, 1_000, 1, true)))
+                        .close();
+                break;
+            } catch (PageCacheMissException miss) {
+                misses += SEGMENT.equals(miss.path()) ? 1 : 0;
+                disk.rename(SEGMENT, aside);
+                miss.prefetch();
+                disk.rename(aside, SEGMENT);
+            }
+        }
+        assertTrue(misses > 0);
     }
 }

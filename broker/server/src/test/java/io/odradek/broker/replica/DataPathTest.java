@@ -8,6 +8,8 @@ import io.odradek.broker.replica.rules.Durability;
 import io.odradek.broker.replica.rules.PartitionKey;
 import io.odradek.log.batch.BatchBuilder;
 import io.odradek.log.batch.RecordBatchView;
+import io.odradek.log.partition.ManualWrites;
+import io.odradek.log.tail.WriteScheduler;
 import io.odradek.testing.Eventually;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.codec.ByteRecords;
@@ -20,6 +22,7 @@ import io.odradek.wire.message.ProduceRequest;
 import io.odradek.wire.message.ProduceResponse;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.reflect.Proxy;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -172,6 +175,30 @@ class DataPathTest {
                 }
             }
             assertEquals(100, records(fetched(client, fetch(id, 0, 0).build())));
+        }
+    }
+
+    @Test
+    void anUncheckedExceptionInAnAppendGivesARetriableError() throws Exception {
+        start(1, Durability.SYNC);
+        UUID id = topic("spool", 4, Map.of());
+        var failing = (WriteScheduler) Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {WriteScheduler.class}, (_, method, arguments) -> {
+                    if (method.getName().equals("admit")) {
+                        throw new ArithmeticException("a bug");
+                    }
+                    return method.invoke(new ManualWrites(), arguments);
+                });
+        try (RawKafkaClient client = new RawKafkaClient(cluster().broker(1).port())) {
+            for (int p = 0; p < 4; p++) {
+                var _ = cluster().broker(1).query(new PartitionKey(id, p), access -> {
+                    access.log().deferWrites(failing);
+                    return true;
+                });
+                assertEquals(
+                        ErrorCode.KAFKA_STORAGE_ERROR.code(),
+                        send(client, id, p, -1, batch("a")).errorCode());
+            }
         }
     }
 

@@ -61,7 +61,7 @@ final class GroupCommit {
         flushAgain = false;
         maintenance.files().touch(host);
         try {
-            FlushTask task = checkpointDue ? log.beginCheckpoint() : log.beginFlush();
+            FlushTask task = disk.isolate(checkpointDue ? log::beginCheckpoint : log::beginFlush);
             checkpointDue = false;
             newest = task;
             journal = task.journal();
@@ -104,7 +104,10 @@ final class GroupCommit {
 
     private void complete(FlushTask task) throws LogException {
         try {
-            log.completeFlush(task);
+            var _ = disk.isolate(() -> {
+                log.completeFlush(task);
+                return task;
+            });
         } finally {
             if (!log.isFlushing()) {
                 newest = null;

@@ -172,7 +172,8 @@ public final class LeaderAppender implements IdleReplicaSweeper.Part {
             return;
         }
         try {
-            switch (log.appendAsLeader(item.records(), replica.leaderEpoch(), context.wallClockMs())) {
+            switch (context.disk()
+                    .isolate(() -> log.appendAsLeader(item.records(), replica.leaderEpoch(), context.wallClockMs()))) {
                 case AppendOutcome.Appended appended -> {
                     traffic.written(
                             appended.lastOffset() - appended.firstOffset() + 1,
@@ -217,12 +218,13 @@ public final class LeaderAppender implements IdleReplicaSweeper.Part {
         }
         leadership.beforeMarker();
         try {
-            AppendOutcome outcome = log.appendMarker(
-                    marker.producerId(),
-                    marker.producerEpoch(),
-                    new TransactionMarker(marker.commit(), marker.coordinatorEpoch()),
-                    replica.leaderEpoch(),
-                    context.wallClockMs());
+            AppendOutcome outcome = context.disk()
+                    .isolate(() -> log.appendMarker(
+                            marker.producerId(),
+                            marker.producerEpoch(),
+                            new TransactionMarker(marker.commit(), marker.coordinatorEpoch()),
+                            replica.leaderEpoch(),
+                            context.wallClockMs()));
             if (outcome instanceof AppendOutcome.Appended appended) {
                 transactions.onMarker(marker.producerId());
                 onLeaderAppend(appended.firstOffset(), TransactionMarker.BATCH_BYTES);

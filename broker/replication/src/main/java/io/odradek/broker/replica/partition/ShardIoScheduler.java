@@ -13,6 +13,7 @@ import io.odradek.log.partition.PartitionLog;
 import io.odradek.log.partition.SegmentDeletion;
 import io.odradek.log.shard.Shard;
 import java.io.IOException;
+import java.lang.ScopedValue.CallableOp;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -190,6 +191,21 @@ public final class ShardIoScheduler {
     /** Retries an operation that failed because the disk was full. */
     public void retryLater(Runnable work) {
         Shard.Timer _ = shard.schedule(work, RETRY_NANOS);
+    }
+
+    /**
+     * Runs an operation of one log. An unchecked exception fails only that operation, and not the other partitions' work in the
+     * same task; it is thrown again in a task of its own.
+     */
+    <T> T isolate(CallableOp<T, LogException> operation) throws LogException {
+        try {
+            return operation.call();
+        } catch (RuntimeException | Error e) {
+            shard.execute(() -> {
+                throw e;
+            });
+            throw new LogException(LogException.Category.CLOSED, e.toString(), e);
+        }
     }
 
     /** @param onDone told on the event loop whether the log's start is now durable */
