@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.odradek.log.batch.BatchBuilder;
 import io.odradek.log.io.FlakyDisk.Errno;
 import io.odradek.log.partition.CleanShutdownMarker;
+import io.odradek.log.partition.LogConfig;
 import io.odradek.log.partition.LogException;
 import io.odradek.log.partition.PartitionLog;
 import io.odradek.log.partition.ProducerTracker;
@@ -103,6 +104,22 @@ final class InterruptedLogTest {
         assertEquals(ScriptedPartition.valuesAt(0, 3), events.values(false));
         assertEquals(3, events.produce(null, "next"));
         assertEquals(epoch, events.state().leaderEpoch());
+    }
+
+    @Test
+    void theOnlyReplicaKeepsTheRecordsThatWereStillInItsTail() throws LogException {
+        ScriptedPartition events = createOn(4);
+        long producer = script.producer().id();
+        PartitionLog log = events.replica(4).log();
+        log.reconfigure(LogConfig.DEFAULT.withSegmentBytes(100));
+        var _ = log.appendAsLeader(batch(producer, 0), events.state().leaderEpoch(), script.nowMs());
+
+        host.brokerDisk().fail(Errno.EMFILE, 0, Long.MAX_VALUE);
+        log.advanceLogStart(0, script.nowMs()).interrupted(assertThrows(IOException.class, log.writes()::drain));
+        script.run(3_000);
+        host.brokerDisk().heal();
+
+        assertEquals(4, events.produce(null, "next"));
     }
 
     @Test

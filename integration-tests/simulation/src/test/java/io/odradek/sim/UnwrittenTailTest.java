@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.odradek.common.undelete.DeletedTopicAddress;
+import io.odradek.log.io.FlakyDisk.Errno;
 import io.odradek.log.io.SpaceReserve;
 import io.odradek.log.io.WholeFile;
 import io.odradek.log.partition.JournalTicket;
@@ -97,6 +99,25 @@ final class UnwrittenTailTest {
                 .orElseThrow();
         host.disk().rename(log, other.resolve("events-0"));
         startAndVerify();
+    }
+
+    @Test
+    void aTopicThatIsDeletedOnAFullDiskIsRestoredWhole() {
+        script.configureBrokers(Map.of("deleted.topic.retention.ms", "600000"));
+        var _ = produceIntoTheTail();
+        PartitionLog log = events.replica(BROKER).log();
+        var address = new DeletedTopicAddress("events", events.topicId());
+        // Like a quota, this does not show in the free space, whose lack would have the topic purged.
+        host.brokerDisk().fail(Errno.ENOSPC, 0, Long.MAX_VALUE);
+        host.delayIo(200_000_000);
+
+        script.deleteTopic("events");
+        script.await("the log is closed", log.writes()::isEmpty);
+        host.brokerDisk().heal();
+        host.delayIo(0);
+        script.run(2_000);
+
+        assertEquals(acknowledged, script.undelete(address, "restored").values(false));
     }
 
     @Test

@@ -297,7 +297,7 @@ final class AssignedPartitions implements SuspendableReplicas {
                         key.partition());
             }
             case LogOpenResult.Ready(PartitionLog opened, long watermark)
-            when integrity.hasLostRecordsInUse(assigned, opened) -> {
+            when integrity.needsRecordsFrom(assigned, opened.logEndOffset()) -> {
                 var cause = new LogException(
                         LogException.Category.CORRUPT, opened + " has lost records in its recovery", null);
                 context.disk()

@@ -6,6 +6,7 @@ import io.odradek.broker.replica.partition.ShardIoScheduler;
 import io.odradek.broker.replica.store.LogCheckpoint;
 import io.odradek.broker.replica.store.LogStore;
 import io.odradek.log.partition.LogException;
+import io.odradek.log.partition.PartitionLog;
 import io.odradek.log.shard.Shard;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -59,9 +60,23 @@ final class InterruptedLogReopener {
         control.execute(() -> store.checkpoints().update(List.of(checkpoint)));
         Runnable open = replicas.suspend(hosted);
         integrity.onInterrupted(assigned, hosted);
+        hosted.close(() -> closeOnceWritten(assigned, hosted, open));
+    }
+
+    /** Waits for the end of a shortage if the close would drop records from the tail that this replica must keep. */
+    private void closeOnceWritten(AssignedPartition assigned, HostedPartition hosted, Runnable open) {
         ShardIoScheduler disk = context.disk();
-        // Queued segment deletions must end first. The pause keeps a lasting shortage from causing a busy loop.
-        hosted.close(() -> disk.closeUnflushed(
-                hosted.log(), () -> disk.afterDeletions(hosted.log().directory(), () -> disk.retryLater(open))));
+        PartitionLog log = hosted.log();
+        disk.run(log.directory(), log.writes()::tryDrain, _ -> {
+            long kept = Math.max(log.writes().firstUnwrittenOffset(), log.flushedOffset());
+            if (log.writes().awaitsResource()
+                    && assigned.equals(replicas.get(hosted.key()))
+                    && integrity.needsRecordsFrom(assigned, kept)) {
+                disk.retryLater(() -> closeOnceWritten(assigned, hosted, open));
+            } else {
+                // Queued segment deletions must end first. The pause keeps a lasting shortage from causing a busy loop.
+                disk.closeUnflushed(log, () -> disk.afterDeletions(log.directory(), () -> disk.retryLater(open)));
+            }
+        });
     }
 }

@@ -94,9 +94,9 @@ final class ReplicaIntegrityMonitor implements CorruptionListener {
         report(closed.key(), assigned);
     }
 
-    /** Whether the recovery of an interrupted log has lost records, while the replica still counts as in sync. */
-    boolean hasLostRecordsInUse(AssignedPartition assigned, PartitionLog log) {
-        return isInIsr(assigned) && log.logEndOffset() < assigned.integrityState.interruptedAt.orElse(0);
+    /** Whether an interrupted log must not end at {@code offset} after its recovery, because the replica still counts as in sync. */
+    boolean needsRecordsFrom(AssignedPartition assigned, long offset) {
+        return isInIsr(assigned) && offset < assigned.integrityState.interruptedAt.orElse(0);
     }
 
     /** The log lacks the records from {@code offset} up to its start. Call before {@link #onAssignment}. */

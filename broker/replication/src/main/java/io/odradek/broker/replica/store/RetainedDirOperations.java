@@ -4,9 +4,11 @@ import io.odradek.controller.image.Uuids;
 import io.odradek.log.dir.RetainedReplicaFiles;
 import io.odradek.log.io.Disk;
 import io.odradek.log.io.DiskFile;
-import io.odradek.log.io.DiskFullException;
 import io.odradek.log.partition.CheckpointFile.Partition;
+import io.odradek.log.partition.JournalTicket;
+import io.odradek.log.partition.LogConfig;
 import io.odradek.log.partition.LogException;
+import io.odradek.log.partition.OpenInfo;
 import io.odradek.log.partition.PartitionLog;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -82,14 +84,17 @@ final class RetainedDirOperations {
                 },
                 _ -> {
                     try {
+                        if (!state.clean() && JournalTicket.isIn(disk, source)) {
+                            replayJournal(target, name, state);
+                        }
                         createStateFile(target);
                         RetainedReplicaFiles.write(disk, statePath(target), state);
                         disk.syncDirectory(directory.path());
                         disk.syncDirectory(parent(topic));
                         disk.rename(source, target.path);
                         moved.set(true);
-                    } catch (DiskFullException e) {
-                        if (!mayDelete.getAsBoolean()) {
+                    } catch (IOException e) {
+                        if (LogException.categoryOf(e) != LogException.Category.FULL || !mayDelete.getAsBoolean()) {
                             throw e;
                         }
                         LOG.warn("Failed to retain {}; deleting it: {}", source, LogException.reason(e));
@@ -101,6 +106,36 @@ final class RetainedDirOperations {
                         disk.syncDirectory(directory.path());
                     }
                 });
+    }
+
+    /** The journal keeps what a failed close could not write, but only under the log's present name. Throws only for a shortage. */
+    private void replayJournal(RetainedLog target, Partition name, RetainedReplicaFiles.State state)
+            throws IOException {
+        var info = new OpenInfo(
+                false, state.recoveryPoint(), state.logStartOffset(), state.cleanedTo(), state.highWatermark(), true);
+        switch (partitions.open(target.directory, name, target.key.topicId(), LogConfig.DEFAULT, info, 0)) {
+            case LogOpenResult.Ready(PartitionLog log, long _) -> {
+                try {
+                    log.close(true);
+                } catch (LogException e) {
+                    directories.check(target.directory, e);
+                    FutureLogManager.closeQuietly(log);
+                    throwIfShortage(e);
+                }
+            }
+            case LogOpenResult.Failed(LogException cause, long _) -> throwIfShortage(cause);
+            case LogOpenResult.Offline() -> {}
+        }
+    }
+
+    /** A shortage that has interrupted a change is the cause of another exception. */
+    private static void throwIfShortage(IOException failure) throws IOException {
+        if (LogException.isTransient(failure)) {
+            throw failure;
+        }
+        if (failure.getCause() instanceof IOException cause) {
+            throwIfShortage(cause);
+        }
     }
 
     /** Synchronized with {@link #deleteState}, which removes a topic's directory once it is empty. */
