@@ -294,7 +294,6 @@ public final class Cleaning {
         int first = parts.segments.find(copied.bases, copied.end);
         if (first < 0) {
             swap.withdrawInOrder();
-            announced = null;
             parts.swap = null;
             return skip(copied);
         }
@@ -329,7 +328,15 @@ public final class Cleaning {
         group = null;
         phase = Phase.COPY;
         long base = copied.bases.getFirst();
-        return step(() -> work.discard(base));
+        @Nullable SegmentSwap committed = announced;
+        announced = null;
+        // It does not wait for the queue, which may need the space.
+        return new CleaningStep(() -> {
+            if (committed != null) {
+                committed.withdraw();
+            }
+            return work.discard(base);
+        });
     }
 
     private Group currentGroup() {

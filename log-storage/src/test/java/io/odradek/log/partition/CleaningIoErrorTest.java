@@ -3,14 +3,18 @@ package io.odradek.log.partition;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.odradek.log.clean.CleanPlan;
+import io.odradek.log.clean.OffsetMap;
 import io.odradek.log.io.FlakyDisk;
 import io.odradek.log.io.FlakyDisk.Errno;
 import io.odradek.log.io.SimDisk;
 import io.odradek.testing.VirtualTime;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -36,6 +40,44 @@ final class CleaningIoErrorTest {
                 throw new AssertionError("%s after %d calls, with %d keys".formatted(error, skip, keys), e);
             }
             assertTrue(skip > 3, "only " + skip + " calls");
+        }
+    }
+
+    @Test
+    void aCopyOfDeletedSegmentsIsDiscardedOnAFullDisk() throws IOException {
+        for (int steps = 1; steps < 20; steps++) {
+            SimDisk disk = new SimDisk(new SplittableRandom(1));
+            var model = new CompactedLogModel(disk, Path.of("/data"));
+            model.open();
+            for (int i = 0; i < 30; i++) {
+                model.put("k" + i % 3, i + VALUE);
+            }
+            model.flush(true);
+            PartitionLog log = model.log();
+            var plan = (CleanPlan.Clean) log.planCleaning(CompactedLogModel.RULES, model.end(), Long.MAX_VALUE / 2);
+            Cleaning cleaning =
+                    log.beginCleaning(plan, CompactedLogModel.RULES, new OffsetMap(4096, 0.9, Long.MAX_VALUE), 0);
+            run(cleaning, steps);
+
+            log.deferWrites(new ManualWrites());
+            model.put("k0", VALUE.repeat(3));
+            var _ = log.advanceLogStart(model.end() - 1, 0);
+            disk.capacity(disk.usedBytes());
+            run(cleaning, Integer.MAX_VALUE);
+
+            assertEquals(
+                    List.of(),
+                    disk.files().stream()
+                            .filter(file -> file.toString().matches(".*\\.(cleaned|swap)"))
+                            .toList(),
+                    "after step " + steps);
+        }
+    }
+
+    private static void run(Cleaning cleaning, int steps) throws LogException {
+        for (int i = 0; i < steps && cleaning.next() instanceof CleaningStep step; i++) {
+            step.run();
+            cleaning.done(step);
         }
     }
 
