@@ -30,7 +30,7 @@ import java.util.function.ToLongFunction;
  *       as long as their records
  *   <li>metadata log entries and changes in memory: the length of the log; their bytes have a budget
  *   <li>fetch sessions, which outlive their connections: the configured maximum
- *   <li>the cache for remote records: what fits into its budget
+ *   <li>the cache for remote records, and the pool of the tails' memory: what fits into their budgets
  *   <li>what a sweep, an audit or a repair works on: one page of a listing, which holds any remote log of a run
  *   <li>handlers and their versions: one per API
  *   <li>offset ranges of a share partition: one per record of the largest backlog; none at the end of the run
@@ -71,6 +71,10 @@ public final class NoUnboundedGrowth implements ClusterChecker {
             Map.entry("SegmentList.entries", ResourceCounts::segments),
             Map.entry("AuxiliaryWrites.sealed", ResourceCounts::segments),
             Map.entry("FlushTask.files", c -> 3L * c.segments()),
+            // The smallest chunks that fit into its budget.
+            Map.entry("TailMemory.spare[]", _ -> 64 << 10),
+            // Each entry is an open file.
+            Map.entry("TailWriter.closes", c -> 4L * c.segments()),
             Map.entry("ProducerSnapshotFiles.offsets", c -> c.segments() + 2L),
             Map.entry("AuxiliaryWrites.indexed", ResourceCounts::segments),
             Map.entry("DirtyState.sealed", ResourceCounts::segments),
