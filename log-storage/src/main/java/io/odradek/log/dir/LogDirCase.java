@@ -2,7 +2,6 @@ package io.odradek.log.dir;
 
 import io.odradek.log.io.CaseSensitiveDisk;
 import io.odradek.log.io.Disk;
-import io.odradek.log.io.InterceptedDisk;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -37,24 +36,5 @@ public final class LogDirCase {
         // A file that really has this name proves nothing. Windows compares paths without case, so compare text.
         return disk.exists(probe)
                 && disk.list(directory).stream().map(Path::toString).noneMatch(probe.toString()::equals);
-    }
-
-    /** Repeats the probe's failure to the code that opens the directory, which takes it offline. */
-    private static final class FailedDirectoryDisk extends InterceptedDisk {
-        private final Path failed;
-        private final IOException cause;
-
-        FailedDirectoryDisk(Disk disk, Path failed, IOException cause) {
-            super(disk);
-            this.failed = failed;
-            this.cause = cause;
-        }
-
-        @Override
-        protected void before(Call call, Path path) throws IOException {
-            if (path.startsWith(failed)) {
-                throw new IOException("Failed to read the directory " + failed + ": " + cause, cause);
-            }
-        }
     }
 }

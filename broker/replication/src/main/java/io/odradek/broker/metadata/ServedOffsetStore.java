@@ -20,7 +20,7 @@ public interface ServedOffsetStore {
     void persist(long metadataOffset, Consumer<Boolean> done);
 
     /**
-     * Takes offline the directories in which the last {@link #persist} failed for lack of space or of a permission, if
+     * Takes offline the directories in which the last {@link #persist} hangs, or failed for lack of space or of a permission, if
      * the broker can serve without them.
      */
     void dropUnwritableDirectories();

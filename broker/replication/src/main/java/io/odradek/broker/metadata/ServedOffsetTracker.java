@@ -20,7 +20,7 @@ final class ServedOffsetTracker {
     private final Runnable onWriteDone;
     private long servedOffset;
     private long brokerEpoch;
-    private long registeredNanos;
+    private Shard.Timer patience = () -> {};
     /** Whether a write is running, or is about to be retried. */
     private boolean persisting;
 
@@ -46,10 +46,20 @@ final class ServedOffsetTracker {
     /** Persists the broker epoch, which is the metadata offset of the registration, unless that is already covered. */
     void onRegistered(long epoch) {
         brokerEpoch = epoch;
-        registeredNanos = shard.nanoTime();
+        patience.cancel();
         if (!coversRegistration()) {
+            dropUnwritableAfter(PATIENCE_MS);
             persist(brokerEpoch);
         }
+    }
+
+    private void dropUnwritableAfter(long ms) {
+        patience = shard.schedule(
+                () -> {
+                    dropUnwritableAfter(RETRY_MS);
+                    store.dropUnwritableDirectories();
+                },
+                TimeUnit.MILLISECONDS.toNanos(ms));
     }
 
     /** Persists the current metadata offset if there are new records and the interval has passed. */
@@ -71,11 +81,9 @@ final class ServedOffsetTracker {
             }
             if (coversRegistration()) {
                 persisting = false;
+                patience.cancel();
                 onWriteDone.run();
             } else {
-                if (shard.nanoTime() - registeredNanos >= TimeUnit.MILLISECONDS.toNanos(PATIENCE_MS)) {
-                    store.dropUnwritableDirectories();
-                }
                 Shard.Timer _ = shard.schedule(this::retry, TimeUnit.MILLISECONDS.toNanos(RETRY_MS));
             }
         });

@@ -14,6 +14,7 @@ import io.odradek.log.partition.PartitionLog;
 import io.odradek.log.partition.ReadOutcome;
 import io.odradek.log.shard.Shard;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -131,11 +132,11 @@ final class LogDirMove {
         StepResult run() throws IOException;
     }
 
-    /** A step uses two directories, so it takes the threads of neither. */
+    /** For a step that uses only the destination. */
     private void runOnIoThread(IoStep ioStep) {
         context.disk()
                 .run(
-                        null,
+                        destination.path(),
                         () -> {
                             try {
                                 return ioStep.run();
@@ -199,12 +200,7 @@ final class LogDirMove {
                     source.read(copiedOffset, (int) Math.min(CHUNK_BYTES, throttle.available()), committed, true));
             if (read instanceof LogSlice slice) {
                 throttle.consume(slice.sizeInBytes());
-                long now = context.wallClockMs();
-                runOnIoThread(() -> {
-                    futures.append(copy, slice, now);
-                    return new StepResult(
-                            copy, copy.log().logEndOffset(), copy.log().sizeInBytes(), null);
-                });
+                context.disk().run(source.directory(), () -> read(slice, copy), Runnable::run);
             } else {
                 retryLater();
             }
@@ -214,6 +210,32 @@ final class LogDirMove {
             context.disk().logFailed(partition.access(), e);
             abort();
         }
+    }
+
+    /** Runs on an I/O thread of the source. Returns the next step, for the event loop. */
+    private Runnable read(LogSlice slice, FutureLog copy) {
+        try (slice) {
+            ByteBuffer batches = slice.copyValid();
+            return batches.remaining() < slice.sizeInBytes() ? this::onCorruption : () -> append(batches, copy);
+        } catch (IOException | RuntimeException e) {
+            return () -> onStepDone(new StepResult(null, 0, 0, e));
+        }
+    }
+
+    private void append(ByteBuffer batches, FutureLog copy) {
+        long now = context.wallClockMs();
+        runOnIoThread(() -> {
+            futures.append(copy, batches, now);
+            return new StepResult(copy, copy.log().logEndOffset(), copy.log().sizeInBytes(), null);
+        });
+    }
+
+    private void onCorruption() {
+        if (!partition.isClosed()) {
+            partition.reportCorruption(copiedOffset);
+        }
+        String cause = "a batch from offset %d on is corrupt; repeat the move after its repair".formatted(copiedOffset);
+        onStepDone(new StepResult(null, 0, 0, new IOException(cause)));
     }
 
     /** A leader first waits for its pending ISR changes, which the reopened replica would not know about. */

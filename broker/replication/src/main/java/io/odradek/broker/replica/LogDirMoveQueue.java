@@ -1,5 +1,6 @@
 package io.odradek.broker.replica;
 
+import io.odradek.broker.replica.disk.LogDirThreads;
 import io.odradek.broker.replica.partition.HostedPartition;
 import io.odradek.broker.replica.partition.ShardContext;
 import io.odradek.broker.replica.rules.PartitionKey;
@@ -16,22 +17,30 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Runs the log directory moves of one event loop's replicas, one at a time. Confined to that event loop. */
+/** Runs the log directory moves of one event loop's replicas, one at a time, not counting those that wait for a hung disk. Confined to that event loop. */
 final class LogDirMoveQueue implements LogDirMove.Owner {
     private static final long REPEAT_NANOS = 50_000_000;
+    private static final long HANG_CHECK_NANOS = 1_000_000_000;
 
     private final ShardContext context;
+    private final LogDirThreads io;
     private final AssignedPartitions partitions;
     private final FutureLogManager futures;
     private final ShardThrottle throttle;
     private final Map<PartitionKey, LogDirMove> moves = new HashMap<>();
     private final ArrayDeque<LogDirMove> waiting = new ArrayDeque<>();
-    private boolean busy;
+    private final List<LogDirMove> running = new ArrayList<>();
+    private Shard.Timer nextCheck = () -> {};
 
     LogDirMoveQueue(
-            ShardContext context, AssignedPartitions partitions, FutureLogManager futures, ShardThrottle throttle) {
+            ShardContext context,
+            LogDirThreads io,
+            AssignedPartitions partitions,
+            FutureLogManager futures,
+            ShardThrottle throttle) {
         this.throttle = throttle;
         this.context = context;
+        this.io = io;
         this.partitions = partitions;
         this.futures = futures;
     }
@@ -105,8 +114,10 @@ final class LogDirMoveQueue implements LogDirMove.Owner {
         } else {
             moves.remove(move.partition().key(), move);
         }
-        move.partition().pauseCompaction(false);
-        busy = false;
+        running.remove(move);
+        move.partition()
+                .pauseCompaction(
+                        running.stream().anyMatch(other -> other.partition().equals(move.partition())));
         next();
     }
 
@@ -127,12 +138,22 @@ final class LogDirMoveQueue implements LogDirMove.Owner {
     }
 
     private void next() {
-        @Nullable LogDirMove move = busy ? null : waiting.poll();
-        if (move != null) {
-            busy = true;
-            move.partition().pauseCompaction(true);
-            move.start();
+        if (running.stream().allMatch(this::isStuck)) {
+            waiting.stream().filter(move -> !isStuck(move)).findFirst().ifPresent(move -> {
+                waiting.remove(move);
+                running.add(move);
+                move.partition().pauseCompaction(true);
+                move.start();
+            });
         }
+        nextCheck.cancel();
+        if (!waiting.isEmpty()) {
+            nextCheck = context.loop().schedule(this::next, HANG_CHECK_NANOS);
+        }
+    }
+
+    private boolean isStuck(LogDirMove move) {
+        return io.isHung(move.partition().log()) || io.isHung(move.destination().path());
     }
 
     List<FutureReplica> describe() {

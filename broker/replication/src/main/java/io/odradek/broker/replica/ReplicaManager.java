@@ -24,11 +24,11 @@ import io.odradek.broker.replica.store.LogDirAssignmentReporter;
 import io.odradek.broker.replica.store.LogDirAssignments;
 import io.odradek.broker.replica.store.LogDirFailureHandler;
 import io.odradek.broker.replica.store.LogDirScanner;
+import io.odradek.broker.replica.store.LogDirShutdown;
 import io.odradek.broker.replica.store.LogDirStatus;
 import io.odradek.broker.replica.store.LogDirectories;
 import io.odradek.broker.replica.store.LogDirectory;
 import io.odradek.broker.replica.store.LogStore;
-import io.odradek.broker.replica.store.ParallelLogCloser;
 import io.odradek.broker.replica.store.RecoveryPriority;
 import io.odradek.broker.replica.store.RetainedLogIndex;
 import io.odradek.broker.replica.store.RetainedLogPurger;
@@ -50,7 +50,6 @@ import io.odradek.controller.image.PartitionImage;
 import io.odradek.controller.image.config.TopicConfigs;
 import io.odradek.log.batch.BatchRules;
 import io.odradek.log.io.Disk;
-import io.odradek.log.partition.PartitionLog;
 import io.odradek.log.shard.Shard;
 import io.odradek.wire.api.ErrorCode;
 import java.io.IOException;
@@ -582,63 +581,20 @@ public final class ReplicaManager implements MetadataListener {
             reports.close();
             purger.close();
             store.stopOpening();
-            if (clean) {
-                store.retained().whenIdle(() -> store.startup().stop(() -> closeShards(true, done)));
-            } else {
-                store.startup().stop(() -> closeShards(false, done));
-            }
+            var _ = gather(ShardReplicas::close)
+                    .thenApply(byShard -> byShard.stream().flatMap(List::stream).toList())
+                    .thenComposeAsync(
+                            hosted -> LogDirShutdown.closeAll(store, hosted, clean, brokerEpoch, control, io),
+                            control::execute)
+                    .whenComplete((_, failure) -> {
+                        if (failure == null) {
+                            done.complete(null);
+                        } else {
+                            done.completeExceptionally(failure);
+                        }
+                    });
         });
         return done;
-    }
-
-    private void closeShards(boolean clean, CompletableFuture<Void> done) {
-        List<CompletableFuture<List<HostedPartition>>> parts = new ArrayList<>();
-        for (int i = 0; i < shards.count(); i++) {
-            ShardReplicas shardReplicas = replicas.get(i);
-            CompletableFuture<List<HostedPartition>> released = new CompletableFuture<>();
-            parts.add(released);
-            shards.shard(i).execute(() -> shardReplicas.close(released::complete));
-        }
-        // The unclaimed logs are taken last, after the deletions that the event loops have requested.
-        var _ = CompletableFuture.allOf(parts.toArray(CompletableFuture[]::new))
-                .thenRunAsync(
-                        () -> closeLogs(
-                                parts.stream()
-                                        .flatMap(shardReplicas -> shardReplicas.join().stream())
-                                        .toList(),
-                                store.recovered().takeUnclaimed(),
-                                clean,
-                                () -> done.complete(null)),
-                        control::execute);
-    }
-
-    private void closeLogs(
-            List<HostedPartition> hosted, List<PartitionLog> unclaimed, boolean clean, Runnable callback) {
-        Stream<PartitionLog> logs = Stream.concat(hosted.stream().map(HostedPartition::log), unclaimed.stream());
-        boolean interrupted = store.directories().hasInterruptedLogs();
-        var _ = ParallelLogCloser.closeAll(logs, clean, io)
-                .thenAcceptAsync(
-                        closedCleanly -> {
-                            boolean allClean = closedCleanly && !interrupted;
-                            store.journals().close(allClean);
-                            if (allClean) {
-                                LOG.info("Closed {} partitions.", hosted.size());
-                                control.execute(() -> writeFinalCheckpoints(hosted, callback));
-                            } else {
-                                callback.run();
-                            }
-                        },
-                        io);
-    }
-
-    private void writeFinalCheckpoints(List<HostedPartition> hosted, Runnable callback) {
-        if (store.startup().hasUnrecoveredLogs()) {
-            LOG.info("Log recovery was interrupted, and continues at the next start.");
-            callback.run();
-            return;
-        }
-        store.checkpoints()
-                .close(hosted.stream().map(HostedPartition::checkpointState).toList(), brokerEpoch, callback);
     }
 
     /** May be called from any thread. */

@@ -45,6 +45,7 @@ import io.odradek.broker.replica.schedule.TailWriter;
 import io.odradek.broker.replica.stats.ReplicaStats;
 import io.odradek.broker.replica.stats.ShardTraffic;
 import io.odradek.broker.replica.store.LogCheckpoint;
+import io.odradek.broker.replica.store.LogDirShutdown;
 import io.odradek.broker.replica.store.LogDirectory;
 import io.odradek.broker.replica.store.LogStore;
 import io.odradek.broker.replica.throttle.ReplicationQuotas;
@@ -65,8 +66,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
-import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.function.LongConsumer;
 import java.util.function.LongPredicate;
@@ -155,7 +156,11 @@ public final class ShardReplicas {
         this.appends = new AppendQueue(loop, ground.io(), partitions, conversions, traffic);
         this.retention = spaces.map((path, _) -> new RetentionCheck(disk, path));
         this.moves = new LogDirMoveQueue(
-                context, partitions, store.futures(), throttles.alterLogDirs().newShardThrottle(loop));
+                context,
+                ground.io(),
+                partitions,
+                store.futures(),
+                throttles.alterLogDirs().newShardThrottle(loop));
         this.scrubber =
                 new LogScrubber(context, settings.scrubSettings(), partitions::keys, partitions::access, repairs);
         loop.execute(scrubber::start);
@@ -457,24 +462,18 @@ public final class ShardReplicas {
         return maintenance.checkpoints().take(recovery);
     }
 
-    /** Shuts down, then passes the replicas to the callback once this event loop no longer uses them. */
-    void close(Consumer<List<HostedPartition>> callback) {
+    /** Shuts down, and returns the open logs, which the caller must close. */
+    List<LogDirShutdown.HostedLog> close() {
         scrubber.close();
         verificationCalls.close();
         calls.close();
         fetchers.close();
-        List<HostedPartition> open = partitions.close();
-        int[] remaining = {open.size()};
-        if (open.isEmpty()) {
-            callback.accept(open);
-            return;
+        List<LogDirShutdown.HostedLog> open = new ArrayList<>();
+        for (HostedPartition partition : partitions.close()) {
+            var released = new CompletableFuture<Void>();
+            partition.close(() -> released.complete(null));
+            open.add(new LogDirShutdown.HostedLog(partition.log(), released, partition::checkpointState));
         }
-        for (HostedPartition partition : open) {
-            partition.close(() -> {
-                if (--remaining[0] == 0) {
-                    callback.accept(open);
-                }
-            });
-        }
+        return open;
     }
 }

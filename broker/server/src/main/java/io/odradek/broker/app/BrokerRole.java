@@ -245,8 +245,13 @@ final class BrokerRole implements AutoCloseable {
         List<Path> copyDirs = nodeDirectories.ids().keySet().stream()
                 .sorted(Comparator.comparing(plan.metadataDir()::equals))
                 .toList();
-        metadataCopy =
-                new MetadataCopyWriter(disk, copyDirs, plan.nodeId(), core.incarnationId(), shards.control(), io);
+        metadataCopy = new MetadataCopyWriter(
+                disk,
+                copyDirs,
+                plan.nodeId(),
+                core.incarnationId(),
+                shards.control(),
+                core.replicas().io());
         core.view().addListener(metadataCopy);
         schemaListeners = new SchemaListeners(config, this, embedding);
         core.start(endpoints());

@@ -1,6 +1,7 @@
 package io.odradek.broker.app;
 
 import io.odradek.broker.metadata.MetadataListener;
+import io.odradek.broker.replica.disk.LogDirThreads;
 import io.odradek.controller.image.BrokerImage;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.ImageDelta;
@@ -10,10 +11,12 @@ import io.odradek.log.io.Disk;
 import io.odradek.log.shard.Shard;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -23,7 +26,7 @@ import org.slf4j.LoggerFactory;
  * Keeps a copy of the metadata on this broker's disk, from which {@code kafka-storage.sh recover} restores it if the
  * controllers lose theirs. A write follows a change after a delay that grows with the number of partitions, so the cost
  * per second is bounded and a failover does not compete with it. Confined to the control event loop; one write at a
- * time runs on an I/O thread.
+ * time runs on an I/O thread, apart from those that hang.
  */
 final class MetadataCopyWriter implements MetadataListener {
     private static final Logger LOG = LoggerFactory.getLogger(MetadataCopyWriter.class);
@@ -43,7 +46,8 @@ final class MetadataCopyWriter implements MetadataListener {
     private final int brokerId;
     private final UUID incarnationId;
     private final Shard control;
-    private final Executor io;
+    private final LogDirThreads io;
+    private final Set<Path> inFlight = new HashSet<>();
     private final CompletableFuture<Void> closed = new CompletableFuture<>();
 
     /** The newest image that no write has taken yet. */
@@ -63,7 +67,7 @@ final class MetadataCopyWriter implements MetadataListener {
 
     /** @param directories in order of preference; the copy goes to the first that accepts it */
     MetadataCopyWriter(
-            Disk disk, List<Path> directories, int brokerId, UUID incarnationId, Shard control, Executor io) {
+            Disk disk, List<Path> directories, int brokerId, UUID incarnationId, Shard control, LogDirThreads io) {
         this.disk = disk;
         this.directories = List.copyOf(directories);
         this.brokerId = brokerId;
@@ -134,27 +138,50 @@ final class MetadataCopyWriter implements MetadataListener {
         significant = false;
         urgent = false;
         writing = true;
-        io.execute(() -> {
-            @Nullable IOException failure = writeToAnyDirectory(image);
-            long count = image.topics().values().stream()
-                    .map(TopicImage::partitions)
-                    .mapToLong(List::size)
-                    .sum();
-            control.execute(() -> onWritten(image, count, failure));
-        });
+        var _ = writeToAny(directories, image)
+                .thenAccept(failure -> io.execute(() -> {
+                    long count = image.topics().values().stream()
+                            .map(TopicImage::partitions)
+                            .mapToLong(List::size)
+                            .sum();
+                    control.execute(() -> onWritten(image, count, failure.orElse(null)));
+                }));
     }
 
-    private @Nullable IOException writeToAnyDirectory(ClusterImage image) {
-        @Nullable IOException failure = null;
-        for (Path directory : directories) {
-            try {
-                MetadataCopyFile.write(disk, directory, image);
-                return null;
-            } catch (IOException e) {
-                failure = e;
-            }
+    /** Completes with the last failure if none of them accepts the copy. */
+    private CompletableFuture<Optional<IOException>> writeToAny(List<Path> candidates, ClusterImage image) {
+        return writeTo(candidates.getFirst(), image)
+                .thenCompose(failure -> failure.isEmpty() || candidates.size() == 1
+                        ? CompletableFuture.completedFuture(failure)
+                        : writeToAny(candidates.subList(1, candidates.size()), image));
+    }
+
+    private CompletableFuture<Optional<IOException>> writeTo(Path directory, ClusterImage image) {
+        var result = new CompletableFuture<Optional<IOException>>();
+        Runnable giveUp = () -> result.complete(Optional.of(new IOException(directory + " does not respond")));
+        if (!inFlight.add(directory)) {
+            giveUp.run();
+            return result;
         }
-        return failure;
+        Shard.Timer watch = io.whenHung(control, directory, giveUp);
+        io.of(directory).execute(() -> {
+            Optional<IOException> failure = tryWrite(directory, image);
+            control.execute(() -> {
+                inFlight.remove(directory);
+                watch.cancel();
+                result.complete(failure);
+            });
+        });
+        return result;
+    }
+
+    private Optional<IOException> tryWrite(Path directory, ClusterImage image) {
+        try {
+            MetadataCopyFile.write(disk, directory, image);
+            return Optional.empty();
+        } catch (IOException e) {
+            return Optional.of(e);
+        }
     }
 
     private void onWritten(ClusterImage image, long partitionCount, @Nullable IOException failure) {

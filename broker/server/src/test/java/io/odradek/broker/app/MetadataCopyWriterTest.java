@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
+import io.odradek.broker.replica.disk.LogDirThreads;
 import io.odradek.controller.image.BrokerImage;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.ConfigResource;
@@ -39,19 +40,29 @@ final class MetadataCopyWriterTest {
 
     private final ManualLoop loop = new ManualLoop();
     private final Path file;
+    private final Path preferred;
+    private final LogDirThreads io;
     private final MetadataCopyWriter writer;
     private ClusterImage image = ClusterImage.EMPTY;
 
     MetadataCopyWriterTest(@TempDir Path directory) {
         this.file = directory.resolve(RecoveryFiles.METADATA_COPY);
-        this.writer = new MetadataCopyWriter(
-                new NioDisk(), List.of(directory.resolve("failed"), directory), 1, INCARNATION, loop, Runnable::run);
+        this.preferred = directory.resolve("failed");
+        List<Path> directories = List.of(preferred, directory);
+        this.io = new LogDirThreads(loop, Runnable::run, directories, path -> task -> runUnlessHung(path, task));
+        this.writer = new MetadataCopyWriter(new NioDisk(), directories, 1, INCARNATION, loop, io);
     }
 
     private void publish(List<MetadataRecord> records) {
         ClusterImage before = image;
         image = before.apply(before.offset() + 1, 1, records);
         writer.onMetadata(image, ImageDelta.between(before, image));
+    }
+
+    private void runUnlessHung(Path directory, Runnable task) {
+        if (!io.isHung(directory)) {
+            task.run();
+        }
     }
 
     private void register(UUID incarnation) {
@@ -98,6 +109,20 @@ final class MetadataCopyWriterTest {
         assertEquals(List.of(30_000L), loop.delaysMs());
         publish(List.of(TieringRecords.head(INCARNATION, 1, head)));
         assertEquals(List.of(1000L), loop.delaysMs());
+    }
+
+    @Test
+    void aHungDirectoryIsPassedOver() throws IOException {
+        io.setHung(List.of(preferred));
+        register(INCARNATION);
+        loop.timers.removeFirst().task.run();
+        assertFalse(Files.exists(file));
+        loop.timers.removeFirst().task.run();
+        assertEquals(image.offset(), copy().getOffset());
+
+        register(INCARNATION);
+        assertTrue(writer.close().isDone());
+        assertEquals(image.offset(), copy().getOffset());
     }
 
     @Test

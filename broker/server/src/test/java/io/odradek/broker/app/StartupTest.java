@@ -8,17 +8,22 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.odradek.broker.app.startup.NodeDirectories;
 import io.odradek.broker.app.startup.ServerArguments;
 import io.odradek.broker.app.startup.StartupException;
+import io.odradek.broker.health.StartupDiskProbe;
 import io.odradek.config.HostPort;
 import io.odradek.config.node.BrokerConfig;
 import io.odradek.config.node.NodeTopology;
 import io.odradek.log.dir.InitialVoters;
+import io.odradek.log.io.Disk;
+import io.odradek.log.io.InterceptedDisk;
 import io.odradek.log.io.NioDisk;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -78,6 +83,32 @@ final class StartupTest {
         TestNode.format(directory, TestNode.CLUSTER_ID, 1);
         TestNode.format(second, "AAAAAAAAAAAAAAAAAAAAAQ", 1);
         assertStartupFails("belongs to cluster AAAAAAAAAAAAAAAAAAAAAQ");
+    }
+
+    @Test
+    void aHungDirectoryIsOffline() throws Exception {
+        Path healthy = directory.resolve("healthy");
+        Path hung = directory.resolve("hung");
+        properties.put("log.dirs", healthy + "," + hung);
+        TestNode.format(healthy, TestNode.CLUSTER_ID, 1);
+        TestNode.format(hung, TestNode.CLUSTER_ID, 1);
+        Files.createFile(hung.resolve(".disk-probe"));
+        var thawed = new CompletableFuture<Void>();
+        Disk frozen = new InterceptedDisk(new NioDisk()) {
+            @Override
+            protected void before(Call call, Path path) {
+                if (call == Call.WRITE && path.startsWith(hung)) {
+                    thawed.join();
+                }
+            }
+        };
+        Disk disk = StartupDiskProbe.failUnresponsive(frozen, List.of(healthy, hung), Duration.ofSeconds(3));
+
+        try (var opened = NodeDirectories.open(disk, NodeTopology.of(BrokerConfig.of(properties)), CONFIG)) {
+            assertEquals(Set.of(healthy), opened.ids().keySet());
+        } finally {
+            thawed.complete(null);
+        }
     }
 
     /** Applies to any of the node's directories, and before anything is written to any of them. */

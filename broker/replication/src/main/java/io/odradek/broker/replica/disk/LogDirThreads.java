@@ -74,7 +74,8 @@ public final class LogDirThreads implements IoExecutor, HungDisks {
         return isHung(log.directory());
     }
 
-    private boolean isHung(Path path) {
+    /** The same for any path in a log directory. */
+    public boolean isHung(Path path) {
         return hung.stream().anyMatch(path::startsWith) && directories.find(path) != null;
     }
 

@@ -7,12 +7,11 @@ import io.odradek.log.partition.CleanShutdownMarker;
 import io.odradek.log.shard.Shard;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.SequencedSet;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -39,12 +38,14 @@ public final class CheckpointWriter {
     private final Shard control;
     private final LogDirThreads io;
     private final List<PendingRemoval> pendingRemovals = new ArrayList<>();
-    private final SequencedSet<Runnable> removals = new LinkedHashSet<>();
+    private final Map<Runnable, LogDirectory> removals = new LinkedHashMap<>();
     private final Set<LogDirectory> writing = new HashSet<>();
     private final Set<LogDirectory> dirty = new HashSet<>();
-    private boolean closed;
+
+    /** The last write of each closed directory, which follows the one in flight. */
+    private final Map<LogDirectory, Runnable> closed = new HashMap<>();
+
     private boolean writeScheduled;
-    private @Nullable Runnable finalWrite;
 
     CheckpointWriter(
             Disk disk, LogDirectories directories, LogDirAssignments assignments, Shard control, LogDirThreads io) {
@@ -57,9 +58,6 @@ public final class CheckpointWriter {
 
     /** Records the checkpoints that the event loops have taken, and writes them. */
     public void update(List<LogCheckpoint> checkpoints) {
-        if (closed) {
-            return;
-        }
         apply(checkpoints);
         write();
     }
@@ -68,7 +66,7 @@ public final class CheckpointWriter {
         for (LogCheckpoint checkpoint : checkpoints) {
             Partition partition = new Partition(checkpoint.topic(), checkpoint.partition());
             @Nullable LogDirectory directory = assignments.of(partition);
-            if (directory != null) {
+            if (directory != null && !closed.containsKey(directory)) {
                 directory.update(partition, checkpoint);
                 dirty.add(directory);
             }
@@ -89,14 +87,14 @@ public final class CheckpointWriter {
      * opposite order, a crash would make a new partition of the same name look lost.
      */
     void beforeRemoval(LogDirectory directory, Partition partition, Runnable removal) {
-        removals.add(removal);
+        removals.put(removal, directory);
         Runnable once = () -> {
-            if (removals.remove(removal)) {
+            if (removals.remove(removal) != null) {
                 removal.run();
             }
         };
         remove(directory, partition, once, _ -> once.run());
-        if (closed) {
+        if (closed.containsKey(directory)) {
             once.run();
         }
     }
@@ -162,7 +160,7 @@ public final class CheckpointWriter {
     }
 
     private void write(LogDirectory directory) {
-        if (closed || writing.contains(directory) || !dirty.remove(directory)) {
+        if (closed.containsKey(directory) || writing.contains(directory) || !dirty.remove(directory)) {
             return;
         }
         writing.add(directory);
@@ -183,20 +181,11 @@ public final class CheckpointWriter {
         });
     }
 
-    private Map<LogDirectory, LogDirectory.CheckpointWrite> files() {
-        Map<LogDirectory, LogDirectory.CheckpointWrite> files = new LinkedHashMap<>();
-        directories.all().stream()
-                .filter(LogDirectory::isOnline)
-                .forEach(directory -> files.put(directory, directory.checkpoint()));
-        return files;
-    }
-
     private void onWritten(LogDirectory directory, LogDirectory.CheckpointWrite file, @Nullable IOException failure) {
         writing.remove(directory);
+        @Nullable Runnable finalWrite = closed.get(directory);
         if (finalWrite != null) {
-            if (writing.isEmpty()) {
-                finalWrite.run();
-            }
+            finalWrite.run();
             return;
         }
         if (failure == null) {
@@ -222,34 +211,34 @@ public final class CheckpointWriter {
         }
     }
 
-    /**
-     * Writes the final checkpoints and the clean shutdown markers, once every log is closed. Only one write may run at
-     * a time, so it waits for one that is in flight.
-     */
-    public void close(List<LogCheckpoint> checkpoints, long brokerEpoch, Runnable callback) {
+    /** Writes a directory's final checkpoints and its clean shutdown marker. Call it once its logs are closed. */
+    void close(LogDirectory directory, List<LogCheckpoint> checkpoints, long brokerEpoch, Runnable callback) {
         apply(checkpoints);
-        closed = true;
-        while (!removals.isEmpty()) {
-            removals.removeFirst().run();
+        Runnable finalWrite = () -> writeFinal(directory, brokerEpoch, callback);
+        closed.put(directory, finalWrite);
+        for (Runnable removal : List.copyOf(removals.keySet())) {
+            if (removals.remove(removal, directory)) {
+                removal.run();
+            }
         }
-        if (!writing.isEmpty()) {
-            finalWrite = () -> writeFinal(brokerEpoch, callback);
-        } else {
-            writeFinal(brokerEpoch, callback);
+        if (!writing.contains(directory)) {
+            finalWrite.run();
         }
     }
 
-    private void writeFinal(long brokerEpoch, Runnable callback) {
-        Map<LogDirectory, LogDirectory.CheckpointWrite> files = files();
-        io.execute(() -> {
-            files.forEach((directory, file) -> {
-                try {
-                    file.run();
-                    CleanShutdownMarker.leave(disk, directory.path(), brokerEpoch);
-                } catch (IOException e) {
-                    LOG.warn("Failed to mark {} as cleanly shut down.", directory, e);
-                }
-            });
+    private void writeFinal(LogDirectory directory, long brokerEpoch, Runnable callback) {
+        if (!directory.isOnline()) {
+            callback.run();
+            return;
+        }
+        LogDirectory.CheckpointWrite file = directory.checkpoint();
+        io.of(directory.path()).execute(() -> {
+            try {
+                file.run();
+                CleanShutdownMarker.leave(disk, directory.path(), brokerEpoch);
+            } catch (IOException e) {
+                LOG.warn("Failed to mark {} as cleanly shut down.", directory, e);
+            }
             callback.run();
         });
     }

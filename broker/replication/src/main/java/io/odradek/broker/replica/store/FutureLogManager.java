@@ -103,7 +103,7 @@ public final class FutureLogManager {
     }
 
     /** Appends a slice of the current log to its copy. */
-    public void append(FutureLog copy, LogSlice slice, long nowMs) throws IOException {
+    void append(FutureLog copy, LogSlice slice, long nowMs) throws IOException {
         ByteBuffer batches = ByteBuffer.allocate(slice.sizeInBytes());
         try (slice) {
             if (slice.validBytes() < slice.sizeInBytes() || slice.copyTo(batches) < 0) {
@@ -113,7 +113,7 @@ public final class FutureLogManager {
         append(copy, batches.flip(), nowMs);
     }
 
-    void append(FutureLog copy, ByteBuffer batches, long nowMs) throws IOException {
+    public void append(FutureLog copy, ByteBuffer batches, long nowMs) throws IOException {
         try {
             AppendOutcome outcome = copy.log().appendAsFollower(batches, nowMs);
             if (!(outcome instanceof AppendOutcome.Appended)) {

@@ -121,13 +121,11 @@ public final class JournalManager {
      *
      * @param clean whether the logs' own files are complete and fsynced
      */
-    public void close(boolean clean) {
-        for (LogDirectory directory : directories.all()) {
-            try {
-                directory.journal().close(clean);
-            } catch (IOException e) {
-                LOG.warn("Failed to close {}.", directory.journal(), e);
-            }
+    static void close(LogDirectory directory, boolean clean) {
+        try {
+            directory.journal().close(clean);
+        } catch (IOException e) {
+            LOG.warn("Failed to close {}.", directory.journal(), e);
         }
     }
 }

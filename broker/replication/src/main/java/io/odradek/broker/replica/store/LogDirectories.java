@@ -81,11 +81,6 @@ public final class LogDirectories {
         of(log).markInterrupted(log);
     }
 
-    /** If so, a shutdown is not clean. */
-    public boolean hasInterruptedLogs() {
-        return all.stream().anyMatch(LogDirectory::hasInterruptedLogs);
-    }
-
     boolean canServeWithout(Set<LogDirectory> lost) {
         return failures.canServeWithout(lost);
     }

@@ -298,6 +298,7 @@ public final class LogDirectory {
         closedCleanly.remove(pathOf(topicPartition));
     }
 
+    /** If so, its shutdown is not clean. */
     boolean hasInterruptedLogs() {
         return closedCleanly.containsValue(false);
     }

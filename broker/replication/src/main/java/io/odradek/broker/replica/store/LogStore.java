@@ -410,7 +410,7 @@ public final class LogStore {
                 key,
                 topicPartition,
                 serializer.reserve(topicPartition, assignments.of(topicPartition)),
-                retained.isNeeded(key) ? retained.index().nextTurn(key) : null);
+                retained.isNeeded(key) ? retained.index().nextTurn(key, assignments.of(topicPartition)) : null);
     }
 
     /** Completes the removal of a partition that was not hosted here. */

@@ -60,15 +60,16 @@ public final class RecoveredLogs {
         }
     }
 
-    /** Hands over the logs that the metadata has not claimed. */
-    public List<PartitionLog> takeUnclaimed() {
+    /** Hands over a directory's logs that the metadata has not claimed. */
+    List<PartitionLog> takeUnclaimed(LogDirectory directory) {
         List<PartitionLog> logs = new ArrayList<>();
-        for (Recovered log : recovered.values()) {
-            if (log.result instanceof LogOpenResult.Ready(PartitionLog opened, long _)) {
+        for (var each = recovered.values().iterator(); each.hasNext(); ) {
+            if (each.next().result instanceof LogOpenResult.Ready(PartitionLog opened, long _)
+                    && directory.holds(opened)) {
                 logs.add(opened);
+                each.remove();
             }
         }
-        recovered.clear();
         return logs;
     }
 }

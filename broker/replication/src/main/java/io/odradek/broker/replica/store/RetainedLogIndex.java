@@ -9,6 +9,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -28,10 +29,12 @@ public final class RetainedLogIndex {
      */
     final class Turn {
         private final PartitionKey key;
+        private final Optional<LogDirectory> directory;
         private final PartitionTaskSerializer.Reservation reservation;
 
-        private Turn(PartitionKey key) {
+        private Turn(PartitionKey key, Optional<LogDirectory> directory) {
             this.key = key;
+            this.directory = directory;
             this.reservation = queues.reserve(queueName(key), null);
         }
 
@@ -42,14 +45,15 @@ public final class RetainedLogIndex {
 
         void end() {
             openTurns.computeIfPresent(key.topicId(), (_, count) -> count == 1 ? null : count - 1);
+            turnsByDirectory.computeIfPresent(directory, (_, count) -> count == 1 ? null : count - 1);
             stalled.remove(key);
             queues.finished(queueName(key));
             if (isSettled(key.topicId())) {
                 onSettled.accept(key.topicId());
             }
-            while (openTurns.isEmpty() && !idleCallbacks.isEmpty()) {
-                idleCallbacks.removeFirst().run();
-            }
+            List<Runnable> checks = List.copyOf(idleChecks);
+            idleChecks.clear();
+            checks.forEach(Runnable::run);
         }
     }
 
@@ -57,7 +61,8 @@ public final class RetainedLogIndex {
     private final PartitionTaskSerializer queues = new PartitionTaskSerializer();
     private final Map<UUID, Integer> openTurns = new HashMap<>();
     private final Set<PartitionKey> stalled = new HashSet<>();
-    private final List<Runnable> idleCallbacks = new ArrayList<>();
+    private final Map<Optional<LogDirectory>, Integer> turnsByDirectory = new HashMap<>();
+    private final List<Runnable> idleChecks = new ArrayList<>();
     private final LongAdder bytes = new LongAdder();
     private final LongAdder replicas = new LongAdder();
     private final LongAdder purgedForSpace = new LongAdder();
@@ -68,9 +73,12 @@ public final class RetainedLogIndex {
         onSettled = listener;
     }
 
-    Turn nextTurn(PartitionKey key) {
+    /** @param directory the one in which it works; null if that is not known yet */
+    Turn nextTurn(PartitionKey key, @Nullable LogDirectory directory) {
+        var turn = new Turn(key, Optional.ofNullable(directory));
         openTurns.merge(key.topicId(), 1, Integer::sum);
-        return new Turn(key);
+        turnsByDirectory.merge(turn.directory, 1, Integer::sum);
+        return turn;
     }
 
     private static Partition queueName(PartitionKey key) {
@@ -94,11 +102,12 @@ public final class RetainedLogIndex {
                 == stalled.stream().filter(key -> key.topicId().equals(topicId)).count();
     }
 
-    void whenIdle(Runnable callback) {
-        if (openTurns.isEmpty()) {
-            callback.run();
+    /** Runs {@code callback} once no log is being moved in that directory. */
+    void whenIdle(LogDirectory directory, Runnable callback) {
+        if (turnsByDirectory.containsKey(Optional.of(directory)) || turnsByDirectory.containsKey(Optional.empty())) {
+            idleChecks.add(() -> whenIdle(directory, callback));
         } else {
-            idleCallbacks.add(callback);
+            callback.run();
         }
     }
 

@@ -97,11 +97,6 @@ public final class RetainedLogs {
         brokerId = self;
     }
 
-    /** Runs {@code callback} once no log is being moved. A clean shutdown must wait for that, for the journal's sake. */
-    public void whenIdle(Runnable callback) {
-        index.whenIdle(callback);
-    }
-
     /** Whether the metadata needs this broker's log of that partition: its topic is deleted, or assigned to it again. */
     public boolean isNeeded(PartitionKey key) {
         return image.deletedTopics().retainsReplica(key.topicId(), key.partition(), brokerId)
@@ -260,7 +255,7 @@ public final class RetainedLogs {
 
     /** The replica's next turn; null for one that has nothing to do with a deletion, which is the usual case. */
     RetainedLogIndex.@Nullable Turn turnIfInvolved(PartitionKey key) {
-        return index.get(key) != null || index.isBusy(key.topicId()) ? index.nextTurn(key) : null;
+        return index.get(key) != null || index.isBusy(key.topicId()) ? index.nextTurn(key, null) : null;
     }
 
     /**
@@ -323,7 +318,7 @@ public final class RetainedLogs {
     /** Forgets a log immediately, and deletes it in its turn. {@code done} runs once its space is free. */
     void purge(RetainedLog log, Runnable done) {
         index.remove(log);
-        RetainedLogIndex.Turn turn = index.nextTurn(log.key);
+        RetainedLogIndex.Turn turn = index.nextTurn(log.key, log.directory);
         turn.run(() -> io.openings(log.path)
                 .execute(() -> files.delete(log, () -> {
                     control.execute(turn::end);

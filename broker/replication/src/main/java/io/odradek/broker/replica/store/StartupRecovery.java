@@ -32,7 +32,7 @@ import org.slf4j.event.Level;
 public final class StartupRecovery {
     private static final Logger LOG = LoggerFactory.getLogger(StartupRecovery.class);
 
-    /** Half of a node's default number of I/O threads, so that the fsyncs of the open logs find a free one. */
+    /** In each log directory: half of its default number of I/O threads, so that the fsyncs of the open logs find a free one. */
     private static final int MAX_CONCURRENT = 4;
 
     /** Opened logs are released in groups, because each release costs an election or ISR change in the metadata log. */
@@ -42,8 +42,15 @@ public final class StartupRecovery {
 
     /** The progress in one log directory. */
     private static final class DirectoryState {
+        final RecoveryQueue queue = new RecoveryQueue();
+        final List<Partition> unreleased = new ArrayList<>();
         int unopened;
+        int inFlight;
         boolean journalStarted;
+        boolean stopped;
+
+        @Nullable
+        Runnable whenStopped;
 
         /** The logs that could not be opened or written, and so may need the journal's old entries. */
         final List<Path> unfinished = new ArrayList<>();
@@ -57,17 +64,17 @@ public final class StartupRecovery {
     private final JournalManager journals;
     private final Shard control;
     private final LogDirThreads io;
-    private final RecoveryQueue queue = new RecoveryQueue();
+
     private final Map<LogDirectory, DirectoryState> states = new LinkedHashMap<>();
-    private final List<Partition> unreleased = new ArrayList<>();
+
     private final Set<String> unrequestedTopics = ConcurrentHashMap.newKeySet();
     private final CompletableFuture<Void> allOpened = new CompletableFuture<>();
     private JournalConfig journalConfig = new JournalConfig(0, 0);
-    private @Nullable Runnable whenStopped;
+
     private boolean deferFsync;
-    private boolean stopped;
+
     private boolean releaseScheduled;
-    private int inFlight;
+
     private int total;
     private long startNanos;
     private volatile int remaining;
@@ -105,7 +112,7 @@ public final class StartupRecovery {
             directory.partitionDir().forEach((partition, found) -> {
                 if (!assignments.hasDuplicates(partition) && found.topicId().isPresent()) {
                     serializer.submit(partition, () -> {});
-                    queue.add(new RecoveryQueue.Entry(
+                    state.queue.add(new RecoveryQueue.Entry(
                             directory, partition, found.topicId().get()));
                     unrequestedTopics.add(partition.topic());
                     state.unopened++;
@@ -123,7 +130,7 @@ public final class StartupRecovery {
         if (total > 0) {
             control.execute(() -> {
                 logProgressLater();
-                openNext();
+                states.values().forEach(this::openNext);
             });
         } else {
             allOpened.complete(null);
@@ -142,24 +149,29 @@ public final class StartupRecovery {
 
     /** Moves a log forward in the queue, if it is still there. */
     public void prioritize(String topic, int partition, RecoveryPriority priority) {
-        if (!queue.isEmpty()) {
-            queue.raise(new Partition(topic, partition), priority);
+        if (remaining > 0) {
+            states.values().forEach(state -> state.queue.raise(new Partition(topic, partition), priority));
         }
     }
 
     /** Notes that a client has asked for a topic. Thread-safe. */
     public void onTopicRequested(String topic) {
         if (remaining > 0 && unrequestedTopics.remove(topic)) {
-            control.execute(() -> queue.raiseTopic(topic, RecoveryPriority.REQUESTED));
+            control.execute(
+                    () -> states.values().forEach(state -> state.queue.raiseTopic(topic, RecoveryPriority.REQUESTED)));
         }
     }
 
-    private void openNext() {
-        while (!stopped && inFlight < MAX_CONCURRENT && !queue.isEmpty()) {
-            RecoveryQueue.Entry entry = queue.removeFirst();
+    private DirectoryState stateOf(LogDirectory directory) {
+        return Objects.requireNonNull(states.get(directory));
+    }
+
+    private void openNext(DirectoryState state) {
+        while (!state.stopped && state.inFlight < MAX_CONCURRENT && !state.queue.isEmpty()) {
+            RecoveryQueue.Entry entry = state.queue.removeFirst();
             OpenInfo info = entry.directory.openInfo(entry.partition);
             long watermark = entry.directory.watermark(entry.partition);
-            inFlight++;
+            state.inFlight++;
             io.of(entry.directory.path())
                     .execute(() -> open(entry, deferFsync ? info.withDeferredFsync() : info, watermark));
         }
@@ -188,9 +200,9 @@ public final class StartupRecovery {
     }
 
     private void onOpened(RecoveryQueue.Entry entry, LogOpenResult result) {
-        DirectoryState state = Objects.requireNonNull(states.get(entry.directory));
+        DirectoryState state = stateOf(entry.directory);
         recovered.put(entry.partition, entry.topicId, result);
-        unreleased.add(entry.partition);
+        state.unreleased.add(entry.partition);
         if (!(result instanceof LogOpenResult.Ready ready
                 && ready.log().writes().isEmpty())) {
             state.unfinished.add(entry.directory.pathOf(entry.partition));
@@ -222,16 +234,16 @@ public final class StartupRecovery {
         if (left == 0) {
             allOpened.complete(null);
         }
-        onTaskDone();
+        onTaskDone(state);
     }
 
     private void startJournal(LogDirectory directory, List<Path> unfinished, Level level) {
-        inFlight++;
+        stateOf(directory).inFlight++;
         io.of(directory.path()).execute(() -> {
             try {
                 activateJournal(directory, unfinished, level);
             } finally {
-                control.execute(this::onTaskDone);
+                control.execute(() -> onTaskDone(stateOf(directory)));
             }
         });
     }
@@ -241,7 +253,7 @@ public final class StartupRecovery {
         if (!journals.activate(directory, journalConfig, unfinished, level)) {
             control.execute(() -> control.schedule(
                     () -> {
-                        if (!stopped) {
+                        if (!stateOf(directory).stopped) {
                             startJournal(directory, unfinished, Level.DEBUG);
                         }
                     },
@@ -249,25 +261,27 @@ public final class StartupRecovery {
         }
     }
 
-    private void onTaskDone() {
-        inFlight--;
-        openNext();
-        completeStop();
+    private void onTaskDone(DirectoryState state) {
+        state.inFlight--;
+        openNext(state);
+        completeStop(state);
     }
 
     /** After a stop, logs stay unclaimed: the shutdown closes those cleanly, unlike one on its way to an event loop. */
     private void release() {
-        if (!stopped) {
-            List<Partition> names = List.copyOf(unreleased);
-            unreleased.clear();
-            names.forEach(serializer::finished);
+        for (DirectoryState state : states.values()) {
+            if (!state.stopped) {
+                List<Partition> names = List.copyOf(state.unreleased);
+                state.unreleased.clear();
+                names.forEach(serializer::finished);
+            }
         }
     }
 
     private void logProgressLater() {
         Shard.Timer _ = control.schedule(
                 () -> {
-                    if (remaining > 0 && !stopped) {
+                    if (states.values().stream().anyMatch(state -> state.unopened > 0 && !state.stopped)) {
                         LOG.info("Recovering logs: {} of {} done.", total - remaining, total);
                         logProgressLater();
                     }
@@ -275,24 +289,24 @@ public final class StartupRecovery {
                 LogOpenProgressLogger.PROGRESS_NANOS);
     }
 
-    /** Opens no further logs. {@code callback} runs once none is being opened. */
-    public void stop(Runnable callback) {
-        stopped = true;
-        whenStopped = callback;
-        completeStop();
+    /** Opens no further logs in that directory. {@code callback} runs once none is being opened there. */
+    void stop(LogDirectory directory, Runnable callback) {
+        DirectoryState state = stateOf(directory);
+        state.stopped = true;
+        state.whenStopped = callback;
+        completeStop(state);
     }
 
-    private void completeStop() {
-        @Nullable Runnable callback = whenStopped;
-        if (callback != null && inFlight == 0) {
-            whenStopped = null;
+    private static void completeStop(DirectoryState state) {
+        @Nullable Runnable callback = state.whenStopped;
+        if (callback != null && state.inFlight == 0) {
+            state.whenStopped = null;
             callback.run();
         }
     }
 
     /** Whether a log of a crashed process has not been opened, so that the next start must still recover it. */
-    public boolean hasUnrecoveredLogs() {
-        return states.entrySet().stream()
-                .anyMatch(each -> each.getValue().unopened > 0 && !each.getKey().wasCleanShutdown());
+    boolean hasUnrecoveredLogs(LogDirectory directory) {
+        return stateOf(directory).unopened > 0 && !directory.wasCleanShutdown();
     }
 }

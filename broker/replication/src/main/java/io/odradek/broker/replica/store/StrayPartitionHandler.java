@@ -105,7 +105,7 @@ final class StrayPartitionHandler {
     /** The topic was deleted while this broker was down, and may have been restored under another name since. */
     private void retain(PartitionKey key, LogDirectory directory, Partition partition) {
         startup.prioritize(partition.topic(), partition.partition(), RecoveryPriority.BLOCKING);
-        RetainedLogIndex.Turn turn = retained.index().nextTurn(key);
+        RetainedLogIndex.Turn turn = retained.index().nextTurn(key, directory);
         serializer.submit(
                 partition,
                 () -> turn.run(() -> {

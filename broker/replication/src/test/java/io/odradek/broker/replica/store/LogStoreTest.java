@@ -90,6 +90,10 @@ class LogStoreTest {
         return directory.resolve(TOPIC + "-0");
     }
 
+    private LogDirectory logDir() {
+        return store.directories().all().getFirst();
+    }
+
     @Test
     void aThousandNewLogsLeaveThreadsForFlushes() {
         stalled = true;
@@ -167,7 +171,7 @@ class LogStoreTest {
         assertEquals(List.of("c-0", "c-1"), openedNames().subList(5, 7));
         assertEquals(List.of("c-9", "b-3", "a-4"), openedNames().subList(14, 17));
         assertEquals(30, opened.size());
-        assertFalse(store.startup().hasUnrecoveredLogs());
+        assertFalse(store.startup().hasUnrecoveredLogs(logDir()));
     }
 
     @Test
@@ -175,16 +179,16 @@ class LogStoreTest {
         crashWithLogsOf("a");
         open("a", 0);
         var stopped = new AtomicBoolean();
-        store.startup().stop(() -> stopped.set(true));
+        store.startup().stop(logDir(), () -> stopped.set(true));
         runIoTasks(3);
         assertFalse(stopped.get());
         runIoTasks(1);
         assertTrue(stopped.get());
         assertEquals(List.of(), waiting);
         assertEquals(List.of(), opened);
-        assertEquals(4, store.recovered().takeUnclaimed().size());
-        assertTrue(store.startup().hasUnrecoveredLogs());
-        store.journals().close(true);
+        assertEquals(4, store.recovered().takeUnclaimed(logDir()).size());
+        assertTrue(store.startup().hasUnrecoveredLogs(logDir()));
+        JournalManager.close(logDir(), true);
         assertTrue(Files.exists(directory.resolve(Journal.NAME)));
     }
 
@@ -192,10 +196,10 @@ class LogStoreTest {
     void aRequestThatArrivesDuringTheShutdownOpensNothing() throws Exception {
         crashWithLogsOf("a");
         runIoTasks(11);
-        store.startup().stop(() -> {});
+        store.startup().stop(logDir(), () -> {});
         store.stopOpening();
         open("a", 0);
-        assertEquals(10, store.recovered().takeUnclaimed().size());
+        assertEquals(10, store.recovered().takeUnclaimed(logDir()).size());
         open("a", 1);
         assertEquals(List.of(), waiting);
         assertEquals(List.of(), opened);
@@ -220,7 +224,7 @@ class LogStoreTest {
         }
         long first = written.sizeInBytes() / 3;
         written.close(false);
-        store.journals().close(false);
+        JournalManager.close(logDir(), false);
         // Simulates a power failure, and an obstacle that prevents the log from being opened.
         try (var segment = FileChannel.open(log().resolve("00000000000000000000.log"), StandardOpenOption.WRITE)) {
             segment.truncate(first);
@@ -230,15 +234,15 @@ class LogStoreTest {
         store = restarted();
         store.startup().start(config, Durability.SYNC);
         control.run();
-        assertEquals(List.of(), store.recovered().takeUnclaimed());
-        store.journals().close(true);
+        assertEquals(List.of(), store.recovered().takeUnclaimed(logDir()));
+        JournalManager.close(logDir(), true);
 
         Files.delete(obstacle);
         store = restarted();
         store.startup().start(config, Durability.SYNC);
         control.run();
         assertFalse(Files.exists(directory.resolve(Journal.NAME)));
-        PartitionLog recovered = store.recovered().takeUnclaimed().getFirst();
+        PartitionLog recovered = store.recovered().takeUnclaimed(logDir()).getFirst();
         assertEquals(3, recovered.logEndOffset());
         recovered.close(true);
     }
@@ -271,7 +275,7 @@ class LogStoreTest {
         store.abandon(removal, request);
         control.run();
         assertFalse(Files.exists(log()));
-        assertEquals(List.of(), store.recovered().takeUnclaimed());
+        assertEquals(List.of(), store.recovered().takeUnclaimed(logDir()));
         assertEquals(1, opened.size());
     }
 
@@ -300,7 +304,8 @@ class LogStoreTest {
         stalled = true;
         store.checkpoints().update(List.of(new LogCheckpoint(TOPIC, 0, 10, 10, 0, 0)));
         boolean[] ended = {false};
-        store.checkpoints().close(List.of(new LogCheckpoint(TOPIC, 0, 20, 20, 0, 0)), 1, () -> ended[0] = true);
+        store.checkpoints()
+                .close(logDir(), List.of(new LogCheckpoint(TOPIC, 0, 20, 20, 0, 0)), 1, () -> ended[0] = true);
         store.checkpoints().update(List.of(new LogCheckpoint(TOPIC, 0, 15, 15, 0, 0)));
         assertEquals(1, waiting.size());
         waiting.removeFirst().run();

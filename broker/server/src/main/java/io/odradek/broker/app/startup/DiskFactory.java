@@ -1,5 +1,7 @@
 package io.odradek.broker.app.startup;
 
+import io.odradek.broker.health.StartupDiskProbe;
+import io.odradek.broker.replica.disk.HungDisks;
 import io.odradek.log.dir.LogDirCase;
 import io.odradek.log.dir.TransferFiles;
 import io.odradek.log.io.Disk;
@@ -21,7 +23,7 @@ public final class DiskFactory {
      * Log directories on a case-insensitive file system are made case-sensitive, as topic names are.
      */
     public static Disk open(List<Path> logDirs) throws StartupException {
-        Disk disk = open();
+        Disk disk = StartupDiskProbe.failUnresponsive(open(), logDirs, HungDisks.STARTUP_TIMEOUT);
         boolean imported = logDirs.stream().anyMatch(directory -> mayBeImported(disk, directory));
         return LogDirCase.caseSensitive(imported ? new LinkedDisk(disk) : disk, logDirs);
     }
