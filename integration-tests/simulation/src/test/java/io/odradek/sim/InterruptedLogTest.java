@@ -14,6 +14,7 @@ import io.odradek.log.partition.PartitionLog;
 import io.odradek.log.partition.ProducerTracker;
 import io.odradek.sim.node.SimHost;
 import io.odradek.testing.VirtualTime;
+import io.odradek.wire.api.ErrorCode;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -59,6 +60,25 @@ final class InterruptedLogTest {
             assertEquals(expected, events.values(false));
             assertEquals(n + 1, host.brokerDisk().failures());
         }
+    }
+
+    /** The earlier batch may have reached the broker while the log was closed. */
+    @Test
+    void aSequenceGapIsRetriableJustAfterTheLeaderHasTakenOver() {
+        ScriptedPartition events = createOn(4);
+        long producer = script.producer().id();
+        events.produce(null, batch(producer, 0));
+        interrupt(events);
+        host.brokerDisk().heal();
+        events.leader();
+
+        assertEquals(
+                ErrorCode.NOT_LEADER_OR_FOLLOWER.code(),
+                events.tryProduce(null, batch(producer, 2)).errorCode());
+        script.run(2_000);
+        assertEquals(
+                ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER.code(),
+                events.tryProduce(null, batch(producer, 2)).errorCode());
     }
 
     private ByteBuffer batch(long producer, int sequence) {

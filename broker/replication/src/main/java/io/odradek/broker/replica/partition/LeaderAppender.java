@@ -190,8 +190,8 @@ public final class LeaderAppender implements IdleReplicaSweeper.Part {
                     acks.await(batch, item.index(), first, last, timeMs);
                 case AppendOutcome.Rejected rejected
                 when rejected.reason() == RejectReason.OUT_OF_ORDER_SEQUENCE
-                        && !context.brokers().hasLease() ->
-                    // The missing batches may be on a newer leader, and a sequence gap is fatal to some clients.
+                        && replica.mayExplainSequenceGap(context.now()) ->
+                    // A sequence gap is fatal to some clients.
                     reject(batch, item, PartitionAppendResult.failed(ErrorCode.NOT_LEADER_OR_FOLLOWER, null, -1, -1));
                 case AppendOutcome.Rejected rejected ->
                     reject(

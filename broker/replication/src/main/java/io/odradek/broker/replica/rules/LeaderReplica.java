@@ -22,9 +22,13 @@ final class LeaderReplica {
     /** For a follower that a faulty log directory may delay. */
     private static final long DEMOTED_LAG_MAX_NANOS = 500_000_000;
 
+    /** Twice the clients' default of {@code retry.backoff.max.ms}. */
+    private static final long TAKEOVER_NANOS = 2_000_000_000;
+
     private final ReplicationPolicy rules;
     private final int leaderEpoch;
     private final long epochStart;
+    private final long sinceNanos;
     private final IsrEligibility isrEligibility;
 
     /** Whether the records below an offset survive the removal of this replica. */
@@ -65,12 +69,18 @@ final class LeaderReplica {
         this.leaderEpoch = image.leaderEpoch();
         this.partition = image;
         this.epochStart = logEnd;
+        this.sinceNanos = now;
         this.highWatermark = highWatermark;
         updateFollowers(image, minIsr, now);
     }
 
     int leaderEpoch() {
         return leaderEpoch;
+    }
+
+    /** Whether it has only just begun to lead a log with records. */
+    boolean hasJustTakenOver(long now) {
+        return epochStart > 0 && now - sinceNanos < TAKEOVER_NANOS;
     }
 
     boolean hasNoPendingProposal() {

@@ -257,6 +257,11 @@ public final class PartitionReplica {
         return leaderState != null && eligibility.hasLease();
     }
 
+    /** Whether a producer's missing batches may be on a newer leader, or were refused here just before this replica took over. */
+    public boolean mayExplainSequenceGap(long now) {
+        return leaderState == null || !eligibility.hasLease() || leaderState.hasJustTakenOver(now);
+    }
+
     /**
      * The in-sync follower among {@code candidates} whose log covers {@code offset} and extends furthest; -1 if there
      * is none or this replica is not the leader.
