@@ -19,7 +19,7 @@ public final class FailedDirectoryDisk extends InterceptedDisk {
     @Override
     protected void before(Call call, Path path) throws IOException {
         if (path.startsWith(failed)) {
-            throw new IOException("Failed to read the directory " + failed + ": " + cause, cause);
+            throw new IOException(cause.getMessage(), cause);
         }
     }
 }

@@ -25,7 +25,8 @@ public final class LogDirCase {
                     folding.add(directory);
                 }
             } catch (IOException e) {
-                guarded = new FailedDirectoryDisk(guarded, directory, e);
+                guarded = new FailedDirectoryDisk(
+                        guarded, directory, new IOException("Failed to read the directory " + directory + ": " + e, e));
             }
         }
         return folding.isEmpty() ? guarded : new CaseSensitiveDisk(guarded, folding);

@@ -34,7 +34,7 @@ public final class ServedOffsetWriter implements ServedOffsetStore {
     private final IoExecutor io;
     private final Durability durability;
     private boolean outdated;
-    /** The online directories in which the last write failed. */
+    /** The directories in which the last write failed. */
     private final Map<LogDirectory, IOException> failures = new LinkedHashMap<>();
 
     /** Each directory's part of the last {@link #persist}, with whether it succeeded. */
@@ -81,7 +81,6 @@ public final class ServedOffsetWriter implements ServedOffsetStore {
         outdated = false;
         startNanos = control.nanoTime();
         writes.clear();
-        failures.keySet().removeIf(directory -> !directory.isOnline());
         // The controller records the offset for each of these.
         for (LogDirectory directory : directories.notReportedOffline()) {
             writes.put(
@@ -125,6 +124,7 @@ public final class ServedOffsetWriter implements ServedOffsetStore {
                 }
             });
         }
+        failures.keySet().removeIf(directory -> !directory.isOnline());
         boolean lasting = failures.values().stream()
                 .map(LogException::categoryOf)
                 .allMatch(category -> category == Category.FULL || category == Category.BLOCKED);
