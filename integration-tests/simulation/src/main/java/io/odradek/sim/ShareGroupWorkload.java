@@ -81,8 +81,8 @@ final class ShareGroupWorkload {
         return properties;
     }
 
-    /** @param tiered whether tiering is switched, which changes leader epochs as a reassignment does */
-    List<ClusterChecker> checkers(ClusterSwarm swarm, boolean tiered) {
+    /** @param disturbed whether tiering is switched, which changes leader epochs, or a stress restarts brokers or stalls their disks */
+    List<ClusterChecker> checkers(ClusterSwarm swarm, boolean disturbed) {
         return List.of(
                 new ExclusiveAcquisition(plan, swarm.clockDrift()),
                 new DeliveryCountsNeverFall(plan),
@@ -91,7 +91,7 @@ final class ShareGroupWorkload {
                 new StartPassesOnlyFinished(swarm.clockDrift()),
                 new DeadLettersWhereDue(
                         plan,
-                        tiered
+                        disturbed
                                 || swarm.faults().faultEveryMs() > 0
                                 || swarm.load().adminLoad().moveEveryMsMax() > 0),
                 new NoEarlyDelivery(plan, swarm.clockDrift()));

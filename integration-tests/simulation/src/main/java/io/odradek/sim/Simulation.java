@@ -156,7 +156,8 @@ public final class Simulation implements SimEnvironment {
                 : null;
         checkers.addAll(List.of(durability, mixed));
         checkers.addAll(generalCheckers());
-        checkers.addAll(shareGroupWorkload.checkers(swarm, tiering != null));
+        checkers.addAll(shareGroupWorkload.checkers(
+                swarm, tiering != null || plan.has(Stress.FILLED_DISK) || plan.has(Stress.IO_PAUSES)));
         if (tiering != null) {
             checkers.add(tiering);
         }
@@ -567,15 +568,16 @@ public final class Simulation implements SimEnvironment {
         }
         await(
                 "everything is read",
-                () -> CONVERGE_NANOS + remoteReadNanos(),
+                () -> CONVERGE_NANOS + coldReadNanos(),
                 () -> readers.stream().allMatch(LogReader::isDone));
     }
 
-    /** With a tiny cache, each record that has been read may have cost four requests: root, page, footer and block. */
-    private long remoteReadNanos() {
+    /** With a tiny cache, each record that has been read may have cost four requests: root, page, footer and block.
+     * With tiny segments, it may have cost an I/O task. */
+    private long coldReadNanos() {
         return nanosForLongest(
                 readers.stream().mapToLong(LogReader::position),
-                4L * plan.tier().latencyMsMax());
+                4L * plan.tier().latencyMsMax() + TimeUnit.NANOSECONDS.toMillis(swarm.ioNanosMax()));
     }
 
     /** A fetch returns one remote block, which may hold a single record, and group members pause after each fetch. */

@@ -4,6 +4,7 @@ import io.odradek.broker.app.BrokerCore;
 import io.odradek.broker.remote.TierServices;
 import io.odradek.broker.remote.TieringProblem;
 import io.odradek.common.schemas.validation.Violation;
+import io.odradek.log.batch.BatchFormat;
 import io.odradek.sim.check.ClusterChecker;
 import io.odradek.sim.node.SimHost;
 import io.odradek.sim.node.SimStore;
@@ -36,9 +37,9 @@ final class TieringIsBounded implements ClusterChecker {
         this.store = store;
     }
 
-    /** A block ends with a whole batch. */
+    /** A block ends with a whole batch. Its download also reserves a position for each batch that would fit. */
     void expectBatchesOf(int bytes) {
-        downloadBytesMax = ONE_DOWNLOAD_BYTES + bytes;
+        downloadBytesMax = ONE_DOWNLOAD_BYTES + bytes + (long) Integer.BYTES * (bytes / BatchFormat.RECORDS);
     }
 
     @Override
