@@ -79,6 +79,11 @@ public final class NonBlockingReader {
         return run(read);
     }
 
+    /** Whether the last attempt has ended with a miss, so that its retry relies on what has been loaded. */
+    public boolean awaitsRetry() {
+        return attempts > 0;
+    }
+
     private void clearCachedRanges() {
         latest.clear();
         previous.clear();

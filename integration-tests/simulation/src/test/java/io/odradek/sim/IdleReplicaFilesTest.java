@@ -11,6 +11,7 @@ import io.odradek.log.io.SimDisk;
 import io.odradek.log.partition.LogSlice;
 import io.odradek.log.partition.PartitionLog;
 import io.odradek.testing.VirtualTime;
+import io.odradek.wire.message.FetchResponse;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Collections;
@@ -34,6 +35,23 @@ final class IdleReplicaFilesTest {
         assertEquals(0, events.offset(0));
         assertFalse(openFiles().isEmpty());
         script.run(2_000);
+        assertEquals(List.of(), openFiles());
+    }
+
+    @Test
+    void aFetchCompletesAlthoughTheDiskTakesLongerThanTheIdleTime() {
+        ScriptedPartition events = idleTopic(script, 1).getFirst();
+        script.host(BROKER).delayIo(1_200_000_000);
+
+        var response = script.send(BROKER, events.fetchRequest(0, false, 1_000), 12, FetchResponse.class);
+        script.run(8_000);
+
+        assertTrue(response.isDone());
+        assertEquals(
+                0,
+                response.join().responses().getFirst().partitions().getFirst().errorCode());
+        script.host(BROKER).delayIo(0);
+        script.run(3_000);
         assertEquals(List.of(), openFiles());
     }
 

@@ -754,8 +754,17 @@ public final class PartitionLog {
         parts.producers.removeIf(entry -> entry.isSettled(highWatermark) && entry.lastSeenMs() <= seenUpToMs);
     }
 
+    /** Like {@link #releaseHandles}, but keeps the loaded segments, without which a read that waits for the disk would start over. */
+    public void closeFiles() throws LogException {
+        release(false);
+    }
+
     /** Releases the file handles and caches of an idle log, unless it has queued writes. They are restored on demand. */
     public void releaseHandles() throws LogException {
+        release(true);
+    }
+
+    private void release(boolean unloads) throws LogException {
         parts.health.requireUsable();
         if (!parts.writes.isEmpty() || (parts.writes.defers() && isFlushing())) {
             return;
@@ -764,7 +773,7 @@ public final class PartitionLog {
         parts.epochs.dropCachedCopy();
         parts.state.dropCachedCopy();
         try {
-            segments.releaseSealed(parts.dirty.sealed);
+            segments.releaseSealed(parts.dirty.sealed, unloads);
             if (!needsFlush()) {
                 segments.closeHandles();
             }

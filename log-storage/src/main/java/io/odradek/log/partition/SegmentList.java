@@ -410,8 +410,8 @@ final class SegmentList {
         keepsLoaded = keep;
     }
 
-    /** Closes the sealed segments and drops their in-memory state, except for the cached summary. */
-    void releaseSealed(List<Segment> except) throws IOException {
+    /** Closes the sealed segments, and if it {@code unloads} them, drops their in-memory state, except for the cached summary. */
+    void releaseSealed(List<Segment> except, boolean unloads) throws IOException {
         for (int i = 0; i + 1 < entries.size(); i++) {
             Entry entry = entries.get(i);
             Segment segment = entry.segment;
@@ -421,7 +421,7 @@ final class SegmentList {
                     entry.aborts = AbortedSummary.NONE;
                 }
                 segment.closeHandles();
-                entry.segment = keepsLoaded ? segment : null;
+                entry.segment = unloads && !keepsLoaded ? null : segment;
             }
         }
     }

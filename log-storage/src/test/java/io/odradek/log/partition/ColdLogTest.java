@@ -151,6 +151,16 @@ final class ColdLogTest {
     }
 
     @Test
+    void aReadTakesNoMoreAttemptsIfItsLogMustCloseItsFilesMeanwhile() throws IOException {
+        Object expected = retryUntilDone(ReadOperation.READ, () -> {});
+        int undisturbed = attempts;
+        openCold();
+
+        assertEquals(expected, retryUntilDone(ReadOperation.READ, log::closeFiles));
+        assertEquals(undisturbed, attempts);
+    }
+
+    @Test
     void compactionOpensAGroupOfManyCleanSegmentsWithoutBlocking() throws IOException {
         long end = log.logEndOffset();
         log.close(true);

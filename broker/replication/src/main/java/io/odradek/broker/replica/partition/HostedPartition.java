@@ -234,7 +234,7 @@ public final class HostedPartition extends ManagedReplica
         if (closed) {
             return true;
         }
-        if (!activity.isIdle() || !log.writes().isEmpty()) {
+        if (!activity.isIdle() || watches.hasReadAwaitingDisk() || !log.writes().isEmpty()) {
             return false;
         }
         activity = ReplicaActivity.Idle.IDLE;
@@ -243,7 +243,7 @@ public final class HostedPartition extends ManagedReplica
         }
         watches.dropReaders();
         // Otherwise the flush, at the latest that of the next checkpoint, activates the replica again.
-        if (!log.needsFlush() && releaseFiles()) {
+        if (!log.needsFlush() && release(true)) {
             maintenance.files().released(this);
         }
         return true;
@@ -437,8 +437,9 @@ public final class HostedPartition extends ManagedReplica
     }
 
     public void followerLogStart(FetchWatch watch, int requestEpoch, long offset) {
-        replica.followerLogStart(watch.follower(), watch.brokerEpoch(), requestEpoch, offset);
-        if (activity.hasPendingDeletions()) {
+        if (replica.followerLogStart(watch.follower(), watch.brokerEpoch(), requestEpoch, offset)) {
+            tick();
+        } else if (activity.hasPendingDeletions()) {
             afterStateChange();
         }
     }
@@ -485,6 +486,10 @@ public final class HostedPartition extends ManagedReplica
 
     @Override
     public boolean releaseFiles() {
+        return release(false);
+    }
+
+    private boolean release(boolean idle) {
         if (log.isFlushing()) {
             return false;
         }
@@ -497,7 +502,11 @@ public final class HostedPartition extends ManagedReplica
             return false;
         }
         try {
-            log.releaseHandles();
+            if (idle) {
+                log.releaseHandles();
+            } else {
+                log.closeFiles();
+            }
         } catch (LogException e) {
             context.disk().logFailed(access, e);
         }

@@ -270,6 +270,10 @@ final class PartitionFetchWatchers implements RemoteWaiter {
         watches.forEach(FetchWatch::dropReader);
     }
 
+    boolean hasReadAwaitingDisk() {
+        return watches.stream().anyMatch(FetchWatch::awaitsDisk);
+    }
+
     /** The replica is closed; a session that outlives it must not retain its log. */
     void releaseAll() {
         for (FetchWatch watch : watches) {

@@ -216,6 +216,10 @@ public final class FetchWatch {
         reader = null;
     }
 
+    public boolean awaitsDisk() {
+        return reader != null && reader.awaitsRetry();
+    }
+
     public UUID topicId() {
         return topicId;
     }

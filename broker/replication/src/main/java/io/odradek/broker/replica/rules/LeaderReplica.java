@@ -5,7 +5,6 @@ import io.odradek.log.io.Invariants;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntPredicate;
-import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,14 +24,21 @@ final class LeaderReplica {
     /** Twice the clients' default of {@code retry.backoff.max.ms}. */
     private static final long TAKEOVER_NANOS = 2_000_000_000;
 
+    /** Judges a follower's log start offset. */
+    interface StartCheck {
+        /** Whether the records below it survive the removal of this replica. */
+        boolean survivesBelow(long start);
+
+        /** Whether that follower would serve deleted records. */
+        boolean keepsDeleted(long start);
+    }
+
     private final ReplicationPolicy rules;
     private final int leaderEpoch;
     private final long epochStart;
     private final long sinceNanos;
     private final IsrEligibility isrEligibility;
-
-    /** Whether the records below an offset survive the removal of this replica. */
-    private final LongPredicate survivesBelow;
+    private final StartCheck starts;
 
     private PartitionImage partition;
     private List<FollowerState> followers = List.of();
@@ -50,7 +56,7 @@ final class LeaderReplica {
     LeaderReplica(
             ReplicationPolicy rules,
             IsrEligibility isrEligibility,
-            LongPredicate survivesBelow,
+            StartCheck starts,
             PartitionImage image,
             int minIsr,
             long highWatermark,
@@ -65,7 +71,7 @@ final class LeaderReplica {
                 logEnd);
         this.rules = rules;
         this.isrEligibility = isrEligibility;
-        this.survivesBelow = survivesBelow;
+        this.starts = starts;
         this.leaderEpoch = image.leaderEpoch();
         this.partition = image;
         this.epochStart = logEnd;
@@ -221,11 +227,14 @@ final class LeaderReplica {
         return true;
     }
 
-    void followerLogStart(int id, long brokerEpoch, long offset) {
+    boolean followerLogStart(int id, long brokerEpoch, long offset) {
         @Nullable FollowerState followerState = followerState(id);
-        if (followerState != null && !followerState.isStaleEpoch(brokerEpoch)) {
-            followerState.logStart(brokerEpoch, offset);
+        if (followerState == null || followerState.isStaleEpoch(brokerEpoch)) {
+            return false;
         }
+        boolean keptOut = !followerState.inIsr() && starts.keepsDeleted(followerState.logStart());
+        followerState.logStart(brokerEpoch, offset);
+        return keptOut;
     }
 
     /**
@@ -234,7 +243,7 @@ final class LeaderReplica {
     long lowWatermark(long ownStart) {
         long min = ownStart;
         for (FollowerState followerState : followers) {
-            if (followerState.inIsr()) {
+            if (inMaximalIsr(followerState)) {
                 min = Math.min(min, followerState.logStart());
             }
         }
@@ -356,7 +365,7 @@ final class LeaderReplica {
     private boolean wouldLoseRecords(FollowerState followerState) {
         return !partition.removingReplicas().isEmpty()
                 && partition.addingReplicas().contains(followerState.id())
-                && !survivesBelow.test(followerState.logStart());
+                && !starts.survivesBelow(followerState.logStart());
     }
 
     private boolean mayJoin(FollowerState followerState, long reached, long now) {
@@ -388,7 +397,8 @@ final class LeaderReplica {
         for (FollowerState followerState : followers) {
             boolean inNewIsr = followerState.inIsr()
                     ? !isLagging(followerState, remaining > minIsr, now)
-                    : mayJoin(followerState, followerState.durableOffset(rules.durability()), now);
+                    : mayJoin(followerState, followerState.durableOffset(rules.durability()), now)
+                            && !starts.keepsDeleted(followerState.logStart());
             changes |= inNewIsr != followerState.inIsr();
             remaining -= followerState.inIsr() && !inNewIsr ? 1 : 0;
             if (inNewIsr) {

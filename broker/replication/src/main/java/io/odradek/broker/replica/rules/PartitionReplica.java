@@ -58,6 +58,19 @@ public final class PartitionReplica {
         boolean standsInBelow(long offset);
     }
 
+    private final class FollowerStarts implements LeaderReplica.StartCheck {
+        @Override
+        public boolean survivesBelow(long start) {
+            return bucketCheck == null || bucketCheck.standsInBelow(start);
+        }
+
+        /** The start of a tiered partition is in the metadata. */
+        @Override
+        public boolean keepsDeleted(long start) {
+            return bucketCheck == null && start < log.logStartOffset();
+        }
+    }
+
     /** @param check null once the partition is untiered */
     public void setBucketCheck(@Nullable BucketCheck check) {
         bucketCheck = check;
@@ -102,15 +115,8 @@ public final class PartitionReplica {
         unverifiedLeaderEpoch = image.unverifiedLeaderEpoch();
         leaderState = null;
         if (leader == rules.brokerId()) {
-            leaderState = new LeaderReplica(
-                    rules,
-                    eligibility,
-                    start -> bucketCheck == null || bucketCheck.standsInBelow(start),
-                    image,
-                    minIsr,
-                    highWatermark,
-                    log,
-                    now);
+            leaderState =
+                    new LeaderReplica(rules, eligibility, new FollowerStarts(), image, minIsr, highWatermark, log, now);
             leaderState.tick(now);
             adoptWatermark();
         }
@@ -373,11 +379,11 @@ public final class PartitionReplica {
         return accepted;
     }
 
-    /** Records a follower's log start offset; ignored unless this replica is the leader in that epoch. */
-    public void followerLogStart(int follower, long brokerEpoch, int requestEpoch, long offset) {
-        if (leaderState != null && requestEpoch == leaderEpoch) {
-            leaderState.followerLogStart(follower, brokerEpoch, offset);
-        }
+    /** Records a follower's log start offset. Returns whether it may now be able to join the ISR, which needs a {@link #tick}. */
+    public boolean followerLogStart(int follower, long brokerEpoch, int requestEpoch, long offset) {
+        return leaderState != null
+                && requestEpoch == leaderEpoch
+                && leaderState.followerLogStart(follower, brokerEpoch, offset);
     }
 
     /** The assigned followers that are not known to start at {@code from} and to reach {@code to}; none unless it leads. */
@@ -385,7 +391,7 @@ public final class PartitionReplica {
         return leaderState == null ? List.of() : leaderState.followersLacking(from, to);
     }
 
-    /** The lowest log start offset in the ISR: no possible next leader has records below it. Only a leader knows it. */
+    /** The lowest log start offset in the maximal ISR: no possible next leader has records below it. Only a leader knows it. */
     public long lowWatermark() {
         Invariants.check(leaderState != null, "only a leader knows the low watermark");
         return leaderState == null ? 0 : leaderState.lowWatermark(log.logStartOffset());

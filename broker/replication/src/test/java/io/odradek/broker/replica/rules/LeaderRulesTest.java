@@ -249,6 +249,23 @@ class LeaderRulesTest {
     }
 
     @Test
+    void noFollowerJoinsWithRecordsWhoseDeletionWasConfirmed() {
+        lead(List.of(1), 1);
+        append(5);
+        flush();
+        log.deleteBefore(2);
+        assertEquals(2, leader.lowWatermark());
+        fetch(3, 5, 5);
+        assertNull(leader.takeProposal());
+
+        leader.followerLogStart(3, 3, 5, 2);
+        leader.tick(now);
+        assertEquals(List.of(1, 3), members(leader.takeProposal()));
+        log.deleteBefore(4);
+        assertEquals(2, leader.lowWatermark(), "the joining follower may already be in the ISR");
+    }
+
+    @Test
     void highWatermarkWaitsOnlyBrieflyForAJoiningFollowersFsync() {
         lead(List.of(1, 2), 1);
         fetch(2, 0, 0);

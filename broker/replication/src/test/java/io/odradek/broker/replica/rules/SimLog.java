@@ -5,6 +5,8 @@ import java.util.List;
 
 /** An in-memory log of numbers that loses its unflushed tail in a crash. */
 public final class SimLog implements ReplicaLog {
+    private long start;
+
     public record Entry(int epoch, long value) {}
 
     private final List<Entry> entries = new ArrayList<>();
@@ -49,7 +51,11 @@ public final class SimLog implements ReplicaLog {
 
     @Override
     public long logStartOffset() {
-        return 0;
+        return start;
+    }
+
+    void deleteBefore(long offset) {
+        start = offset;
     }
 
     @Override
