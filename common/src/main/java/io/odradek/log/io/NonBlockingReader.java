@@ -92,16 +92,20 @@ public final class NonBlockingReader {
     private <T extends @Nullable Object, X extends Exception> T run(CallableOp<T, X> read)
             throws X, PageCacheMissException {
         blocking = attempts >= MAX_ATTEMPTS;
+        boolean ended = true;
         try {
-            T result = ScopedValue.where(READER, this).call(read);
-            attempts = 0;
-            furthest = Long.MIN_VALUE;
-            lastMiss = null;
-            prefetched = null;
-            return result;
+            return ScopedValue.where(READER, this).call(read);
         } catch (MissSignal signal) {
+            ended = false;
             attempts++;
             throw signal.exception;
+        } finally {
+            if (ended) {
+                attempts = 0;
+                furthest = Long.MIN_VALUE;
+                lastMiss = null;
+                prefetched = null;
+            }
         }
     }
 

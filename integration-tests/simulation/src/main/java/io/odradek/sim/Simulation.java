@@ -572,8 +572,10 @@ public final class Simulation implements SimEnvironment {
                 () -> readers.stream().allMatch(LogReader::isDone));
     }
 
-    /** With a tiny cache, each record that has been read may have cost four requests: root, page, footer and block.
-     * With tiny segments, it may have cost an I/O task. */
+    /**
+     * With a tiny cache, each record that has been read may have cost four requests: root, page, footer and block.
+     * With tiny segments, it may have cost an I/O task.
+     */
     private long coldReadNanos() {
         return nanosForLongest(
                 readers.stream().mapToLong(LogReader::position),

@@ -57,6 +57,7 @@ final class SegmentChecksums {
         ByteBuffer bytes = ByteBuffer.allocate(FIELD_BYTES + BOUNDARY_BYTES);
         try (DiskFile file = disk.open(checksums.path(SegmentFiles.CHECKSUMS), Disk.Mode.READ)) {
             int read = 0;
+            // Most files end without a boundary, which is not worth a second read.
             while (bytes.hasRemaining() && bytes.position() != FIELD_BYTES && read >= 0) {
                 read = file.read(bytes, bytes.position());
             }

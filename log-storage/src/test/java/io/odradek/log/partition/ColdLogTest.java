@@ -161,6 +161,18 @@ final class ColdLogTest {
     }
 
     @Test
+    void failedReadsDoNotUseUpTheAttemptsOfALaterOne() {
+        for (int i = 0; i < 100; i++) {
+            assertThrows(PageCacheMissException.class, () -> reader.tryRead(() -> ReadOperation.READ.run(log)));
+            assertThrows(
+                    IOException.class,
+                    () -> reader.tryRead(() -> {
+                        throw new IOException("too many open files");
+                    }));
+        }
+    }
+
+    @Test
     void compactionOpensAGroupOfManyCleanSegmentsWithoutBlocking() throws IOException {
         long end = log.logEndOffset();
         log.close(true);

@@ -431,9 +431,8 @@ final class ReplicaFetcher implements ReplicaFetcherConnection.FetchListener, Fo
                         .updateLeaderOffsets(state.leaderEpoch(), data.highWatermark(), data.logStartOffset());
             }
             if (partition.lacksTailMemory()) {
-                partition
-                        .log()
-                        .checkWrites(); // After a failed write, only a backoff keeps it from fetching again at once.
+                // After a failed write, only a backoff keeps it from fetching again at once.
+                partition.log().checkWrites();
                 awaitBudget(key, state);
                 return;
             }

@@ -728,6 +728,7 @@ public final class HostedPartition extends ManagedReplica
         maintenance.replicaTicker().forget(this);
         maintenance.checkpoints().forget(this);
         marks.forget(this);
+        writer.forget();
         maintenance.files().forget(this);
         maintenance.idle().forget(this);
     }

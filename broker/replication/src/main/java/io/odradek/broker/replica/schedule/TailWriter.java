@@ -8,8 +8,10 @@ import io.odradek.log.tail.WriteQueue;
 import io.odradek.log.tail.WriteScheduler;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -42,7 +44,8 @@ public final class TailWriter {
     private final LogDirSpace space;
     private final TailMemory memory;
     private final boolean writesAtOnce;
-    private final List<Log> swept = new ArrayList<>();
+    private final Set<Log> swept = new LinkedHashSet<>();
+    private boolean sweepScheduled;
     private final List<Log> starting = new ArrayList<>();
 
     /** Shared with the I/O threads, as is {@link #workerQueued}. A log is in it at most once. */
@@ -98,6 +101,12 @@ public final class TailWriter {
             return memory.usedBytes() >= memory.budgetBytes();
         }
 
+        /** Its replica is being closed, and must not stay in memory until the next sweep. */
+        public void forget() {
+            isSwept = false;
+            swept.remove(this);
+        }
+
         /** The limit on memory is for writers that do not wait: coordinators and transaction markers. */
         @Override
         public void admit(int bytes) throws IOException {
@@ -121,9 +130,7 @@ public final class TailWriter {
             if (!isSwept) {
                 isSwept = true;
                 swept.add(this);
-                if (swept.size() == 1) {
-                    sweepLater();
-                }
+                sweepLater();
             }
             if (!due && (urgent || writesAtOnce || queue.unwrittenBytes() >= WRITE_BYTES || isTight())) {
                 due = true;
@@ -206,10 +213,14 @@ public final class TailWriter {
     }
 
     private void sweepLater() {
-        Shard.Timer _ = shard.schedule(this::sweep, SWEEP_NANOS);
+        if (!sweepScheduled) {
+            sweepScheduled = true;
+            Shard.Timer _ = shard.schedule(this::sweep, SWEEP_NANOS);
+        }
     }
 
     private void sweep() {
+        sweepScheduled = false;
         addWorker(); // For the logs behind a slow one.
         for (Log log : swept) {
             log.isSwept = !log.replica.isClosed() && log.queue.sweep();
