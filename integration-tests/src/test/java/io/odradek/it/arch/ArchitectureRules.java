@@ -82,6 +82,7 @@ record ArchitectureRules(String root) {
                     "disk.BoundedExecutor",
                     "store.JournalQueue",
                     "store.JournalManager",
+                    "store.LogDirShutdown",
                     "store.ParallelLogCloser",
                     "store.LogDirectories",
                     "store.LogDirectory",

@@ -75,7 +75,11 @@ final class CleaningIoErrorTest {
     }
 
     private static void run(Cleaning cleaning, int steps) throws LogException {
-        for (int i = 0; i < steps && cleaning.next() instanceof CleaningStep step; i++) {
+        for (int i = 0; i < steps; i++) {
+            CleaningStep step = cleaning.next();
+            if (step == null) {
+                return;
+            }
             step.run();
             cleaning.done(step);
         }

@@ -1,6 +1,5 @@
 package io.odradek.broker.replica;
 
-import io.odradek.broker.replica.disk.LogDirThreads;
 import io.odradek.broker.replica.partition.HostedPartition;
 import io.odradek.broker.replica.partition.ShardContext;
 import io.odradek.broker.replica.rules.PartitionKey;
@@ -23,7 +22,6 @@ final class LogDirMoveQueue implements LogDirMove.Owner {
     private static final long HANG_CHECK_NANOS = 1_000_000_000;
 
     private final ShardContext context;
-    private final LogDirThreads io;
     private final AssignedPartitions partitions;
     private final FutureLogManager futures;
     private final ShardThrottle throttle;
@@ -33,14 +31,10 @@ final class LogDirMoveQueue implements LogDirMove.Owner {
     private Shard.Timer nextCheck = () -> {};
 
     LogDirMoveQueue(
-            ShardContext context,
-            LogDirThreads io,
-            AssignedPartitions partitions,
-            FutureLogManager futures,
-            ShardThrottle throttle) {
+            ShardContext context, AssignedPartitions partitions, FutureLogManager futures, ShardThrottle throttle) {
+
         this.throttle = throttle;
         this.context = context;
-        this.io = io;
         this.partitions = partitions;
         this.futures = futures;
     }
@@ -153,7 +147,8 @@ final class LogDirMoveQueue implements LogDirMove.Owner {
     }
 
     private boolean isStuck(LogDirMove move) {
-        return io.isHung(move.partition().log()) || io.isHung(move.destination().path());
+        return context.disk().isHung(move.partition().log().directory())
+                || context.disk().isHung(move.destination().path());
     }
 
     List<FutureReplica> describe() {

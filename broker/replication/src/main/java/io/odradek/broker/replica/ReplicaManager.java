@@ -70,8 +70,6 @@ import java.util.function.LongPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Manages this broker's replicas: applies metadata changes, runs the periodic tasks, and holds the
@@ -79,8 +77,6 @@ import org.slf4j.LoggerFactory;
  * confined to the control event loop.
  */
 public final class ReplicaManager implements MetadataListener {
-    private static final Logger LOG = LoggerFactory.getLogger(ReplicaManager.class);
-
     /** Converted records that wait to be sent may use this fraction (1/n) of the heap. */
     private static final int CONVERSION_HEAP_DIVISOR = 8;
 

@@ -156,11 +156,7 @@ public final class ShardReplicas {
         this.appends = new AppendQueue(loop, ground.io(), partitions, conversions, traffic);
         this.retention = spaces.map((path, _) -> new RetentionCheck(disk, path));
         this.moves = new LogDirMoveQueue(
-                context,
-                ground.io(),
-                partitions,
-                store.futures(),
-                throttles.alterLogDirs().newShardThrottle(loop));
+                context, partitions, store.futures(), throttles.alterLogDirs().newShardThrottle(loop));
         this.scrubber =
                 new LogScrubber(context, settings.scrubSettings(), partitions::keys, partitions::access, repairs);
         loop.execute(scrubber::start);

@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class DiskProbe {
     private static final Logger LOG = LoggerFactory.getLogger(DiskProbe.class);
-    static final String FILE = ".disk-probe";
+    public static final String FILE = ".disk-probe";
 
     /** A disk is full once a batch of the default maximum size no longer fits. */
     private static final long BATCH_BYTES = 1 << 20;

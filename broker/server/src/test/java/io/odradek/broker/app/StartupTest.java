@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.broker.app.startup.NodeDirectories;
 import io.odradek.broker.app.startup.ServerArguments;
+import io.odradek.broker.app.startup.StartupDiskProbe;
 import io.odradek.broker.app.startup.StartupException;
-import io.odradek.broker.health.StartupDiskProbe;
 import io.odradek.config.HostPort;
 import io.odradek.config.node.BrokerConfig;
 import io.odradek.config.node.NodeTopology;

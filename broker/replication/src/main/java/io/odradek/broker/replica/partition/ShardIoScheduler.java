@@ -193,6 +193,11 @@ public final class ShardIoScheduler {
         Shard.Timer _ = shard.schedule(work, RETRY_NANOS);
     }
 
+    /** Whether the disk of the log directory that holds {@code path} does not respond. */
+    public boolean isHung(Path path) {
+        return io.isHung(path);
+    }
+
     /**
      * Runs an operation of one log. An unchecked exception fails only that operation, and not the other partitions' work in the
      * same task; it is thrown again in a task of its own.

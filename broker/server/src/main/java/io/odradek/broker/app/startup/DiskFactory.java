@@ -1,6 +1,5 @@
 package io.odradek.broker.app.startup;
 
-import io.odradek.broker.health.StartupDiskProbe;
 import io.odradek.broker.replica.disk.HungDisks;
 import io.odradek.log.dir.LogDirCase;
 import io.odradek.log.dir.TransferFiles;

@@ -1,5 +1,6 @@
-package io.odradek.broker.health;
+package io.odradek.broker.app.startup;
 
+import io.odradek.broker.health.DiskProbe;
 import io.odradek.log.dir.FailedDirectoryDisk;
 import io.odradek.log.io.Disk;
 import io.odradek.log.io.DiskFile;
