@@ -381,6 +381,8 @@ final class LogRecovery {
                 deleteAfter(segment.baseOffset());
                 truncated = true;
                 break;
+            } else if (segment.nextOffset() < next && !checksums.allowsLogSize(segment.sizeInBytes())) {
+                parts.integrity.corrupt("the size of imported segment %d has changed".formatted(segment.baseOffset()));
             } else {
                 boundary.storeIfImported(checksums, listing.importedTo());
             }

@@ -87,11 +87,14 @@ final class SegmentChecksums {
         }
     }
 
-    /** Also records the segment's size: a copy from before the compaction has the same name and the same offsets. */
+    /**
+     * Also records the segment's size: a copy from before the compaction has the same name and the same offsets. It becomes durable when
+     * the boundary is {@linkplain #store stored}.
+     */
     static void writeCompacted(Disk disk, Path directory, long base) throws IOException {
         var checksums = new SegmentChecksums(disk, directory, base);
         checksums.fields[FINAL_BYTES] = checksums.size(checksums.path(SegmentFiles.LOG));
-        checksums.extend();
+        checksums.extend(false);
     }
 
     /** Covers the entries that were appended since the last call, durably. */
@@ -217,7 +220,7 @@ final class SegmentChecksums {
     }
 
     boolean allowsLogSize(long bytes) {
-        return fields[FINAL_BYTES] < 0 || fields[FINAL_BYTES] == bytes;
+        return fields[FINAL_BYTES] < 0 ? bytes > 0 || !hasFirstBatch() : fields[FINAL_BYTES] == bytes;
     }
 
     /** Fsyncs only where the old content would report corruption, not just rebuild an index. */

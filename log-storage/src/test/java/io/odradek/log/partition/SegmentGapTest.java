@@ -82,6 +82,28 @@ final class SegmentGapTest {
         assertEquals(3 * FAR + 1, reopened.logEndOffset());
     }
 
+    @ParameterizedTest
+    @EnumSource(names = {"IMPORTED", "COMPACTED"})
+    void aSegmentWithACorruptBoundaryOpensButCannotBeEmptiedUnnoticed(History history) throws IOException {
+        for (OpenInfo info : List.of(CLEAN, SCANNED)) {
+            createWithCorruptBoundary(history);
+            assertEquals(List.of(), open(info).integrity().findings());
+
+            try (DiskFile file = segment(createWithCorruptBoundary(history))) {
+                file.truncate(0);
+            }
+            assertDetected(info, "a segment is empty");
+        }
+    }
+
+    /** Returns the base offset of that segment. */
+    private long createWithCorruptBoundary(History history) throws IOException {
+        create(history);
+        long base = sealed().get(1);
+        disk.flipBit(SegmentFiles.of(DIRECTORY, base, SegmentFiles.CHECKSUMS), 90 * Byte.SIZE);
+        return base;
+    }
+
     private void assertDetected(OpenInfo info, String damage) throws IOException {
         assertTrue(open(info).integrity().condition().isAtLeast(LogCondition.SUSPECT), damage + " with " + info);
     }
