@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.odradek.common.undelete.DeletedTopicAddress;
 import io.odradek.log.partition.CleanShutdownMarker;
 import io.odradek.log.segment.SegmentFiles;
 import io.odradek.sim.node.SimHost;
@@ -15,6 +16,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 /** A broker with three log directories starts, stops and moves replicas while one of them has a fault. */
@@ -63,8 +65,13 @@ final class FaultyDirectoryTest {
     void aShutdownIsCleanInTheOtherDirectories() throws IOException {
         filled("events", 3);
         filled("deleted", 3);
+        script.configureBrokers(Map.of("deleted.topic.retention.ms", "600000"));
+        UUID restored = filled("restored", 3).getFirst().topicId();
+        script.deleteTopic("restored");
+        script.run(1_000);
         host.delayIo(hung, FOREVER_NANOS);
         script.deleteTopic("deleted");
+        script.requestUndelete(new DeletedTopicAddress("restored", restored), "restored");
         script.run(100);
 
         host.stop();

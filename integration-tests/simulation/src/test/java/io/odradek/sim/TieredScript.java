@@ -149,6 +149,12 @@ final class TieredScript {
 
     /** Restores a deleted topic under {@code name}, and returns its first partition. */
     ScriptedPartition undelete(DeletedTopicAddress address, String name) {
+        requestUndelete(address, name);
+        return partition(name, 0);
+    }
+
+    /** Does not wait for its replicas. */
+    void requestUndelete(DeletedTopicAddress address, String name) {
         var topic = CreatableTopic.builder()
                 .name(name)
                 .numPartitions(-1)
@@ -156,7 +162,6 @@ final class TieredScript {
                 .configs(List.of(new CreatableTopicConfig(UndeleteProtocol.RESTORE_FROM, address.toString())));
         var request = new CreateTopicsRequest(List.of(topic.build()), TIMEOUT_MS, false);
         create(request);
-        return partition(name, 0);
     }
 
     private void create(CreateTopicsRequest request) {

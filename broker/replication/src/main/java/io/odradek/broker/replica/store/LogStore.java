@@ -239,7 +239,7 @@ public final class LogStore {
             Consumer<LogOpenResult> done) {
         Partition topicPartition = new Partition(topic, key.partition());
         progress.onStarted();
-        RetainedLogIndex.@Nullable Turn turn = retained.turnIfInvolved(key);
+        RetainedLogIndex.@Nullable Turn turn = retained.index().restoreTurn(key);
         if (turn != null) {
             startup.prioritize(topic, key.partition(), RecoveryPriority.BLOCKING);
         }

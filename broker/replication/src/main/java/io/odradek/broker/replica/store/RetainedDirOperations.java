@@ -18,6 +18,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongUnaryOperator;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -42,17 +43,18 @@ final class RetainedDirOperations {
     /**
      * Closes a log so that it needs neither the journal nor the checkpoint files, which identify logs by name.
      *
-     * @return whether the close was clean
+     * @return why the close was not clean, or null
      */
-    boolean close(LogDirectory directory, PartitionLog log) {
+    @Nullable
+    IOException close(LogDirectory directory, PartitionLog log) {
         try {
             log.close(true);
-            return true;
+            return null;
         } catch (IOException e) {
             LOG.warn("Failed to flush {}: {}", log.directory(), LogException.reason(e));
             directories.check(directory, e);
             FutureLogManager.closeQuietly(log);
-            return false;
+            return e;
         }
     }
 
@@ -114,27 +116,18 @@ final class RetainedDirOperations {
         var info = new OpenInfo(
                 false, state.recoveryPoint(), state.logStartOffset(), state.cleanedTo(), state.highWatermark(), true);
         switch (partitions.open(target.directory, name, target.key.topicId(), LogConfig.DEFAULT, info, 0)) {
-            case LogOpenResult.Ready(PartitionLog log, long _) -> {
-                try {
-                    log.close(true);
-                } catch (LogException e) {
-                    directories.check(target.directory, e);
-                    FutureLogManager.closeQuietly(log);
-                    throwIfShortage(e);
-                }
-            }
+            case LogOpenResult.Ready(PartitionLog log, long _) -> throwIfShortage(close(target.directory, log));
             case LogOpenResult.Failed(LogException cause, long _) -> throwIfShortage(cause);
             case LogOpenResult.Offline() -> {}
         }
     }
 
     /** A shortage that has interrupted a change is the cause of another exception. */
-    private static void throwIfShortage(IOException failure) throws IOException {
-        if (LogException.isTransient(failure)) {
-            throw failure;
-        }
-        if (failure.getCause() instanceof IOException cause) {
-            throwIfShortage(cause);
+    private static void throwIfShortage(@Nullable IOException failure) throws IOException {
+        for (@Nullable Throwable next = failure; next instanceof IOException cause; next = cause.getCause()) {
+            if (LogException.isTransient(cause)) {
+                throw cause;
+            }
         }
     }
 

@@ -47,6 +47,7 @@ public final class RetainedLogIndex {
             openTurns.computeIfPresent(key.topicId(), (_, count) -> count == 1 ? null : count - 1);
             turnsByDirectory.computeIfPresent(directory, (_, count) -> count == 1 ? null : count - 1);
             stalled.remove(key);
+            lastTurns.remove(key, this);
             queues.finished(queueName(key));
             if (isSettled(key.topicId())) {
                 onSettled.accept(key.topicId());
@@ -60,6 +61,7 @@ public final class RetainedLogIndex {
     private final Map<UUID, SortedMap<Integer, RetainedLog>> byTopic = new LinkedHashMap<>();
     private final PartitionTaskSerializer queues = new PartitionTaskSerializer();
     private final Map<UUID, Integer> openTurns = new HashMap<>();
+    private final Map<PartitionKey, Turn> lastTurns = new HashMap<>();
     private final Set<PartitionKey> stalled = new HashSet<>();
     private final Map<Optional<LogDirectory>, Integer> turnsByDirectory = new HashMap<>();
     private final List<Runnable> idleChecks = new ArrayList<>();
@@ -76,9 +78,21 @@ public final class RetainedLogIndex {
     /** @param directory the one in which it works; null if that is not known yet */
     Turn nextTurn(PartitionKey key, @Nullable LogDirectory directory) {
         var turn = new Turn(key, Optional.ofNullable(directory));
+        lastTurns.put(key, turn);
         openTurns.merge(key.topicId(), 1, Integer::sum);
         turnsByDirectory.merge(turn.directory, 1, Integer::sum);
         return turn;
+    }
+
+    /** A turn in the directory that has the replica's retained log, or is about to; null if there is none, which is the usual case. */
+    @Nullable
+    Turn restoreTurn(PartitionKey key) {
+        @Nullable Turn earlier = lastTurns.get(key);
+        if (earlier != null) {
+            return nextTurn(key, earlier.directory.orElse(null));
+        }
+        @Nullable RetainedLog log = get(key);
+        return log == null ? null : nextTurn(key, log.directory);
     }
 
     private static Partition queueName(PartitionKey key) {

@@ -203,7 +203,7 @@ public final class RetainedLogs {
                         instanceof LogOpenResult.Ready(PartitionLog opened, long _)) {
             log = opened;
         }
-        boolean clean = log != null && files.close(directory, log);
+        boolean clean = log != null && files.close(directory, log) == null;
         LogCheckpoint offsets = log == null
                 ? new LogCheckpoint(
                         name.topic(),
@@ -252,11 +252,6 @@ public final class RetainedLogs {
     }
 
     // ------------------------------------------------------------------ restore
-
-    /** The replica's next turn; null for one that has nothing to do with a deletion, which is the usual case. */
-    RetainedLogIndex.@Nullable Turn turnIfInvolved(PartitionKey key) {
-        return index.get(key) != null || index.isBusy(key.topicId()) ? index.nextTurn(key, null) : null;
-    }
 
     /**
      * Gives a retained log, if there is one, the name of its partition. The caller holds the name and the replica's
