@@ -9,12 +9,16 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.odradek.broker.remote.TieringProblem;
 import io.odradek.log.io.SimDisk;
 import io.odradek.log.io.SimObjectStore.Fault;
+import io.odradek.log.segment.SegmentFiles;
 import io.odradek.sim.node.Drives;
 import io.odradek.testing.VirtualTime;
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Switching tiered storage off. */
 @VirtualTime
@@ -210,7 +214,29 @@ final class TieredRecallTest {
     }
 
     @Test
-    void deletedRecordsStayDeletedIfAFollowerHasNotStoredItsStart() {
+    void aRecallThatFindsACorruptLocalBatchHasItRepaired() throws IOException {
+        var script = new TieredScript(SETTINGS, 5, 1);
+        ScriptedPartition events =
+                script.createTopic("events", List.of(List.of(4, 5)), Map.of()).getFirst();
+        events.fill(20);
+        events.awaitOffloaded();
+        events.configure(Map.of("remote.log.copy.disable", "true", "local.retention.ms", "-2"));
+        events.fill(8);
+        script.run(2_000); // Until then the batches are read from memory.
+        script.host(5)
+                .disk()
+                .flipBit(SegmentFiles.of(events.replica(5).log().directory(), 20, SegmentFiles.LOG), 70 * Byte.SIZE);
+
+        events.configure(OFF);
+        awaitUntiered(script, events);
+
+        events.moveLeaderTo(5);
+        assertEquals(valuesAt(0, 28), events.values(false));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"false", "true"})
+    void deletedRecordsStayDeletedIfAFollowerHasNotStoredItsStart(String deleteOnDisable) {
         var script = new TieredScript(SETTINGS, 5, 1);
         ScriptedPartition events = script.createTopic("events", List.of(List.of(4, 5)), TieredRestartTest.KEEP_LOCAL)
                 .getFirst();
@@ -220,7 +246,7 @@ final class TieredRecallTest {
 
         script.host(5).delayIo(5_000_000_000L);
         assertEquals(6, events.deleteRecords(6).lowWatermark());
-        events.configure(OFF);
+        events.configure(Map.of("remote.storage.enable", "false", "remote.log.delete.on.disable", deleteOnDisable));
         script.run(700);
         script.kill(4);
         script.run(500);

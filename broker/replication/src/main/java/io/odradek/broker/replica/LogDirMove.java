@@ -214,11 +214,14 @@ final class LogDirMove {
 
     /** Runs on an I/O thread of the source. Returns the next step, for the event loop. */
     private Runnable read(LogSlice slice, FutureLog copy) {
-        try (slice) {
-            ByteBuffer batches = slice.copyValid();
-            return batches.remaining() < slice.sizeInBytes() ? this::onCorruption : () -> append(batches, copy);
+        try {
+            ByteBuffer batches = FutureLogManager.read(slice);
+            return () -> append(batches, copy);
         } catch (IOException | RuntimeException e) {
-            return () -> onStepDone(new StepResult(null, 0, 0, e));
+            return () -> {
+                partition.repairIfCorrupt(copiedOffset, e);
+                onStepDone(new StepResult(null, 0, 0, e));
+            };
         }
     }
 
@@ -228,14 +231,6 @@ final class LogDirMove {
             futures.append(copy, batches, now);
             return new StepResult(copy, copy.log().logEndOffset(), copy.log().sizeInBytes(), null);
         });
-    }
-
-    private void onCorruption() {
-        if (!partition.isClosed()) {
-            partition.reportCorruption(copiedOffset);
-        }
-        String cause = "a batch from offset %d on is corrupt; repeat the move after its repair".formatted(copiedOffset);
-        onStepDone(new StepResult(null, 0, 0, new IOException(cause)));
     }
 
     /** A leader first waits for its pending ISR changes, which the reopened replica would not know about. */

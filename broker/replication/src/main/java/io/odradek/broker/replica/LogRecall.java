@@ -287,6 +287,7 @@ final class LogRecall {
                         },
                         failure -> {
                             if (failure.isPresent()) {
+                                hosted.repairIfCorrupt(copiedTo, failure.get());
                                 end(LogException.reason(failure.get()));
                             } else {
                                 copiedTo = copiedAfterwards;

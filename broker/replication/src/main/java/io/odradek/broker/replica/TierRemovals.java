@@ -203,9 +203,10 @@ final class TierRemovals {
             return broker == null || broker.fenced();
         }
 
-        /** Afterwards the local start is the log start, so it must not be lower, even after a crash. */
+        /** Afterwards the leader's local start is the log start, so it must not be lower, even after a crash or a failover. */
         private void removeHead(RemoteLogHead head) {
-            if (hosted.durableStart() >= head.startOffset()) {
+            if (hosted.replica().isLeader()
+                    && Math.min(hosted.durableStart(), hosted.replica().lowWatermark()) >= head.startOffset()) {
                 tier.removeHead();
             }
         }

@@ -30,6 +30,7 @@ import io.odradek.log.partition.LogCondition;
 import io.odradek.log.partition.LogException;
 import io.odradek.log.partition.PartitionLog;
 import io.odradek.log.partition.Retention;
+import java.io.IOException;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -161,6 +162,16 @@ public final class HostedPartition extends ManagedReplica
     /** Has the segment that holds {@code offset} verified and repaired. */
     public void reportCorruption(long offset) {
         shared.verify().accept(access, offset);
+    }
+
+    /** For the failure of a read at {@code offset} on an I/O thread. */
+    public void repairIfCorrupt(long offset, Exception failure) {
+        if (!closed
+                && offset >= log.logStartOffset()
+                && failure instanceof IOException e
+                && LogException.categoryOf(e) == LogException.Category.CORRUPT) {
+            reportCorruption(offset);
+        }
     }
 
     public RecordDeleter deleter() {

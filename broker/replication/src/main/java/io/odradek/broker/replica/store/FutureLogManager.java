@@ -102,15 +102,18 @@ public final class FutureLogManager {
         }
     }
 
-    /** Appends a slice of the current log to its copy. */
-    void append(FutureLog copy, LogSlice slice, long nowMs) throws IOException {
-        ByteBuffer batches = ByteBuffer.allocate(slice.sizeInBytes());
+    /** Reads a slice of the current log, and closes it. A corrupt batch fails with the category {@code CORRUPT}. */
+    public static ByteBuffer read(LogSlice slice) throws IOException {
         try (slice) {
-            if (slice.validBytes() < slice.sizeInBytes() || slice.copyTo(batches) < 0) {
-                throw new IOException(slice + " is corrupt; the next fetch of it triggers a repair");
+            ByteBuffer batches = slice.copyValid();
+            if (batches.remaining() < slice.sizeInBytes()) {
+                throw new LogException(
+                        LogException.Category.CORRUPT,
+                        slice + " is corrupt, and can be copied only after its repair",
+                        null);
             }
+            return batches;
         }
-        append(copy, batches.flip(), nowMs);
     }
 
     public void append(FutureLog copy, ByteBuffer batches, long nowMs) throws IOException {
@@ -247,7 +250,7 @@ public final class FutureLogManager {
             if (!(read instanceof LogSlice slice)) {
                 throw new IOException(source + " has no records up to its log end offset");
             }
-            append(copy, slice, now);
+            append(copy, read(slice), now);
         }
         if (future.logEndOffset() != source.logEndOffset()) {
             throw new IOException(source + " was truncated while it was being copied");

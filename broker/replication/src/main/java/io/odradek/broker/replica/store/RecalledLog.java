@@ -86,8 +86,7 @@ public final class RecalledLog {
 
     /** Appends a slice of the current log, and closes it. */
     public void appendLocal(LogSlice slice, long nowMs) throws IOException {
-        futures.append(copy, slice, nowMs);
-        afterAppend(slice.sizeInBytes());
+        append(FutureLogManager.read(slice), nowMs);
     }
 
     private void afterAppend(int bytes) throws IOException {
