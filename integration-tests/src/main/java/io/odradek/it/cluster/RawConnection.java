@@ -8,6 +8,7 @@ import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Queue;
+import org.apache.kafka.common.message.ProduceRequestData;
 import org.apache.kafka.common.message.RequestHeaderData;
 import org.apache.kafka.common.message.ResponseHeaderData;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -69,12 +70,18 @@ public final class RawConnection implements AutoCloseable {
                 .putInt(frame.remaining())
                 .put(frame)
                 .array());
-        inFlight.add(header);
+        if (!(request instanceof ProduceRequestData produce && produce.acks() == 0)) {
+            inFlight.add(header);
+        }
     }
 
     public void flush() throws IOException {
         unsent.writeTo(socket.getOutputStream());
         unsent.reset();
+    }
+
+    public void shutdownOutput() throws IOException {
+        socket.shutdownOutput();
     }
 
     public boolean hasResponse() throws IOException {

@@ -177,8 +177,6 @@ final class AcceptedDifferences {
                                 && it.odradek().number("highWatermark")
                                         < it.apache().number("highWatermark"))
                         .diverging(),
-                rule("Incremental fetch", "Fetch.responses(.partitions)?: present / absent")
-                        .when(DifferenceContext::omitsOnlyNewOffsets),
                 rule("Incremental fetch", "Fetch.responses(.partitions)?: absent / present")
                         .when(DifferenceContext::repeatsOnlyOffsets),
                 rule("Largest timestamp", "ListOffsets.*(offset|timestamp|leaderEpoch): .*")

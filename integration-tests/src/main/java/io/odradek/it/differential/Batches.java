@@ -18,6 +18,9 @@ final class Batches {
     /** Generated timestamps are an hour older than this, so any later one comes from a server's clock. */
     static final long START_MS = System.currentTimeMillis();
 
+    /** Stands for records on which Apache Kafka's consumer fails. */
+    static final String UNREADABLE = "unreadable";
+
     private Batches() {}
 
     static long timestamp(Dice dice) {
@@ -70,16 +73,6 @@ final class Batches {
     static List<Struct> read(MemoryRecords records) {
         List<Struct> batches = new ArrayList<>();
         for (RecordBatch batch : records.batches()) {
-            List<Struct> contents = new ArrayList<>();
-            batch.forEach(it -> contents.add(struct(
-                    "offset",
-                    it.offset(),
-                    "timestamp",
-                    it.timestamp(),
-                    "key",
-                    Utils.toNullableArray(it.key()),
-                    "value",
-                    Utils.toNullableArray(it.value()))));
             batches.add(struct(
                     "offset",
                     batch.baseOffset(),
@@ -106,8 +99,26 @@ final class Batches {
                     "control",
                     batch.isControlBatch(),
                     "records",
-                    contents));
+                    contents(batch)));
         }
         return batches;
+    }
+
+    private static Object contents(RecordBatch batch) {
+        try {
+            List<Struct> contents = new ArrayList<>();
+            batch.forEach(it -> contents.add(struct(
+                    "offset",
+                    it.offset(),
+                    "timestamp",
+                    it.timestamp(),
+                    "key",
+                    Utils.toNullableArray(it.key()),
+                    "value",
+                    Utils.toNullableArray(it.value()))));
+            return contents;
+        } catch (RuntimeException _) {
+            return UNREADABLE;
+        }
     }
 }

@@ -24,7 +24,7 @@ final class Comparison {
             Pattern.compile(".*Describe.*|List.*|Fetch|OffsetFetch|OffsetForLeaderEpoch|FindCoordinator|Heartbeat");
 
     private static final Pattern SHOWS_STATE =
-            Pattern.compile("(?i).*(errorCode|epoch|generationId|baseOffset|acquired|assignment|tasks).*");
+            Pattern.compile("(?i).*(errorCode|closed|epoch|generationId|baseOffset|acquired|assignment|tasks).*");
 
     /** A difference that is not accepted, with the steps up to it and their requests and responses. */
     record Finding(String signature, List<Step> steps, String transcript) {}

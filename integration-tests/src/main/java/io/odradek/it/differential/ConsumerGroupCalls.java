@@ -29,7 +29,7 @@ final class ConsumerGroupCalls {
                     "memberEpoch",
                     0,
                     "rebalanceTimeoutMs",
-                    300_000,
+                    dice.mostly(300_000, Integer.MAX_VALUE),
                     "subscribedTopicNames",
                     session.topics().subscription(dice),
                     "topicPartitions",

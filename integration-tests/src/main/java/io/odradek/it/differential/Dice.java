@@ -47,6 +47,11 @@ final class Dice {
         return rarely() ? rare[below(rare.length)] : usual;
     }
 
+    /** For a timeout or size field: rarely 0, 1 or the largest value. */
+    int orExtreme(int usual) {
+        return mostly(usual, 0, 1, Integer.MAX_VALUE);
+    }
+
     /** One or two distinct values. */
     <T> List<T> some(Supplier<T> draw) {
         return Stream.generate(draw).limit(oneOf(1, 1, 2)).distinct().toList();

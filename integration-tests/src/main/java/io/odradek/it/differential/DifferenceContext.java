@@ -240,17 +240,6 @@ record DifferenceContext(Difference difference, List<Exchange> history) {
                 : topicOrPartition.all("partitions").stream();
     }
 
-    /** Whether the partitions that Odradek's incremental fetch response omits have neither records nor errors. */
-    boolean omitsOnlyNewOffsets() {
-        return request().number("sessionEpoch") > 0
-                && difference.apache() instanceof Struct omitted
-                && partitionsOf(omitted)
-                        .allMatch(it -> it.succeeded()
-                                && it.all("records").isEmpty()
-                                && (it.number("lastStableOffset") < it.number("highWatermark")
-                                        || it.number("logStartOffset") > 0));
-    }
-
     /** The earlier successful heartbeats of a member, the latest first. */
     private Stream<Exchange> heartbeatsOf(Struct member) {
         return earlier(ApiKeys.CONSUMER_GROUP_HEARTBEAT, ApiKeys.STREAMS_GROUP_HEARTBEAT)

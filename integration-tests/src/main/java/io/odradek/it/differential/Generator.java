@@ -36,11 +36,24 @@ final class Generator {
             4,
             Operation.FETCH_IN_SESSION,
             3,
+            Operation.FETCH_AND_WAIT,
+            2,
             Operation.LIST_OFFSETS,
             3,
             Operation.OFFSET_FOR_LEADER_EPOCH,
             1,
             Operation.DELETE_RECORDS,
+            1);
+    private static final Map<Operation, Integer> UNUSUAL_CLIENTS = Map.of(
+            Operation.PRODUCE_MALFORMED,
+            6,
+            Operation.PRODUCE_WITHOUT_ACKS,
+            2,
+            Operation.PRODUCE_AND_CLOSE,
+            2,
+            Operation.ABANDON_FETCH,
+            1,
+            Operation.STOP_READING,
             1);
     private static final Map<Operation, Integer> TRANSACTIONS = Map.of(
             Operation.INIT_PRODUCER,
@@ -124,6 +137,10 @@ final class Generator {
             }
             steps.add(step);
         }
+        steps.add(new Step(Operation.READ_STORED_STATE, 0, false));
+        if (dice.rarely()) {
+            steps.add(1, new Step(Operation.PRODUCE_AS_CROWD, dice.seed(), false));
+        }
         return steps;
     }
 
@@ -131,6 +148,7 @@ final class Generator {
         var workloads = new ArrayList<>(dice.oneOf(
                 List.of(TOPICS, CONFIGS, LOG),
                 List.of(LOG),
+                List.of(LOG, UNUSUAL_CLIENTS),
                 List.of(TRANSACTIONS),
                 List.of(CLASSIC, OFFSETS),
                 List.of(CONSUMER, OFFSETS),

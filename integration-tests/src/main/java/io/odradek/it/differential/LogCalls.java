@@ -3,11 +3,15 @@ package io.odradek.it.differential;
 import static io.odradek.it.differential.Struct.struct;
 
 import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 
 /** Requests that write, read and trim partitions without a producer id. */
 final class LogCalls {
+    private static final int WAIT_MS = 500;
+
     private final Session session;
     private final Topics topics;
     private long fetchSessionId;
@@ -20,39 +24,88 @@ final class LogCalls {
     }
 
     void produce(Dice dice) {
+        session.send(ApiKeys.PRODUCE, dice, produceRequest(dice));
+    }
+
+    Struct produceRequest(Dice dice) {
+        return produceRequest(dice, () -> {
+            MemoryRecords batch = Batches.generate(dice, 1 + dice.below(4), -1, -1, -1, false);
+            return dice.oneIn(30) ? Batches.malformed(dice, batch) : batch;
+        });
+    }
+
+    void produceMalformed(Dice dice) {
         session.send(
                 ApiKeys.PRODUCE,
-                dice,
-                struct(
-                        "acks",
-                        dice.oneIn(40) ? 2 : -1,
-                        "timeoutMs",
-                        TopicCalls.TIMEOUT_MS,
-                        "topicData",
-                        topics.each(
-                                dice,
-                                name -> struct(
-                                        "name",
-                                        name,
-                                        "topicId",
-                                        topics.id(name),
-                                        "partitionData",
-                                        topics.partitions(dice, name, index -> {
-                                            MemoryRecords batch =
-                                                    Batches.generate(dice, 1 + dice.below(4), -1, -1, -1, false);
-                                            return struct(
-                                                    "index",
-                                                    index,
-                                                    "records",
-                                                    dice.oneIn(30) ? Batches.malformed(dice, batch) : batch);
-                                        })))));
+                dice.version(7, ApiKeys.PRODUCE.latestVersion(false)),
+                produceRequest(dice, () -> MalformedBatches.generate(dice)).with("acks", -1),
+                _ -> {});
+    }
+
+    private Struct produceRequest(Dice dice, Supplier<MemoryRecords> batches) {
+        return struct(
+                "acks",
+                dice.oneIn(40) ? 2 : dice.oneOf(-1, -1, 1),
+                "timeoutMs",
+                dice.orExtreme(TopicCalls.TIMEOUT_MS),
+                "topicData",
+                topics.each(
+                        dice,
+                        name -> struct(
+                                "name",
+                                name,
+                                "topicId",
+                                topics.id(name),
+                                "partitionData",
+                                topics.partitions(
+                                        dice, name, index -> struct("index", index, "records", batches.get())))));
     }
 
     void fetch(Dice dice) {
-        session.send(ApiKeys.FETCH, dice, fetchRequest(dice).with("maxBytes", dice.mostly(1 << 20, 0, 1)));
+        session.send(ApiKeys.FETCH, dice, fetchRequest(dice).with("maxBytes", dice.orExtreme(1 << 20)));
     }
 
-    private Struct fetchRequest(Dice dice) {
+    /** A fetch of one partition whose minimum and maximum sizes are those of a few batches. */
+    void fetchAndWait(Dice dice) {
+        session.flush();
+        String name = topics.primary();
+        int size = dice.oneOf(100, 200, 400);
+        Struct partition = struct(
+                "partition",
+                topics.partition(dice, name),
+                "fetchOffset",
+                dice.oneOf(0, 0, offset(dice)),
+                "partitionMaxBytes",
+                dice.orExtreme(dice.oneOf(size, 1 << 20)));
+        var request = new Request(
+                ApiKeys.FETCH,
+                dice.version(ApiKeys.FETCH),
+                struct(
+                        "isolationLevel",
+                        dice.below(2),
+                        "maxWaitMs",
+                        WAIT_MS,
+                        "minBytes",
+                        dice.orExtreme(dice.oneOf(1, size, size, 2 * size)),
+                        "maxBytes",
+                        dice.orExtreme(dice.oneOf(size, 1 << 20)),
+                        "topics",
+                        dice.rarely()
+                                ? List.of()
+                                : struct("topic", name, "topicId", topics.id(name), "partitions", partition)));
+        session.record(request, callTimed(request));
+    }
+
+    /** Adds to the response whether the fetch has waited for all of {@link #WAIT_MS}. */
+    private Struct callTimed(Request fetch) {
+        long start = System.nanoTime();
+        Struct response = session.connection("client").call(fetch);
+        long tookMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start);
+        // Apache Kafka's timers count whole milliseconds.
+        return response.with("waited", fetch.body().number("maxWaitMs") == WAIT_MS && tookMs >= WAIT_MS - 2);
+    }
+
+    Struct fetchRequest(Dice dice) {
         return struct(
                 "isolationLevel",
                 dice.below(2),
@@ -78,7 +131,7 @@ final class LogCalls {
                                                 "lastFetchedEpoch",
                                                 dice.mostly(-1, 0, 1),
                                                 "partitionMaxBytes",
-                                                dice.mostly(1 << 20, 0, 1))))));
+                                                dice.orExtreme(1 << 20))))));
     }
 
     /** Opens, continues or closes an incremental fetch session (KIP-227). */
@@ -105,8 +158,11 @@ final class LogCalls {
                                             "partitions",
                                             topics.partitions(dice, name))));
         }
-        var request = new Request(ApiKeys.FETCH, fetchSessionVersion, body);
-        Struct response = session.connection("client").call(request);
+        var request = new Request(
+                ApiKeys.FETCH,
+                fetchSessionVersion,
+                body.with("maxWaitMs", dice.oneOf(0, 1, WAIT_MS), "minBytes", dice.below(2)));
+        Struct response = callTimed(request);
         session.record(request, response.with("sessionId", response.number("sessionId") == 0 ? "none" : "assigned"));
         if (response.succeeded()) {
             fetchSessionId = response.number("sessionId");
@@ -124,7 +180,7 @@ final class LogCalls {
                         "isolationLevel",
                         dice.below(2),
                         "timeoutMs",
-                        TopicCalls.TIMEOUT_MS,
+                        dice.orExtreme(TopicCalls.TIMEOUT_MS),
                         "topics",
                         topics.each(
                                 dice,
@@ -178,7 +234,7 @@ final class LogCalls {
                 dice,
                 struct(
                         "timeoutMs",
-                        TopicCalls.TIMEOUT_MS,
+                        dice.orExtreme(TopicCalls.TIMEOUT_MS),
                         "topics",
                         topics.each(
                                 dice,

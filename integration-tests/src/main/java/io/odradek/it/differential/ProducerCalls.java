@@ -91,7 +91,7 @@ final class ProducerCalls {
         init(
                 producer,
                 dice.version(ApiKeys.INIT_PRODUCER_ID),
-                body.with("transactionTimeoutMs", dice.mostly(600_000, 0, Integer.MAX_VALUE)));
+                body.with("transactionTimeoutMs", dice.mostly(600_000, 0, 900_000, 900_001, Integer.MAX_VALUE)));
     }
 
     /** Retries, as clients do, while the coordinator aborts an open transaction or fetches producer ids. */

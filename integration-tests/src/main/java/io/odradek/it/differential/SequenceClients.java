@@ -10,6 +10,8 @@ final class SequenceClients {
     private final TopicCalls topics;
     private final ConfigCalls configs;
     private final LogCalls log;
+    private final StoredState stored;
+    private final ConnectionCalls connections;
     private final GroupCalls groups;
     private final ProducerCalls producers;
     private final ClassicGroupCalls classic;
@@ -22,6 +24,8 @@ final class SequenceClients {
         topics = new TopicCalls(session, session.topics());
         configs = new ConfigCalls(session, session.topics());
         log = new LogCalls(session);
+        stored = new StoredState(session, session.topics());
+        connections = new ConnectionCalls(session, log, stored);
         groups = new GroupCalls(session);
         producers = new ProducerCalls(session, groups);
         classic = new ClassicGroupCalls(session, groups);
@@ -59,6 +63,14 @@ final class SequenceClients {
             case PRODUCE -> log::produce;
             case FETCH -> log::fetch;
             case FETCH_IN_SESSION -> log::fetchInSession;
+            case FETCH_AND_WAIT -> log::fetchAndWait;
+            case PRODUCE_MALFORMED -> log::produceMalformed;
+            case PRODUCE_WITHOUT_ACKS -> connections::produceWithoutAcks;
+            case PRODUCE_AND_CLOSE -> connections::produceAndClose;
+            case PRODUCE_AS_CROWD -> new ProducerCrowd(session)::produce;
+            case ABANDON_FETCH -> connections::abandonFetch;
+            case STOP_READING -> connections::stopReading;
+            case READ_STORED_STATE -> _ -> stored.read();
             case LIST_OFFSETS -> log::listOffsets;
             case OFFSET_FOR_LEADER_EPOCH -> log::offsetForLeaderEpoch;
             case DELETE_RECORDS -> log::deleteRecords;

@@ -63,7 +63,12 @@ final class Session implements AutoCloseable {
     }
 
     StructConnection connection(String clientId) {
-        return connections.computeIfAbsent(clientId, _ -> new StructConnection(server.port(), clientId));
+        return connections.computeIfAbsent(clientId, this::connect);
+    }
+
+    /** A connection that the caller closes. */
+    StructConnection connect(String clientId) {
+        return new StructConnection(server.port(), clientId);
     }
 
     void send(ApiKeys api, Dice dice, Struct body) {
@@ -207,7 +212,7 @@ final class Session implements AutoCloseable {
     @Override
     public void close() {
         connections.values().forEach(StructConnection::close);
-        try (var cleanup = new StructConnection(server.port(), "cleanup")) {
+        try (var cleanup = connect("cleanup")) {
             cleanup.call(new Request(
                     ApiKeys.DELETE_TOPICS,
                     5,

@@ -49,6 +49,11 @@ final class StructConnection implements AutoCloseable {
         return read(request);
     }
 
+    /** Has no effect if the server has already closed the connection. */
+    void shutdownOutput() {
+        Utils.closeQuietly(connection::shutdownOutput, "output");
+    }
+
     boolean hasResponse() {
         try {
             return connection.hasResponse();

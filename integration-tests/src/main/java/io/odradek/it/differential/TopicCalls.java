@@ -32,7 +32,13 @@ record TopicCalls(Session session, Topics topics) {
         session.sendChange(
                 ApiKeys.CREATE_TOPICS,
                 dice.version(ApiKeys.CREATE_TOPICS),
-                struct("topics", dice.some(() -> newTopic(dice)), "validateOnly", dice.rarely()));
+                struct(
+                        "topics",
+                        dice.some(() -> newTopic(dice)),
+                        "timeoutMs",
+                        dice.orExtreme(TIMEOUT_MS),
+                        "validateOnly",
+                        dice.rarely()));
     }
 
     private Struct newTopic(Dice dice) {
@@ -76,7 +82,7 @@ record TopicCalls(Session session, Topics topics) {
                         "topicNames",
                         names,
                         "timeoutMs",
-                        TIMEOUT_MS,
+                        dice.orExtreme(TIMEOUT_MS),
                         "topics",
                         names.stream()
                                 .map(name -> byId
@@ -91,7 +97,7 @@ record TopicCalls(Session session, Topics topics) {
                 dice.version(ApiKeys.CREATE_PARTITIONS),
                 struct(
                         "timeoutMs",
-                        TIMEOUT_MS,
+                        dice.orExtreme(TIMEOUT_MS),
                         "validateOnly",
                         dice.rarely(),
                         "topics",
@@ -140,7 +146,7 @@ record TopicCalls(Session session, Topics topics) {
                         "topics",
                         dice.some(() -> struct("name", name(dice))),
                         "responsePartitionLimit",
-                        dice.oneOf(1, 2, 3, 2000),
+                        dice.orExtreme(dice.oneOf(1, 2, 3, 2000)),
                         "cursor",
                         dice.oneIn(4)
                                 ? struct("topicName", topics.usual(dice), "partitionIndex", dice.below(4) - 1)
