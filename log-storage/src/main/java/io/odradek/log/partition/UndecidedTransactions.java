@@ -21,17 +21,13 @@ final class UndecidedTransactions {
     }
 
     /**
-     * If too many have ended, merges the two oldest, which holds back the last stable offset slightly longer than
-     * necessary.
+     * If too many have ended, it joins the newest, which holds back the last stable offset for one more replication delay. Joining the oldest
+     * would hold it back for as long as the load lasts.
      */
     void end(long first, long marker) {
         open.remove(first);
-        ended.add(new Ended(first, marker));
-        if (ended.size() > ENDED_MAX) {
-            Ended oldest = ended.removeFirst();
-            Ended next = ended.removeFirst();
-            ended.addFirst(new Ended(Math.min(oldest.first, next.first), next.marker));
-        }
+        long from = ended.size() < ENDED_MAX ? first : Math.min(first, ended.removeLast().first);
+        ended.add(new Ended(from, marker));
     }
 
     /** Forgets the open transactions that begin at or after {@code offset}. */
