@@ -15,19 +15,31 @@ import org.junit.jupiter.api.Test;
 final class MetadataCatchUpTest {
     private final MetadataView view = new MetadataView();
 
-    private void register(UUID incarnation) {
+    private void register(int id, UUID incarnation, boolean fenced) {
         ClusterImage before = view.current();
         long offset = before.offset() + 1;
-        var broker = new BrokerImage(1, offset, incarnation, List.of(), "", true, false, List.of());
+        var broker = new BrokerImage(id, offset, incarnation, List.of(), "", fenced, false, List.of());
         view.publish(ImageDelta.between(before, before.apply(offset, 1, List.of(ImageRecords.broker(broker)))));
     }
 
     @Test
     void metadataFromThePreviousIncarnationIsNotCurrent() {
         var caughtUp = MetadataCatchUp.of(view, 1, new UUID(1, 2));
-        register(new UUID(1, 1));
+        register(2, new UUID(2, 1), false);
+        register(1, new UUID(1, 1), true);
         assertFalse(caughtUp.isDone());
-        register(new UUID(1, 2));
+        register(1, new UUID(1, 2), true);
+        assertTrue(caughtUp.isDone());
+    }
+
+    @Test
+    void clientsNeverSeeAClusterWithoutBrokers() {
+        var caughtUp = MetadataCatchUp.of(view, 1, new UUID(1, 2));
+
+        register(1, new UUID(1, 2), true);
+        assertFalse(caughtUp.isDone());
+
+        register(1, new UUID(1, 2), false);
         assertTrue(caughtUp.isDone());
     }
 }
