@@ -4,15 +4,16 @@ import io.odradek.broker.authorizer.acl.AclAction;
 import io.odradek.broker.net.handler.ApiHandler;
 import io.odradek.broker.net.handler.RequestContext;
 import io.odradek.broker.net.handler.Responder;
-import io.odradek.common.runtime.LruMap;
 import io.odradek.wire.api.ApiKey;
 import io.odradek.wire.codec.Request;
 import io.odradek.wire.codec.Response;
 import io.odradek.wire.plugin.AuthorizerPlugin;
 import io.odradek.wire.plugin.PluginPrincipal;
+import java.lang.ref.WeakReference;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.WeakHashMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -22,15 +23,19 @@ import org.jspecify.annotations.Nullable;
  * decision is reused for another request, except for regex subscriptions. Thread-safe.
  */
 public final class PluginAuthorizer {
-    private static final int REGEX_CLIENTS_MAX = 1_000;
 
-    private record Client(String principal, String host, String listener) {}
+    record Client(String principal, String host, String listener) {}
+
+    /** Holding it keeps a client's decisions for its later requests. */
+    record RegexClient(Client client, DescribableTopics topics) {}
 
     private final AuthorizerPlugin plugin;
     private final Map<String, String> protocols;
     private final @Nullable AuthorizationQueues queues;
     private final ShareSessionTopics shareSessions = new ShareSessionTopics();
-    private final LruMap<Client, DescribableTopics> describable = new LruMap<>(REGEX_CLIENTS_MAX);
+
+    /** An entry lasts while a group holds the permissions of a member's last heartbeat, so the limit on members bounds it. */
+    private final Map<Client, WeakReference<RegexClient>> regexClients = new WeakHashMap<>();
 
     /**
      * @param protocols the security protocol of each listener
@@ -67,9 +72,15 @@ public final class PluginAuthorizer {
         return shareSessions;
     }
 
-    DescribableTopics describable(RequestContext context) {
-        return describable.computeIfAbsent(
-                new Client(context.principal(), context.clientHost(), context.listener()), DescribableTopics::new);
+    synchronized RegexClient regexClient(RequestContext context) {
+        var client = new Client(context.principal(), context.clientHost(), context.listener());
+        @Nullable WeakReference<RegexClient> reference = regexClients.get(client);
+        @Nullable RegexClient held = reference == null ? null : reference.get();
+        if (held == null) {
+            held = new RegexClient(client, new DescribableTopics());
+            regexClients.put(client, new WeakReference<>(held));
+        }
+        return held;
     }
 
     /**

@@ -33,6 +33,7 @@ final class PluginDecisions implements AuthorizationDecisions {
     private final Supplier<ClusterImage> metadata;
     private final Consumer<RuntimeException> failed;
     private final Map<AclAction, Boolean> known = new ConcurrentHashMap<>();
+    private PluginAuthorizer.@Nullable RegexClient regexClient;
 
     /** @param failed receives what an evaluation or its continuation throws */
     PluginDecisions(
@@ -102,12 +103,12 @@ final class PluginDecisions implements AuthorizationDecisions {
 
     @Override
     public @Nullable List<String> describable(List<String> topics) {
-        return plugin.describable(context).filter(topics, source());
+        return describableTopics().filter(topics, source());
     }
 
     @Override
     public Object version() {
-        return plugin.describable(context).version(source());
+        return describableTopics().version(source());
     }
 
     private DescribableTopics.Source source() {
@@ -115,5 +116,12 @@ final class PluginDecisions implements AuthorizationDecisions {
                 actions -> plugin.authorize(context, key, actions, false),
                 metadata.get(),
                 context.shard().nanoTime());
+    }
+
+    private synchronized DescribableTopics describableTopics() {
+        if (regexClient == null) {
+            regexClient = plugin.regexClient(context);
+        }
+        return regexClient.topics();
     }
 }

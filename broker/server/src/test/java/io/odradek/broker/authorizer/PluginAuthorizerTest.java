@@ -247,6 +247,22 @@ final class PluginAuthorizerTest {
     }
 
     @Test
+    void regexTopicsAreDecidedForAnyNumberOfClients() {
+        List<String> topics = List.of("orders");
+        for (int i = 0; i < 10_000; i++) {
+            assertTrue(isHandled(
+                    "User:" + i,
+                    ConsumerGroupHeartbeatRequest.builder().groupId("g").build()));
+            assertNull(node.contexts.getLast().permissions().describable(topics));
+        }
+        decideAll();
+
+        assertTrue(isHandled(
+                "User:0", ConsumerGroupHeartbeatRequest.builder().groupId("g").build()));
+        assertEquals(topics, node.contexts.getLast().permissions().describable(topics));
+    }
+
+    @Test
     void theCreationOfInternalStreamsTopicsIsDecidedOnDemand() {
         assertTrue(isHandled(
                 ANNA, StreamsGroupHeartbeatRequest.builder().groupId("g").build()));
