@@ -14,6 +14,7 @@ import io.odradek.log.shard.Shard;
 import io.odradek.raft.Raft;
 import io.odradek.raft.RaftConfig;
 import io.odradek.wire.control.ControlServiceGrpc;
+import io.odradek.wire.runtime.ControlTarget;
 import io.odradek.wire.runtime.InProcessControl;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -58,7 +59,7 @@ public final class ControlServer {
                 .withChildOption(ChannelOption.TCP_NODELAY, true)
                 .directExecutor()
                 .maxInboundMessageSize(MESSAGE_BYTES_MAX)
-                .maxConcurrentCallsPerConnection(1000)
+                .maxConcurrentCallsPerConnection(ControlTarget.CALLS_PER_CONNECTION_MAX)
                 .permitKeepAliveTime(1, TimeUnit.SECONDS)
                 .permitKeepAliveWithoutCalls(true)
                 .keepAliveTime(10, TimeUnit.SECONDS)

@@ -34,6 +34,9 @@ public final class ControlTarget {
      */
     public static final int ANSWER_BYTES_MAX = 32 << 20;
 
+    /** Further calls on a connection to a controller wait in the caller's queue. */
+    public static final int CALLS_PER_CONNECTION_MAX = 1_000;
+
     private static final String SCHEME = "odradek";
 
     /** Runs when the first channel is built. An embedded node builds none, and so leaves the JVM's loggers alone. */

@@ -23,6 +23,7 @@ import io.odradek.wire.control.MetadataRequest;
 import io.odradek.wire.control.MetadataUpdate;
 import io.odradek.wire.control.SessionRequest;
 import io.odradek.wire.control.SessionResponse;
+import io.odradek.wire.runtime.ControlTarget;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -42,6 +43,9 @@ public final class GrpcControlTransport implements ControlTransport {
 
     /** Maximum number of pending requests; further ones fail immediately. */
     private static final int MAX_PENDING_CALLS = 4096;
+
+    /** The same for forwarded requests, which leave room on the connection for the broker's own. */
+    private static final int MAX_PENDING_TO_FORWARD = ControlTarget.CALLS_PER_CONNECTION_MAX - 100;
 
     private final Shard shard;
     private final ControllerLocator locator;
@@ -190,13 +194,14 @@ public final class GrpcControlTransport implements ControlTransport {
             NotControllerExtractor<R> notControllerOf,
             long timeoutMs,
             long perAttemptTimeoutMs) {
-        if (closed || calls.incrementAndGet() > MAX_PENDING_CALLS) {
+        int limit = request instanceof ForwardRequest ? MAX_PENDING_TO_FORWARD : MAX_PENDING_CALLS;
+        if (closed || calls.incrementAndGet() > limit) {
             calls.decrementAndGet();
             CompletableFuture<R> result = new CompletableFuture<>();
             shard.execute(() -> result.completeExceptionally(new ControllerUnavailableException(
                     closed
                             ? "this broker is shutting down"
-                            : MAX_PENDING_CALLS + " requests to the controller are pending" + " already")));
+                            : limit + " requests to the controller are pending already")));
             return result;
         }
         long deadlineNanos = shard.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);

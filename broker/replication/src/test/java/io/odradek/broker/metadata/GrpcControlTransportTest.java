@@ -14,6 +14,8 @@ import io.odradek.config.TopicKeys;
 import io.odradek.config.key.ResourceKey;
 import io.odradek.wire.api.ApiKey;
 import io.odradek.wire.codec.WireWriter;
+import io.odradek.wire.control.AlterPartitionRequest;
+import io.odradek.wire.control.AlterPartitionResponse;
 import io.odradek.wire.control.ControlServiceGrpc;
 import io.odradek.wire.control.ForwardRequest;
 import io.odradek.wire.control.ForwardResponse;
@@ -27,7 +29,9 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -37,6 +41,9 @@ import org.junit.jupiter.api.Timeout;
 final class GrpcControlTransportTest {
     /** The most topics that one request may create. */
     private static final int TOPICS = 10_000;
+
+    private static final ForwardRequest REQUEST =
+            ForwardRequest.newBuilder().setApiKey(ApiKey.CREATE_TOPICS.id()).build();
 
     private static ByteString responseWithManyTopics() {
         List<CreatableTopicConfigs> configs = new ArrayList<>();
@@ -61,14 +68,49 @@ final class GrpcControlTransportTest {
         ForwardResponse response =
                 ForwardResponse.newBuilder().setBody(responseWithManyTopics()).build();
         assertTrue(response.getBody().size() < ControlTarget.ANSWER_BYTES_MAX * 2L / 3);
+        var controller = new ControlServiceGrpc.ControlServiceImplBase() {
+            @Override
+            public void forward(ForwardRequest request, StreamObserver<ForwardResponse> respond) {
+                respond.onNext(response);
+                respond.onCompleted();
+            }
+        };
+
+        ForwardResponse received = call(controller, transport -> transport.forward(REQUEST, 15_000));
+
+        assertEquals(response.getBody().size(), received.getBody().size());
+    }
+
+    @Test
+    void anIsrChangeDoesNotWaitForForwardedRequests() throws Exception {
+        var controller = new ControlServiceGrpc.ControlServiceImplBase() {
+            @Override
+            public void forward(ForwardRequest request, StreamObserver<ForwardResponse> never) {}
+
+            @Override
+            public void alterPartition(AlterPartitionRequest request, StreamObserver<AlterPartitionResponse> respond) {
+                respond.onNext(AlterPartitionResponse.getDefaultInstance());
+                respond.onCompleted();
+            }
+        };
+
+        AlterPartitionResponse received = call(controller, transport -> {
+            for (int i = 0; i < 10_000; i++) {
+                var _ = transport.forward(REQUEST, 60_000);
+            }
+            return transport.alterPartition(AlterPartitionRequest.getDefaultInstance());
+        });
+
+        assertEquals(AlterPartitionResponse.getDefaultInstance(), received);
+    }
+
+    private static <R> R call(
+            ControlServiceGrpc.ControlServiceImplBase service,
+            Function<GrpcControlTransport, CompletableFuture<R>> request)
+            throws Exception {
         Server controller = NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0))
-                .addService(new ControlServiceGrpc.ControlServiceImplBase() {
-                    @Override
-                    public void forward(ForwardRequest request, StreamObserver<ForwardResponse> respond) {
-                        respond.onNext(response);
-                        respond.onCompleted();
-                    }
-                })
+                .maxConcurrentCallsPerConnection(ControlTarget.CALLS_PER_CONNECTION_MAX)
+                .addService(service)
                 .build()
                 .start();
         Shards shards = new Shards(1);
@@ -76,14 +118,10 @@ final class GrpcControlTransportTest {
                 shards.control(),
                 List.of(new HostPort("127.0.0.1", controller.getPort())),
                 0,
-                5_000,
+                60_000,
                 20,
                 InsecureChannelCredentials::create)) {
-            ForwardRequest request = ForwardRequest.newBuilder()
-                    .setApiKey(ApiKey.CREATE_TOPICS.id())
-                    .build();
-            ForwardResponse received = transport.forward(request, 15_000).get(30, TimeUnit.SECONDS);
-            assertEquals(response.getBody().size(), received.getBody().size());
+            return request.apply(transport).get(30, TimeUnit.SECONDS);
         } finally {
             controller.shutdownNow();
             shards.close();
