@@ -136,8 +136,14 @@ public final class AutoTopicCreator {
         Map<String, ErrorCode> failures = new HashMap<>();
         if (outcome instanceof Outcome.Responded(Response response)
                 && response instanceof CreateTopicsResponse created) {
+            boolean someCreated =
+                    created.topics().stream().anyMatch(topic -> topic.errorCode() == ErrorCode.NONE.code());
             for (var topic : created.topics()) {
                 ErrorCode error = ErrorCode.forCode(topic.errorCode());
+                if (error == ErrorCode.POLICY_VIOLATION && someCreated) {
+                    // The others may have used up the partitions of one request. The client's next attempt tells.
+                    continue;
+                }
                 if (error == ErrorCode.POLICY_VIOLATION) {
                     // A Metadata response has no field for the reason.
                     REJECTION_LOG.log(

@@ -28,6 +28,7 @@ import io.odradek.wire.message.MetadataResponse.MetadataResponsePartition;
 import io.odradek.wire.message.MetadataResponse.MetadataResponseTopic;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.IntStream;
@@ -168,12 +169,18 @@ final class MetadataHandlerTest {
     }
 
     private void created(@Nullable ErrorCode error, long offset) {
+        createdAll(Map.of("new", error == null ? ErrorCode.NONE : error), offset);
+    }
+
+    private void createdAll(Map<String, ErrorCode> results, long offset) {
         CreateTopicsResponse response = CreateTopicsResponse.builder()
-                .topics(List.of(CreateTopicsResponse.CreatableTopicResult.builder()
-                        .name("new")
-                        .topicId(Limits.ZERO_UUID)
-                        .errorCode(error == null ? 0 : error.code())
-                        .build()))
+                .topics(results.entrySet().stream()
+                        .map(it -> CreateTopicsResponse.CreatableTopicResult.builder()
+                                .name(it.getKey())
+                                .topicId(Limits.ZERO_UUID)
+                                .errorCode(it.getValue().code())
+                                .build())
+                        .toList())
                 .build();
         ByteBuffer body = ByteBuffer.allocate(response.size((short) 7));
         response.write(new WireWriter(body), (short) 7);
@@ -217,6 +224,17 @@ final class MetadataHandlerTest {
         assertEquals(
                 ErrorCode.INVALID_REPLICATION_FACTOR, error(response.topics().getFirst()));
         assertEquals(1, transport.forwarded.size());
+    }
+
+    @Test
+    void aTopicThatMayOnlyHaveOverfilledTheRequestIsRefusedOnceItIsAlone() {
+        HandlerCall both = HandlerCall.of(handler, 12, named("new", "other"));
+        createdAll(Map.of("other", ErrorCode.NONE, "new", ErrorCode.POLICY_VIOLATION), 0);
+        assertEquals(ErrorCode.LEADER_NOT_AVAILABLE, firstError(both));
+
+        HandlerCall alone = HandlerCall.of(handler, 12, named("new"));
+        created(ErrorCode.POLICY_VIOLATION, 0);
+        assertEquals(ErrorCode.POLICY_VIOLATION, firstError(alone));
     }
 
     @Test
