@@ -4,7 +4,9 @@ import com.google.protobuf.ByteString;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
+import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.handler.ssl.NotSslRecordException;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
@@ -15,6 +17,7 @@ import io.odradek.broker.sasl.AuthFailureMessages;
 import io.odradek.broker.sasl.LoginAuditLog;
 import io.odradek.broker.sasl.LoginSettings;
 import io.odradek.log.shard.Shard;
+import io.odradek.wire.api.ApiKey;
 import io.odradek.wire.message.ApiVersionsRequest;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -49,8 +52,15 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
     /** How long a client may take to authenticate. */
     private static final long AUTHENTICATION_TIMEOUT_MS = 30_000;
 
+    /** How long responses are still awaited after a client has ended its half of the connection. It may only have half closed it. */
+    private static final long LINGER_MS = 2_000;
+
+    private static final String EVICTED =
+            "clients that read or send slowly have used up a quarter of direct memory, and this one has held the most for the longest; raise -Xmx or -XX:MaxDirectMemorySize";
+
     private final SocketServerContext port;
     private final ClientEndpoint peer;
+    private final ConnectionMemory.Account memory;
     private final ResponseQueue responses;
     private final RequestOrder order = new RequestOrder();
     private final RequestAdmission admission;
@@ -66,6 +76,8 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
     private boolean reading;
     private boolean dispatching;
     private boolean flushPending;
+    private volatile boolean inputEnded; // Also read by other threads.
+    private boolean lingering;
     private volatile boolean closed; // Also read by other threads.
 
     ClientConnection(
@@ -79,7 +91,8 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
         this.port = port;
         this.peer = peer;
         this.dispatcher = dispatcher;
-        this.responses = new ResponseQueue(port, affinity.isEncrypted());
+        this.memory = port.connectionMemory().open(() -> onLoopLater(() -> reject(EVICTED)));
+        this.responses = new ResponseQueue(port, affinity.isEncrypted(), memory, this);
         this.admission = new RequestAdmission(this, port);
         this.idleNanos = TimeUnit.MILLISECONDS.toNanos(port.settings().idleMs());
     }
@@ -118,13 +131,14 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
     /** Runs on the new event loop and resumes any partially completed writes. */
     private void onMigrated(ChannelHandlerContext context) {
         flushNow(context);
-        sendResponses(context);
-        dispatchFrames(context);
+        resumeWriting(context);
     }
 
     @Override
     public void handlerAdded(ChannelHandlerContext context) {
         ctx = context;
+        // Requests that have arrived take effect even if their client has left, as one with acks=0 may.
+        context.channel().config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
         frames = new FrameAssembler(context.alloc(), port.settings().frameBytesMax(), "socket.request.max.bytes");
         port.metrics().connectionOpened();
         checkIdleLater(context, idleNanos);
@@ -162,6 +176,9 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
                     cause instanceof NotSslRecordException
                             ? "the client does not use TLS"
                             : AuthFailureMessages.describe(cause));
+        } else if (event instanceof ChannelInputShutdownEvent) {
+            inputEnded = true;
+            dispatchFrames(context);
         }
         context.fireUserEventTriggered(event);
     }
@@ -178,6 +195,10 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
 
     @Override
     public void channelWritabilityChanged(ChannelHandlerContext context) {
+        resumeWriting(context);
+    }
+
+    void resumeWriting(ChannelHandlerContext context) {
         sendResponses(context);
         dispatchFrames(context);
     }
@@ -207,12 +228,12 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
             while (!closed && frames != null) {
                 if (!mayRead(context, frames)) {
                     context.channel().config().setAutoRead(false);
-                    return;
+                    break;
                 }
                 ByteBuf frame = frames.next();
                 if (frame == null) {
-                    context.channel().config().setAutoRead(true);
-                    return;
+                    context.channel().config().setAutoRead(!inputEnded);
+                    break;
                 }
                 dispatcher.dispatch(this, frame, admission.transfer());
             }
@@ -220,6 +241,16 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
             reject(context, String.valueOf(e.getMessage()));
         } finally {
             dispatching = false;
+        }
+        if (frames != null && !closed) {
+            memory.setInput(admission.isReserved() ? 0 : frames.heldBytes());
+            if (inputEnded && !lingering && !frames.hasFrame()) {
+                lingering = true;
+                schedule(() -> close(context), TimeUnit.MILLISECONDS.toNanos(LINGER_MS));
+            }
+            if (lingering) {
+                flushLater(context);
+            }
         }
     }
 
@@ -302,6 +333,10 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
         }
         int length = frames.nextLength();
         int apiKey = frames.nextApiKey();
+        // A follower reports its progress in fetches, whose responses take little memory while they wait.
+        if (responses.isBlocked() && apiKey >= 0 && apiKey != ApiKey.FETCH.id()) {
+            return false;
+        }
         return apiKey < 0 || (order.mayStart(apiKey) && admission.tryAdmit(apiKey, length, frames.arrived()));
     }
 
@@ -342,6 +377,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
             ResponseQueue.drop(inFlightRequest);
             return;
         }
+        responses.completed(inFlightRequest);
         sendResponses(context);
         if (!reading) {
             dispatchFrames(context);
@@ -372,6 +408,9 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
         flushPending = false;
         context.flush();
         responses.flushed(context);
+        if (lingering && responses.isDrained(context)) {
+            close(context);
+        }
     }
 
     /** Logs the reason and closes the connection. */
@@ -407,13 +446,15 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
         authenticator.closed();
         admission.close();
         responses.close();
+        memory.close();
         affinity.onClosed();
         port.metrics().connectionClosed();
-        var _ = context.close().addListener(_ -> responses.flushed(context));
+        var _ = context.close();
     }
 
-    boolean isClosed() {
-        return closed;
+    /** Whether the client has probably gone. May be called from any thread. */
+    boolean isAbandoned() {
+        return closed || inputEnded;
     }
 
     void onLoop(Runnable task) {
@@ -467,11 +508,13 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
             reject(context, "the client stalled in the middle of a request");
         } else if (admission.isOverdue(System.nanoTime())) {
             reject(context, "the client took more than 30 s to send a large request");
+        } else if (idleNanos >= 0 && responses.stalledNanos(System.nanoTime()) > idleNanos) {
+            reject(context, "the client has not read its responses within connections.max.idle.ms");
         } else if (idleNanos >= 0 && !waiting && idleFor >= idleNanos) {
             LOG.debug("Closing the connection from {}: idle for connections.max.idle.ms", peer);
             close(context);
         } else {
-            checkIdleLater(context, idleNanos < 0 || waiting ? -1 : idleNanos - idleFor);
+            checkIdleLater(context, idleNanos <= 0 ? -1 : waiting ? idleNanos : idleNanos - idleFor);
         }
     }
 

@@ -4,6 +4,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.RecvByteBufAllocator;
+import io.netty.util.UncheckedBooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -61,6 +62,34 @@ public final class FrameAssembler {
     /** Sizes a channel's reads so that most frames arrive in one piece. */
     public static RecvByteBufAllocator receiveAllocator() {
         return new AdaptiveRecvByteBufAllocator(READ_BYTES_MIN, READ_BYTES_FIRST, READ_BYTES_MAX);
+    }
+
+    /** Keeps reads small while memory is short, because a connection that must pause keeps its last one. */
+    @SuppressWarnings("deprecation") // Netty's allocators still return the deprecated supertype.
+    static RecvByteBufAllocator receiveAllocator(ConnectionMemory memory) {
+        final class Limited extends RecvByteBufAllocator.DelegatingHandle
+                implements RecvByteBufAllocator.ExtendedHandle {
+            Limited(RecvByteBufAllocator.Handle adaptive) {
+                super(adaptive);
+            }
+
+            @Override
+            public ByteBuf allocate(ByteBufAllocator buffers) {
+                boolean small = guess() > ConnectionMemory.SMALL_BUFFER_BYTES && memory.isShort();
+                return buffers.ioBuffer(small ? ConnectionMemory.SMALL_BUFFER_BYTES : guess());
+            }
+
+            @Override
+            public boolean continueReading(UncheckedBooleanSupplier mayHaveMore) {
+                return ((RecvByteBufAllocator.ExtendedHandle) delegate()).continueReading(mayHaveMore);
+            }
+        }
+        return new AdaptiveRecvByteBufAllocator(READ_BYTES_MIN, READ_BYTES_FIRST, READ_BYTES_MAX) {
+            @Override
+            public Handle newHandle() {
+                return new Limited(super.newHandle());
+            }
+        };
     }
 
     /** Takes ownership of {@code bytes}. */
@@ -124,6 +153,11 @@ public final class FrameAssembler {
                 : bytes.getUnsignedShort(bytes.readerIndex() + LENGTH_BYTES);
     }
 
+    /** Whether the next frame has fully arrived. */
+    boolean hasFrame() {
+        return input != null && input.readableBytes() >= LENGTH_BYTES && arrived() >= input.getInt(input.readerIndex());
+    }
+
     /** Returns the next frame without its size prefix, or null if it is incomplete. The caller must release it. */
     public @Nullable ByteBuf next() {
         int length = nextLength();
@@ -146,6 +180,11 @@ public final class FrameAssembler {
     /** Whether no bytes are buffered. */
     boolean isEmpty() {
         return input == null;
+    }
+
+    /** The size of the buffer that holds them. */
+    int heldBytes() {
+        return input == null ? 0 : input.capacity();
     }
 
     /** Releases the buffered bytes. */

@@ -67,7 +67,7 @@ final class InFlightRequest implements Responder {
 
     @Override
     public boolean isAwaited() {
-        return !connection.isClosed();
+        return !connection.isAbandoned();
     }
 
     @Override
@@ -106,8 +106,9 @@ final class InFlightRequest implements Responder {
 
     @Override
     public void close(String reason) {
-        respond(null);
+        // First, or the next request would be served.
         connection.onLoop(() -> connection.reject(reason));
+        respond(null);
     }
 
     private void respond(@Nullable Response response) {

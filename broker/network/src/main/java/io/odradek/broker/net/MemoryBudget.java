@@ -114,4 +114,8 @@ public final class MemoryBudget {
     public long used() {
         return used.get();
     }
+
+    boolean hasWaiters() {
+        return hasWaiters;
+    }
 }

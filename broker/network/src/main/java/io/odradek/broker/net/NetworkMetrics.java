@@ -117,7 +117,8 @@ public final class NetworkMetrics {
                 .baseUnit("bytes")
                 .register(registry);
         Gauge.builder("kafka.network.memory.answers", this, it -> it.responseBytes.getAsLong())
-                .description("Bytes of records copied into responses that clients have not read yet")
+                .description(
+                        "Bytes of responses that clients have not read yet, and of requests that wait in their connections")
                 .baseUnit("bytes")
                 .register(registry);
         for (ApiKey key : ApiKey.values()) {

@@ -21,4 +21,9 @@ public interface OutboundRecords extends RecordData {
 
     /** Releases the held resources. Does nothing if already dropped or if {@link #toMessage} was called. */
     void drop();
+
+    /** The memory that it occupies until it is sent, unless a cache can take that back. */
+    default int heldBytes() {
+        return 0;
+    }
 }

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * connection holds memory while it waits for others.
  */
 final class RequestAdmission {
-    /** The time limit for receiving a request whose memory replica fetches may be waiting for. */
+    /** The time limit for receiving a request whose memory others may be waiting for. */
     private static final long ARRIVAL_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(30);
 
     /** An entry in a budget's wait queue. */
@@ -91,7 +91,7 @@ final class RequestAdmission {
     private void onReserved(MemoryBudget budget, int length) {
         charged = budget;
         bytes = length;
-        sinceNanos = memory.hasArrivalTimeout(budget) ? System.nanoTime() : 0;
+        sinceNanos = System.nanoTime();
     }
 
     private void admitted(Waiter queued) {

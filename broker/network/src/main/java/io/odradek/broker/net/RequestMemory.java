@@ -61,11 +61,9 @@ public final class RequestMemory {
         return bytes <= SMALL ? null : others;
     }
 
-    /**
-     * Whether requests charged to this budget must arrive within a time limit, because replicas may be waiting for it.
-     */
+    /** Whether requests charged to this budget must arrive within a time limit, because replicas may be waiting for it, or producers are. */
     boolean hasArrivalTimeout(MemoryBudget budget) {
-        return budget == others;
+        return budget == others || budget.hasWaiters();
     }
 
     /** Returns why a request of this size can never be held in memory, as a phrase for the log; empty if it can. */

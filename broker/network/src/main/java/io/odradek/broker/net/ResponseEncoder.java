@@ -70,6 +70,19 @@ final class ResponseEncoder {
         }
     }
 
+    /** See {@link OutboundRecords#heldBytes}. */
+    static long heldBytes(@Nullable Response response) {
+        long bytes = 0;
+        if (response instanceof FetchResponse fetch) {
+            for (FetchResponse.FetchableTopicResponse topic : fetch.responses()) {
+                for (FetchResponse.PartitionData partition : topic.partitions()) {
+                    bytes += partition.records() instanceof OutboundRecords records ? records.heldBytes() : 0;
+                }
+            }
+        }
+        return bytes;
+    }
+
     /** Sends the chunks of a frame in order. */
     private record Sender(
             ChannelHandlerContext context, ResponseWriter writer, ByteBuf buffer, IntPredicate reserveMemory)

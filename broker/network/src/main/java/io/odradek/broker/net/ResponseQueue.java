@@ -3,7 +3,6 @@ package io.odradek.broker.net;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOutboundBuffer;
-import io.netty.channel.EventLoop;
 import io.odradek.wire.codec.Response;
 import java.io.IOException;
 import java.util.ArrayDeque;
@@ -18,21 +17,60 @@ import org.jspecify.annotations.Nullable;
  * responses, it waits here as an object.
  */
 final class ResponseQueue {
+    /** With TLS, records are read into memory to be sent, so no more are while this much waits for the socket. */
+    private static final int UNSENT_TLS_BYTES_MAX = 64 << 10;
+
     private final SocketServerContext port;
     private final ResponseWriter writer;
     private final ArrayDeque<InFlightRequest> inFlight = new ArrayDeque<>(1);
-    private final IntPredicate reserveMemory = this::tryReserveMemory;
-    private long copiedBytes;
+    private final ConnectionMemory.Account memory;
+    private final IntPredicate reserveMemory;
+    private final ClientConnection connection;
+    private final long unsentBytesMax;
+
+    // The memory of records in responses that wait here, and in those that are being sent.
+    private long queuedRecordBytes;
+    private long writtenRecordBytes;
+
+    /** There is more to write once the socket has taken what is written. */
+    private boolean blocked;
+
     private boolean awaitsSocket;
+    private long awaitsSinceNanos;
     private boolean writing;
     private boolean closed;
 
     /**
      * @param encrypted whether the connection uses TLS
+     *
      */
-    ResponseQueue(SocketServerContext port, boolean encrypted) {
+    ResponseQueue(
+            SocketServerContext port, boolean encrypted, ConnectionMemory.Account memory, ClientConnection connection) {
         this.port = port;
-        this.writer = new ResponseWriter(encrypted);
+        this.writer = new ResponseWriter(encrypted, port.connectionMemory());
+        this.memory = memory;
+        this.reserveMemory = memory::tryAddOutput;
+        this.connection = connection;
+        this.unsentBytesMax = encrypted ? UNSENT_TLS_BYTES_MAX : Long.MAX_VALUE;
+    }
+
+    boolean isBlocked() {
+        return blocked;
+    }
+
+    /** Whether the socket has taken every response. */
+    boolean isDrained(ChannelHandlerContext context) {
+        return inFlight.isEmpty() && writer.isEmpty() && unsentBytes(context) == 0;
+    }
+
+    /** For how long the client has not taken what was written; 0 if it has. */
+    long stalledNanos(long nowNanos) {
+        return awaitsSocket ? nowNanos - awaitsSinceNanos : 0;
+    }
+
+    /** Called when a request has its response. */
+    void completed(InFlightRequest inFlightRequest) {
+        queuedRecordBytes += ResponseEncoder.heldBytes(inFlightRequest.response());
     }
 
     int size() {
@@ -48,7 +86,7 @@ final class ResponseQueue {
     /**
      * Writes, without flushing, the completed responses at the head of the queue while the channel is writable.
      *
-     * @return whether anything was written
+     * @return whether the caller must flush
      * @throws ResponseWriteException if a response could not be written completely; nothing more may then be sent
      */
     boolean write(ChannelHandlerContext context) throws ResponseWriteException {
@@ -58,16 +96,20 @@ final class ResponseQueue {
         writing = true;
         try {
             boolean wrote = false;
-            while (!closed && context.channel().isWritable()) {
+            blocked = false;
+            while (!closed && context.channel().isWritable() && hasMore()) {
+                charge(context);
+                long unsent = unsentBytes(context);
+                if (unsent > unsentBytesMax
+                        || (unsent > 0 && port.connectionMemory().isShort())) {
+                    blocked = true;
+                    break;
+                }
                 if (sendMore(context)) {
                     wrote = true;
                     continue;
                 }
-                InFlightRequest head = inFlight.peek();
-                if (head == null || !head.isComplete()) {
-                    break;
-                }
-                inFlight.poll();
+                InFlightRequest head = inFlight.remove();
                 port.metrics().times(head.key).addInFlight(-1);
                 Response response = head.response();
                 if (response != null) {
@@ -76,7 +118,8 @@ final class ResponseQueue {
                 }
                 head.recordMetrics(port.metrics());
             }
-            return wrote;
+            charge(context);
+            return wrote || (blocked && !awaitsSocket);
         } finally {
             writing = false;
         }
@@ -93,6 +136,9 @@ final class ResponseQueue {
     @SuppressWarnings("CatchingUnchecked") // After any failure, the rest of the response is missing.
     private void write(ChannelHandlerContext context, InFlightRequest inFlightRequest, Response response)
             throws ResponseWriteException {
+        long recordBytes = queuedRecordBytes == 0 ? 0 : ResponseEncoder.heldBytes(response);
+        queuedRecordBytes -= recordBytes;
+        writtenRecordBytes += recordBytes;
         try {
             port.metrics().sent(ResponseEncoder.write(context, writer, inFlightRequest, response, reserveMemory));
         } catch (Throwable e) {
@@ -101,37 +147,42 @@ final class ResponseQueue {
         }
     }
 
-    private boolean tryReserveMemory(int bytes) {
-        if (!port.responseMemory().tryReserve(bytes)) {
-            return false;
-        }
-        copiedBytes += bytes;
-        return true;
+    private boolean hasMore() {
+        return !writer.isEmpty() || (!inFlight.isEmpty() && inFlight.element().isComplete());
     }
 
-    /** Called after a flush. Releases the memory of the copied records once the socket has accepted them. */
-    void flushed(ChannelHandlerContext context) {
-        if (copiedBytes == 0 || awaitsSocket) {
-            return;
-        }
+    /** File regions count only with a small overhead. */
+    private static long unsentBytes(ChannelHandlerContext context) {
         @Nullable ChannelOutboundBuffer pending = context.channel().unsafe().outboundBuffer();
-        if (pending == null || pending.isEmpty()) {
-            port.responseMemory().release(copiedBytes);
-            copiedBytes = 0;
-            return;
-        }
-        awaitsSocket = true;
-        var _ = context.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(_ -> onSocketDrained(context));
+        return pending == null ? 0 : pending.totalPendingWriteBytes();
     }
 
-    /** Netty calls a listener on the event loop that made the write, which the connection may have left since. */
-    private void onSocketDrained(ChannelHandlerContext context) {
-        EventLoop loop = context.channel().eventLoop();
-        if (loop.inEventLoop()) {
-            awaitsSocket = false;
-            flushed(context);
-        } else {
-            loop.execute(() -> onSocketDrained(context));
+    private void charge(ChannelHandlerContext context) {
+        long unsent = unsentBytes(context);
+        if (unsent == 0 && writer.isEmpty()) {
+            writtenRecordBytes = 0;
+        }
+        memory.setOutput(unsent + writer.heldBytes() + queuedRecordBytes + writtenRecordBytes);
+    }
+
+    /** Called after a flush. Releases the memory of what the socket has taken, now and once it has taken the rest. */
+    void flushed(ChannelHandlerContext context) {
+        if (closed) {
+            return;
+        }
+        charge(context);
+        if (unsentBytes(context) == 0) {
+            if (blocked) {
+                connection.resumeWriting(context);
+            }
+        } else if (!awaitsSocket) {
+            awaitsSocket = true;
+            awaitsSinceNanos = System.nanoTime();
+            var _ = context.writeAndFlush(Unpooled.EMPTY_BUFFER)
+                    .addListener(_ -> connection.onLoopLater(() -> {
+                        awaitsSocket = false;
+                        flushed(context);
+                    }));
         }
     }
 

@@ -10,7 +10,7 @@ import java.util.ArrayDeque;
 
 /**
  * Writes the parts of responses to the channel. Without TLS, file regions use zero-copy transfer ({@code sendfile}).
- * With TLS, they are read in chunks, each only when the channel is writable; the surrounding buffers are copied into
+ * With TLS, they are read in chunks, each only when the socket has taken the last; the surrounding buffers are copied into
  * the same chunks, because the TLS handler would otherwise copy everything again to coalesce them. Confined to the
  * connection's event loop.
  */
@@ -18,15 +18,18 @@ final class ResponseWriter {
     private static final int MIN_CHUNK_BYTES = 32 << 10;
 
     private final boolean encrypted;
+    private final ConnectionMemory memory;
 
     /** Buffers and file regions not yet written. */
     private final ArrayDeque<Object> pending = new ArrayDeque<>(0);
 
     private long pendingBytes;
+    private long pendingBufferBytes;
     private int pendingRegions;
     private long regionPosition;
 
-    ResponseWriter(boolean encrypted) {
+    ResponseWriter(boolean encrypted, ConnectionMemory memory) {
+        this.memory = memory;
         this.encrypted = encrypted;
     }
 
@@ -44,11 +47,21 @@ final class ResponseWriter {
             pendingRegions++;
         } else {
             pendingBytes += ((ByteBuf) message).readableBytes();
+            pendingBufferBytes += ((ByteBuf) message).readableBytes();
         }
     }
 
     private static void write(ChannelHandlerContext context, Object message) {
         var _ = context.write(message, context.voidPromise());
+    }
+
+    boolean isEmpty() {
+        return pending.isEmpty();
+    }
+
+    /** The bytes in memory that are not written yet. */
+    long heldBytes() {
+        return pendingBufferBytes;
     }
 
     /**
@@ -63,6 +76,7 @@ final class ResponseWriter {
         if (pendingRegions == 0) {
             // Only buffers are left, and they are already in memory.
             pendingBytes = 0;
+            pendingBufferBytes = 0;
             while (!pending.isEmpty()) {
                 write(context, pending.remove());
             }
@@ -77,8 +91,9 @@ final class ResponseWriter {
     }
 
     private ByteBuf nextChunk(ChannelHandlerContext context) throws IOException {
-        long maxBytes =
-                Math.clamp(context.channel().bytesBeforeUnwritable(), MIN_CHUNK_BYTES, ListenerTls.MAX_CHUNK_BYTES);
+        long maxBytes = memory.isShort()
+                ? ConnectionMemory.SMALL_BUFFER_BYTES
+                : Math.clamp(context.channel().bytesBeforeUnwritable(), MIN_CHUNK_BYTES, ListenerTls.MAX_CHUNK_BYTES);
         // Use equal chunks, so that a small remainder does not cost an extra system call.
         int bytes = (int) Math.ceilDiv(pendingBytes, Math.max(1, Math.ceilDiv(pendingBytes, maxBytes)));
         ByteBuf chunk = context.alloc().directBuffer(bytes, bytes);
@@ -98,7 +113,9 @@ final class ResponseWriter {
     private boolean fill(ByteBuf chunk, Object part) throws IOException {
         if (!(part instanceof ReadableRegion region)) {
             ByteBuf buffer = (ByteBuf) part;
-            chunk.writeBytes(buffer, Math.min(buffer.readableBytes(), chunk.writableBytes()));
+            int bytes = Math.min(buffer.readableBytes(), chunk.writableBytes());
+            chunk.writeBytes(buffer, bytes);
+            pendingBufferBytes -= bytes;
             return !buffer.isReadable();
         }
         while (regionPosition < region.count()) {

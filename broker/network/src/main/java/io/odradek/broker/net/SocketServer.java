@@ -46,8 +46,8 @@ public final class SocketServer implements AutoCloseable {
      */
     private static final WriteBufferWaterMark WRITE_WATER_MARKS = writeMarks();
 
-    /** Records copied for slow clients may use 1/8 of direct memory. */
-    private static final int RESPONSE_MEMORY_DIVISOR = 8;
+    /** What connections hold for their clients may use 1/4 of direct memory. */
+    private static final int CONNECTION_MEMORY_DIVISOR = 4;
 
     /**
      * A throttled connection is held for up to this long before it is closed, so that the client does not reconnect at
@@ -84,10 +84,10 @@ public final class SocketServer implements AutoCloseable {
         this.context = new SocketServerContext(
                 settings,
                 new RequestMemory(settings.requestBytesMax(), directBytes),
-                new ResponseMemory(directBytes / RESPONSE_MEMORY_DIVISOR),
+                new ConnectionMemory(directBytes / CONNECTION_MEMORY_DIVISOR),
                 metrics,
                 new RateLimitedLogger(LOG));
-        metrics.trackMemory(context.memory()::used, context.responseMemory()::used);
+        metrics.trackMemory(context.memory()::used, context.connectionMemory()::used);
         this.limits = new ConnectionLimits(settings.connectionsMax(), settings.connectionsPerAddressMax());
     }
 
@@ -204,7 +204,8 @@ public final class SocketServer implements AutoCloseable {
                 .childOption(ChannelOption.TCP_NODELAY, true)
                 .childOption(ChannelOption.SO_KEEPALIVE, true)
                 .childOption(ChannelOption.WRITE_BUFFER_WATER_MARK, WRITE_WATER_MARKS)
-                .childOption(ChannelOption.RECVBUF_ALLOCATOR, FrameAssembler.receiveAllocator())
+                .childOption(
+                        ChannelOption.RECVBUF_ALLOCATOR, FrameAssembler.receiveAllocator(context.connectionMemory()))
                 .handler(new AcceptThrottler(rateQuota, listener))
                 .childHandler(new ConnectionInitializer(listener, handlers, logins, tls));
         if (context.settings().sendBufferBytes() > 0) {
@@ -259,9 +260,9 @@ public final class SocketServer implements AutoCloseable {
         return context.memory().used();
     }
 
-    /** Returns the bytes of records copied into responses that clients have not read yet. */
-    long responseBytes() {
-        return context.responseMemory().used();
+    /** Returns the bytes charged to {@link ConnectionMemory}. */
+    long connectionBytes() {
+        return context.connectionMemory().used();
     }
 
     /** Stops accepting connections; existing ones stay open. */
@@ -302,7 +303,9 @@ public final class SocketServer implements AutoCloseable {
             connections.add(channel);
             HandlerRegistry apis = shards.interceptor().onAccepted(listener, channel, handlers);
             gate.enter(channel, () -> serve(channel, remote, peer, apis), () -> {
-                context.rejected(peer, "this broker has no metadata yet; it needs a majority of the controllers");
+                context.rejected(
+                        peer,
+                        "this broker has no metadata yet; it needs a majority of the controllers, and an unfenced broker");
                 var _ = channel.close();
             });
         }

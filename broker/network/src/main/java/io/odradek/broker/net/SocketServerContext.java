@@ -4,7 +4,7 @@ package io.odradek.broker.net;
 record SocketServerContext(
         SocketServerSettings settings,
         RequestMemory memory,
-        ResponseMemory responseMemory,
+        ConnectionMemory connectionMemory,
         NetworkMetrics metrics,
         RateLimitedLogger rejections) {
 

@@ -3,17 +3,7 @@ package io.odradek.broker.net;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 
-import io.netty.handler.ssl.ClientAuth;
-import io.netty.handler.ssl.JdkSslContext;
-import io.netty.handler.ssl.SslContextBuilder;
-import io.netty.handler.ssl.SslProvider;
 import io.odradek.broker.net.handler.HandlerRegistry;
-import io.odradek.broker.tls.JsseOptions;
-import io.odradek.broker.tls.KeyStoreSource;
-import io.odradek.broker.tls.ListenerTls;
-import io.odradek.broker.tls.SslPrincipalMapper;
-import io.odradek.broker.tls.TlsSettings;
-import io.odradek.log.io.NioDisk;
 import io.odradek.log.shard.Shard;
 import io.odradek.wire.api.ApiKey;
 import io.odradek.wire.codec.ByteRecords;
@@ -21,11 +11,8 @@ import io.odradek.wire.frame.RawKafkaClient;
 import io.odradek.wire.message.FetchRequest;
 import io.odradek.wire.message.FetchResponse;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Objects;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
@@ -62,7 +49,7 @@ final class EventLoopAffinityTest {
 
     @Test
     void followerWithTlsMigratesWhileResponsesAreInFlight() throws Exception {
-        try (RawKafkaClient follower = connectWithTls()) {
+        try (RawKafkaClient follower = TestTls.connect(TestTls.listen(server, handlers))) {
             for (int change = 0; change < 6; change++) {
                 fetch(follower, 2, change % 2);
                 assertSame(shards.shard(change % 2), current.get());
@@ -72,7 +59,7 @@ final class EventLoopAffinityTest {
 
     @Test
     void consumerWithTlsStays() throws Exception {
-        try (RawKafkaClient consumer = connectWithTls()) {
+        try (RawKafkaClient consumer = TestTls.connect(TestTls.listen(server, handlers))) {
             fetch(consumer, -1, 0);
             Shard first = current.get();
             fetch(consumer, -1, 1);
@@ -122,38 +109,5 @@ final class EventLoopAffinityTest {
                         .partitions(List.of(partition))
                         .build()))
                 .build();
-    }
-
-    private RawKafkaClient connectWithTls() throws IOException {
-        var settings = new TlsSettings(
-                pem("host-1.pem"),
-                "",
-                pem("ca.pem"),
-                ClientAuth.NONE,
-                List.of("TLSv1.3"),
-                List.of(),
-                SslPrincipalMapper.parse("DEFAULT"),
-                true,
-                JsseOptions.DEFAULT,
-                true);
-        int port = server.open("SSL", "127.0.0.1", 0, handlers, List.of(), ListenerTls.open(settings, new NioDisk()))
-                .port();
-        try (InputStream ca = resource("ca.pem")) {
-            var client = (JdkSslContext) SslContextBuilder.forClient()
-                    .sslProvider(SslProvider.JDK)
-                    .trustManager(ca)
-                    .build();
-            return new RawKafkaClient(client.context().getSocketFactory().createSocket("127.0.0.1", port), "test");
-        }
-    }
-
-    private static KeyStoreSource pem(String file) throws IOException {
-        try (InputStream in = resource(file)) {
-            return new KeyStoreSource(file, "PEM", "", "", new String(in.readAllBytes(), StandardCharsets.UTF_8));
-        }
-    }
-
-    private static InputStream resource(String file) {
-        return Objects.requireNonNull(EventLoopAffinityTest.class.getResourceAsStream("/tls/" + file), file);
     }
 }

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 final class ResponseWriterTest {
     private final EmbeddedChannel channel = new EmbeddedChannel(new ChannelInboundHandlerAdapter());
     private final ChannelHandlerContext context = channel.pipeline().firstContext();
-    private final ResponseWriter writer = new ResponseWriter(true);
+    private final ResponseWriter writer = new ResponseWriter(true, new ConnectionMemory(1 << 30));
     private final List<ReferenceCounted> parts = new ArrayList<>();
     private final ByteArrayOutputStream expected = new ByteArrayOutputStream();
     private final Random random = new Random(1);

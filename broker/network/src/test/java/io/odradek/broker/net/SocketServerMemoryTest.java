@@ -233,7 +233,7 @@ final class SocketServerMemoryTest {
         assertEquals(0, port.requestBytes());
     }
 
-    private static FetchResponse fetched(List<RecordData> records) {
+    static FetchResponse fetched(List<RecordData> records) {
         return new FetchResponse(
                 0,
                 (short) 0,
@@ -343,12 +343,12 @@ final class SocketServerMemoryTest {
             for (int i = 0; i < responses; i++) {
                 slow.send(FETCH, 11);
             }
-            await("the expected memory use", () -> port.responseBytes() > 0);
+            await("the expected memory use", () -> port.connectionBytes() > 0);
             for (int i = 0; i < responses; i++) {
-                assertTrue(port.responseBytes() <= 4L * bytes, "copied " + port.responseBytes());
+                assertTrue(port.connectionBytes() <= 6L * bytes, "copied " + port.connectionBytes());
                 assertEquals(1, ((FetchResponse) slow.receive()).responses().size());
             }
-            await("the expected memory use", () -> port.responseBytes() == 0);
+            await("the expected memory use", () -> port.connectionBytes() == 0);
         }
         assertTrue(copies.get() > 0 && copies.get() < responses, "copied " + copies);
     }

@@ -31,6 +31,11 @@ public final class ConvertedRecords implements OutboundRecords {
     }
 
     @Override
+    public int heldBytes() {
+        return chargeOf(records);
+    }
+
+    @Override
     public void copyTo(ByteBuffer target) {
         target.put(records.duplicate());
         drop();
