@@ -200,8 +200,7 @@ public final class LogKeys {
                     Integer.MAX_VALUE - 8,
                     1,
                     Integer.MAX_VALUE - 8,
-                    "The maximum size of a record batch after decompression; capped at 64 MiB, or at"
-                            + " max.message.bytes if that is larger.")
+                    "The maximum size of a compressed record after decompression.")
             .dynamic();
     public static final ConfigKey<String> COMPRESSION_TYPE = key(
                     "compression.type",

@@ -81,6 +81,13 @@ public final class TopicKeys {
                     false,
                     "Whether share groups may use this topic as a dead-letter topic.")));
 
+    public static final ResourceKey<Boolean> COMPRESSION_VALIDATION =
+            add(ResourceKey.withoutSynonym(ConfigKey.ofBoolean(
+                            "compression.validation.enable",
+                            true,
+                            "Whether the leader decompresses batches to validate their records. Without it, a faulty producer can store a batch that stops consumers. Compacted topics and those with a max.decompressed.message.bytes are always validated.")
+                    .with(Trait.ODRADEK_ONLY)));
+
     public static final ResourceKey<Long> DELIVERY_DELAY_MS = add(ResourceKey.withoutSynonym(ConfigKey.key(
                     "delivery.delay.ms",
                     ConfigType.LONG,

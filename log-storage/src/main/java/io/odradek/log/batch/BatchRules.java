@@ -1,5 +1,7 @@
 package io.odradek.log.batch;
 
+import java.util.List;
+
 /**
  * A topic's validation settings for produced batches.
  *
@@ -26,6 +28,21 @@ public record BatchRules(
 
     boolean isTooNew(long timestamp, long nowMs) {
         return timestamp != BatchFormat.NO_TIMESTAMP && timestamp - nowMs > timestampAfterMaxMs;
+    }
+
+    boolean refusesTimestamp(long timestamp, long nowMs) {
+        return timestampType == TimestampType.CREATE_TIME && (isTooOld(timestamp, nowMs) || isTooNew(timestamp, nowMs));
+    }
+
+    /** @param records the indexes of the records with such timestamps, if they are known */
+    BatchProblem timestampProblem(long timestamp, long nowMs, List<Integer> records) {
+        String limit = isTooOld(timestamp, nowMs)
+                ? "message.timestamp.before.max.ms=" + timestampBeforeMaxMs
+                : "message.timestamp.after.max.ms=" + timestampAfterMaxMs;
+        return new BatchProblem(
+                RejectReason.INVALID_TIMESTAMP,
+                "Timestamp %d is further from the broker's clock (%d) than %s".formatted(timestamp, nowMs, limit),
+                records);
     }
 
     public BatchRules withMaxMessageBytes(int bytes) {

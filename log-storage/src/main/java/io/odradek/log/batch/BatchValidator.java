@@ -1,14 +1,11 @@
 package io.odradek.log.batch;
 
-import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Validates a record batch before it is appended. Not thread-safe, because it reuses scratch state. Compressed batches
- * are not decompressed: the checksum covers their records, and the log does not depend on their contents. If the
- * topic's rules do, or the header lacks the maximum timestamp, {@link Repacking} decompresses them first.
+ * are not decompressed here; {@link ContentValidator} and {@link Repacking} do that first.
  */
 public final class BatchValidator {
 
@@ -19,6 +16,15 @@ public final class BatchValidator {
      * the number of bytes from the start of the batch.
      */
     public @Nullable BatchProblem checkProduced(RecordBatchView batch, int available, BatchRules rules, long nowMs) {
+        BatchProblem problem = checkEnvelope(batch, available, rules);
+        if (problem == null && !batch.isCompressed()) {
+            problem = checkRecords(batch, rules, nowMs);
+        }
+        return problem == null ? applyTimestamps(batch, rules, nowMs) : problem;
+    }
+
+    /** Checks a client's batch apart from its records and timestamps. */
+    static @Nullable BatchProblem checkEnvelope(RecordBatchView batch, int available, BatchRules rules) {
         BatchProblem problem = checkBytes(batch, available);
         if (problem == null && batch.sizeInBytes() > rules.maxMessageBytes()) {
             problem = new BatchProblem(
@@ -38,23 +44,16 @@ public final class BatchValidator {
         if (problem == null && batch.isControl()) {
             problem = invalid("Clients cannot write control batches");
         }
-        if (problem == null && !batch.isCompressed()) {
-            problem = checkRecords(batch, rules);
-        }
-        return problem == null ? applyTimestamps(batch, rules, nowMs) : problem;
+        return problem;
     }
 
-    private @Nullable BatchProblem checkRecords(RecordBatchView batch, BatchRules rules) {
-        String inconsistency = scan.scan(batch);
-        if (inconsistency != null) {
-            return invalid("The record batch is inconsistent: " + inconsistency);
-        }
-        return rules.keyRequired() && scan.hasNullKey()
-                ? new BatchProblem(
-                        RejectReason.INVALID_RECORD,
-                        "A compacted topic does not accept records without a key",
-                        InvalidRecordFinder.find(batch, record -> record.key() == null))
-                : null;
+    private @Nullable BatchProblem checkRecords(RecordBatchView batch, BatchRules rules, long nowMs) {
+        String inconsistency = scan.scan(batch, rules, nowMs);
+        return inconsistency == null ? scan.violation(rules, nowMs) : inconsistent(inconsistency);
+    }
+
+    static BatchProblem inconsistent(String reason) {
+        return invalid("The record batch is inconsistent: " + reason);
     }
 
     /** Checks only the size, format and checksum of a batch, not its contents. */
@@ -159,35 +158,16 @@ public final class BatchValidator {
                     "The batch has the timestamp type LogAppendTime, but the topic uses"
                             + " message.timestamp.type=CreateTime");
         }
-        long max = batch.isCompressed() ? batch.maxTimestamp() : scan.maxTimestamp();
-        long min = batch.isCompressed() ? batch.baseTimestamp() : scan.minTimestamp();
-        if (rules.isTooOld(min, nowMs)) {
-            return timestampOutOfRange(
-                    batch,
-                    record -> rules.isTooOld(record.timestamp(), nowMs),
-                    "Timestamp %d is further from the broker's clock (%d) than message.timestamp.before.max.ms=%d"
-                            .formatted(min, nowMs, rules.timestampBeforeMaxMs()));
-        }
-        if (rules.isTooNew(max, nowMs)) {
-            return timestampOutOfRange(
-                    batch,
-                    record -> rules.isTooNew(record.timestamp(), nowMs),
-                    "Timestamp %d is further from the broker's clock (%d) than message.timestamp.after.max.ms=%d"
-                            .formatted(max, nowMs, rules.timestampAfterMaxMs()));
-        }
-        if (max != batch.maxTimestamp()) {
-            batch.setMaxTimestamp(TimestampType.CREATE_TIME, max);
+        if (!batch.isCompressed()) {
+            if (scan.maxTimestamp() != batch.maxTimestamp()) {
+                batch.setMaxTimestamp(TimestampType.CREATE_TIME, scan.maxTimestamp());
+            }
+        } else if (rules.isTooOld(batch.baseTimestamp(), nowMs)) {
+            return rules.timestampProblem(batch.baseTimestamp(), nowMs, List.of());
+        } else if (rules.isTooNew(batch.maxTimestamp(), nowMs)) {
+            return rules.timestampProblem(batch.maxTimestamp(), nowMs, List.of());
         }
         return null;
-    }
-
-    /** The offending records are listed only for an uncompressed batch. */
-    private static BatchProblem timestampOutOfRange(
-            RecordBatchView batch, Predicate<LogRecord> faulty, String message) {
-        return new BatchProblem(
-                RejectReason.INVALID_TIMESTAMP,
-                message,
-                batch.isCompressed() ? List.of() : InvalidRecordFinder.find(batch, faulty));
     }
 
     private static BatchProblem corrupt(String message) {
@@ -196,27 +176,5 @@ public final class BatchValidator {
 
     private static BatchProblem invalid(String message) {
         return new BatchProblem(RejectReason.INVALID_RECORD, message);
-    }
-
-    /** Finds the records that caused a batch to be rejected, so that the Produce response can list them. */
-    static final class InvalidRecordFinder {
-        /** Limits the size of the response. */
-        static final int MAX_REPORTED = 1000;
-
-        private InvalidRecordFinder() {}
-
-        /**
-         * Returns the indexes of the records that match {@code isInvalid}. The batch must be well-formed and uncompressed.
-         */
-        static List<Integer> find(RecordBatchView batch, Predicate<LogRecord> isInvalid) {
-            List<Integer> found = new ArrayList<>();
-            RecordIterator records = new RecordIterator(batch, batch.sizeInBytes());
-            for (int i = 0; records.hasNext() && found.size() < MAX_REPORTED; i++) {
-                if (isInvalid.test(records.next())) {
-                    found.add(i);
-                }
-            }
-            return List.copyOf(found);
-        }
     }
 }

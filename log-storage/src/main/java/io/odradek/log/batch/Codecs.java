@@ -1,9 +1,11 @@
 package io.odradek.log.batch;
 
+import com.github.luben.zstd.RecyclingBufferPool;
 import com.github.luben.zstd.ZstdInputStreamNoFinalizer;
 import com.github.luben.zstd.ZstdOutputStreamNoFinalizer;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayInputStream;
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -17,6 +19,7 @@ import net.jpountz.lz4.LZ4Factory;
 import net.jpountz.lz4.LZ4FrameInputStream;
 import net.jpountz.lz4.LZ4FrameOutputStream;
 import net.jpountz.xxhash.XXHashFactory;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Compresses and decompresses the records of a batch. Memory use is bounded by the bytes actually decompressed, not by
@@ -30,7 +33,21 @@ public final class Codecs {
     /**
      * An upper limit regardless of the caller's: 1 MB can decompress to 1 GB, and a growing array briefly exists twice.
      */
-    private static final long MAX_DECOMPRESSED_BYTES = Runtime.getRuntime().maxMemory() / 4;
+    static final long MAX_DECOMPRESSED_BYTES = Runtime.getRuntime().maxMemory() / 4;
+
+    /** Decompresses a piece at a time. */
+    interface Decoder extends Closeable {
+        /** Appends the next piece, which may be empty. Returns false, and appends nothing, after the last. */
+        boolean next(BoundedByteArray out) throws IOException, DataFormatException;
+
+        @Override
+        default void close() throws IOException {}
+    }
+
+    @FunctionalInterface
+    interface Reader<T extends @Nullable Object> {
+        T read(Decoder decoder) throws IOException, DataFormatException;
+    }
 
     private Codecs() {}
 
@@ -39,25 +56,45 @@ public final class Codecs {
      * {@code maxBytes} or 25 % of the heap.
      */
     static ByteBuffer decompress(Compression codec, ByteBuffer compressed, int maxBytes) {
-        return decompress(codec, compressed, maxBytes, true);
+        return decompress(codec, compressed, maxBytes, Lz4Frames.Dialect.STORED);
     }
 
     /** Decompresses a message in format v0 or v1, with the same limits. */
     static ByteBuffer decompressLegacy(Compression codec, byte magic, ByteBuffer compressed, int maxBytes) {
-        return decompress(codec, compressed, maxBytes, magic != MessageFormat.MAGIC_V0);
+        return decompress(
+                codec,
+                compressed,
+                maxBytes,
+                magic == MessageFormat.MAGIC_V0 ? Lz4Frames.Dialect.FORMAT_0 : Lz4Frames.Dialect.STORED);
     }
 
     private static ByteBuffer decompress(
-            Compression codec, ByteBuffer compressed, int allowed, boolean lz4DescriptorChecked) {
-        int maxBytes = (int) Math.min(allowed, MAX_DECOMPRESSED_BYTES);
-        try {
-            return switch (codec) {
-                case NONE -> compressed.slice();
-                case SNAPPY -> SnappyFrames.decompress(compressed, maxBytes);
-                case GZIP -> GzipFrames.decompress(compressed, maxBytes);
-                case LZ4 -> Lz4Frames.decompress(compressed, maxBytes, lz4DescriptorChecked);
-                case ZSTD -> drain(new ZstdInputStreamNoFinalizer(stream(compressed)), compressed, maxBytes);
-            };
+            Compression codec, ByteBuffer compressed, int allowed, Lz4Frames.Dialect dialect) {
+        if (codec == Compression.NONE) {
+            return compressed.slice();
+        }
+        var out = new BoundedByteArray(
+                Math.max(256, compressed.remaining() * 2), (int) Math.min(allowed, MAX_DECOMPRESSED_BYTES));
+        return decode(codec, compressed, dialect, decoder -> {
+            while (decoder.next(out)) {
+                // The pieces accumulate.
+            }
+            return out.view();
+        });
+    }
+
+    /** Turns every failure into a {@link MalformedRecordException}. */
+    static <T extends @Nullable Object> T decode(
+            Compression codec, ByteBuffer compressed, Lz4Frames.Dialect dialect, Reader<T> reader) {
+        try (Decoder decoder = switch (codec) {
+            case NONE -> throw new IllegalArgumentException("the records are not compressed");
+            case SNAPPY -> SnappyFrames.decoder(compressed);
+            case GZIP -> new GzipFrames(compressed);
+            case LZ4 -> new Lz4Frames(compressed, dialect);
+            case ZSTD ->
+                new ZstdFrames(new ZstdInputStreamNoFinalizer(stream(compressed), RecyclingBufferPool.INSTANCE));
+        }) {
+            return reader.read(decoder);
         } catch (IOException | DataFormatException | RuntimeException e) {
             if (e instanceof MalformedRecordException known) {
                 throw known;
@@ -98,24 +135,24 @@ public final class Codecs {
                 : largest;
     }
 
-    private static ByteBuffer drain(InputStream in, ByteBuffer compressed, int maxBytes) throws IOException {
-        BoundedByteArray out = new BoundedByteArray(Math.max(256, compressed.remaining() * 2), maxBytes);
-        try (in) {
-            while (true) {
-                if (out.size() == maxBytes) {
-                    if (in.read() >= 0) {
-                        throw new MalformedRecordException(
-                                RejectReason.TOO_LARGE, "records decompress to more than " + maxBytes + " bytes");
-                    }
-                    return out.view();
+    private record ZstdFrames(InputStream in) implements Decoder {
+        @Override
+        public boolean next(BoundedByteArray out) throws IOException {
+            if (out.size() == out.maxSize()) {
+                if (in.read() >= 0) {
+                    throw MalformedRecordException.tooLarge(out.maxSize());
                 }
-                byte[] target = out.reserve(Math.min(STEP, maxBytes - out.size()));
-                int n = in.read(target, out.size(), out.available());
-                if (n < 0) {
-                    return out.view();
-                }
-                out.advance(n);
+                return false;
             }
+            byte[] target = out.reserve(Math.min(STEP, out.maxSize() - out.size()));
+            int n = in.read(target, out.size(), out.available());
+            out.advance(Math.max(0, n));
+            return n >= 0;
+        }
+
+        @Override
+        public void close() throws IOException {
+            in.close();
         }
     }
 

@@ -10,7 +10,7 @@ import java.util.zip.Inflater;
  * Decompresses gzip (RFC 1952), including concatenated members. The JDK's stream is not used because it recurses for
  * each member, so a few hundred kilobytes of empty members overflow the stack.
  */
-final class GzipFrames {
+final class GzipFrames implements Codecs.Decoder {
 
     private static final int MAGIC = 0x8b1f;
     private static final int DEFLATE = 8;
@@ -31,43 +31,39 @@ final class GzipFrames {
     private final Inflater inflater = new Inflater(true);
     private final CRC32 crc = new CRC32();
     private final ByteBuffer in;
-    private final BoundedByteArray out;
+    private boolean inMember;
 
-    private GzipFrames(ByteBuffer compressed, BoundedByteArray out) {
+    GzipFrames(ByteBuffer compressed) {
         this.in = compressed.slice().order(ByteOrder.LITTLE_ENDIAN);
-        this.out = out;
     }
 
     /** Trailing bytes that are not a gzip member are ignored, as in the JDK's stream. */
-    static ByteBuffer decompress(ByteBuffer compressed, int maxBytes) throws DataFormatException {
-        BoundedByteArray out = new BoundedByteArray(Math.max(256, compressed.remaining() * 2), maxBytes);
-        GzipFrames frames = new GzipFrames(compressed, out);
-        try {
-            do {
-                frames.member();
-            } while (frames.in.remaining() >= MEMBER_BYTES_MIN && frames.atMagic());
-            return out.view();
-        } finally {
-            frames.inflater.end();
+    @Override
+    public boolean next(BoundedByteArray out) throws DataFormatException {
+        if (!inMember) {
+            if (in.position() > 0 && (in.remaining() < MEMBER_BYTES_MIN || !atMagic())) {
+                return false;
+            }
+            header();
+            inflater.reset();
+            inflater.setInput(in);
+            crc.reset();
         }
+        inflate(out);
+        inMember = !inflater.finished();
+        if (!inMember && (in.getInt() != (int) crc.getValue() || in.getInt() != (int) inflater.getBytesWritten())) {
+            throw new MalformedRecordException("the checksum of a gzip member does not match");
+        }
+        return true;
+    }
+
+    @Override
+    public void close() {
+        inflater.end();
     }
 
     private boolean atMagic() {
         return Short.toUnsignedInt(in.getShort(in.position())) == MAGIC;
-    }
-
-    private void member() throws DataFormatException {
-        header();
-        inflater.reset();
-        inflater.setInput(in);
-        crc.reset();
-        int start = out.size();
-        while (!inflater.finished()) {
-            inflate();
-        }
-        if (in.getInt() != (int) crc.getValue() || in.getInt() != out.size() - start) {
-            throw new MalformedRecordException("the checksum of a gzip member does not match");
-        }
     }
 
     private void header() {
@@ -105,14 +101,13 @@ final class GzipFrames {
         }
     }
 
-    private void inflate() throws DataFormatException {
+    private void inflate(BoundedByteArray out) throws DataFormatException {
         boolean full = out.size() == out.maxSize();
         byte[] target = full ? new byte[1] : out.reserve(Math.min(STEP, out.maxSize() - out.size()));
         int from = full ? 0 : out.size();
         int n = inflater.inflate(target, from, target.length - from);
         if (n > 0 && full) {
-            throw new MalformedRecordException(
-                    RejectReason.TOO_LARGE, "records decompress to more than " + out.maxSize() + " bytes");
+            throw MalformedRecordException.tooLarge(out.maxSize());
         }
         if (n == 0 && (inflater.needsInput() || inflater.needsDictionary()) && !inflater.finished()) {
             throw new MalformedRecordException("a gzip member is truncated");

@@ -38,6 +38,11 @@ public final class MalformedRecordException extends RuntimeException {
         return new MalformedRecordException(codec, cause);
     }
 
+    static MalformedRecordException tooLarge(int bytesMax) {
+        return new MalformedRecordException(
+                RejectReason.TOO_LARGE, "records decompress to more than " + bytesMax + " bytes");
+    }
+
     /** Returns whether the codec is unavailable in this process, in which case the data may be valid. */
     public boolean isForWantOfCodec() {
         return reason == RejectReason.UNUSABLE_CODEC;

@@ -7,8 +7,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param codec {@code compression.type}; null keeps each producer's codec
  * @param level the codec's {@code compression.CODEC.level}
- * @param unpackedBytesMax {@code max.decompressed.message.bytes}: the maximum decompressed size of a batch, if it
- *     has to be decompressed
+ * @param unpackedBytesMax the maximum decompressed size of a batch
  */
 public record Packing(@Nullable Compression codec, int level, int unpackedBytesMax) {
 

@@ -1,6 +1,7 @@
 package io.odradek.log.batch;
 
 import java.nio.ByteBuffer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,6 +43,20 @@ public final class Repacking {
      * to reject.
      */
     public static boolean isNeeded(ByteBuffer records, BatchRules rules, Packing packing) {
+        return anyBatch(records, batch -> isNeeded(batch, rules, packing));
+    }
+
+    /** Whether the topic stores any of these batches with another codec. */
+    public static boolean changesCodec(ByteBuffer records, Packing packing) {
+        return packing.codec() != null && hasCodec(records, packing::changes);
+    }
+
+    public static boolean hasCodec(ByteBuffer records, Predicate<Compression> matches) {
+        return anyBatch(records, batch -> matches.test(batch.compression()));
+    }
+
+    /** Stops at a malformed batch. */
+    private static boolean anyBatch(ByteBuffer records, Predicate<RecordBatchView> matches) {
         RecordBatchView batch = new RecordBatchView();
         int at = records.position();
         while (records.limit() - at >= BatchFormat.RECORDS) {
@@ -53,7 +68,7 @@ public final class Repacking {
                     || !Compression.isKnown(batch.compressionId())) {
                 return false;
             }
-            if (isNeeded(batch, rules, packing)) {
+            if (matches.test(batch)) {
                 return true;
             }
             at += size;
@@ -122,7 +137,10 @@ public final class Repacking {
             }
             @Nullable Compression codec = packing.codec();
             if (codec == null) {
-                out.put(lacksMaxTimestamp(view, rules) ? withMaxTimestamp(uncompressed.maxTimestamp()) : view.slice());
+                out.put(
+                        view.maxTimestamp() != uncompressed.maxTimestamp()
+                                ? withMaxTimestamp(uncompressed.maxTimestamp())
+                                : view.slice());
             } else if (codec == Compression.NONE) {
                 out.put(uncompressed.slice());
             } else {
@@ -140,7 +158,7 @@ public final class Repacking {
         return copy;
     }
 
-    private static ByteBuffer recordsOf(RecordBatchView batch) {
+    static ByteBuffer recordsOf(RecordBatchView batch) {
         return batch.buffer().slice(batch.position() + BatchFormat.RECORDS, batch.sizeInBytes() - BatchFormat.RECORDS);
     }
 

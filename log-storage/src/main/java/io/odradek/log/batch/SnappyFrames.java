@@ -56,7 +56,7 @@ final class SnappyFrames {
             int length = framed ? new DataInputStream(in).readInt() : Integer.MAX_VALUE;
             byte[] block = in.readNBytes((int) Math.min(Math.max(0, length), bytesMax + 1L));
             if (block.length > bytesMax) {
-                throw tooLarge(bytesMax);
+                throw MalformedRecordException.tooLarge(bytesMax);
             } else if (framed && block.length != length) {
                 throw new MalformedRecordException("a snappy block has an invalid length of " + length + " bytes with "
                         + block.length + " bytes remaining");
@@ -69,7 +69,7 @@ final class SnappyFrames {
     static int sizeOf(byte[] block, int bytesMax) throws IOException {
         int uncompressed = Snappy.uncompressedLength(block);
         if (uncompressed < 0 || uncompressed > bytesMax) {
-            throw tooLarge(bytesMax);
+            throw MalformedRecordException.tooLarge(bytesMax);
         }
         // Snappy compresses at most about 21:1, so a far larger declared size is invalid.
         if (uncompressed > 64L * block.length + 64) {
@@ -79,22 +79,20 @@ final class SnappyFrames {
         return uncompressed;
     }
 
-    private static MalformedRecordException tooLarge(int bytesMax) {
-        return new MalformedRecordException(
-                RejectReason.TOO_LARGE, "records decompress to more than " + bytesMax + " bytes");
-    }
-
-    static ByteBuffer decompress(ByteBuffer compressed, int maxBytes) throws IOException {
-        BoundedByteArray out = new BoundedByteArray(Math.max(256, compressed.remaining() * 2), maxBytes);
+    static Codecs.Decoder decoder(ByteBuffer compressed) throws IOException {
         var blocks = new Blocks(Codecs.stream(compressed), Integer.MAX_VALUE);
-        for (byte[] block = blocks.next(); block != null; block = blocks.next()) {
-            int size = sizeOf(block, maxBytes);
-            if (size > maxBytes - out.size()) {
-                throw tooLarge(maxBytes);
+        return out -> {
+            byte[] block = blocks.next();
+            if (block == null) {
+                return false;
+            }
+            int size = sizeOf(block, out.maxSize());
+            if (size > out.maxSize() - out.size()) {
+                throw MalformedRecordException.tooLarge(out.maxSize());
             }
             out.advance(Snappy.uncompress(block, 0, block.length, out.reserve(size), out.size()));
-        }
-        return out.view();
+            return true;
+        };
     }
 
     /** Holds one block at a time. */

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Takes produced batches and transaction markers to their partition's log in arrival order. A batch's schemas are
- * validated from its arrival on. Once it is first, it is recompressed, waits for room in the tail and the recovery budget, and goes to
+ * validated from its arrival on. Once it is first, it passes the {@link BatchPreparer}, waits for room in the tail and the recovery budget, and goes to
  * {@link LeaderAppender}. If that has to ask the transaction coordinator, only the batches of the same producer wait for
  * the answer, which may depend on a marker behind it.
  *
@@ -43,7 +43,7 @@ final class AppendQueue {
     private final Shard loop;
     private final HungDisks disks;
     private final AssignedPartitions partitions;
-    private final ConversionExecutor conversions;
+    private final BatchPreparer preparer;
     private final ShardTraffic traffic;
 
     /** Only the partitions at which a write waits. */
@@ -60,7 +60,7 @@ final class AppendQueue {
         this.loop = loop;
         this.disks = disks;
         this.partitions = partitions;
-        this.conversions = conversions;
+        this.preparer = new BatchPreparer(loop, conversions);
         this.traffic = traffic;
     }
 
@@ -171,7 +171,7 @@ final class AppendQueue {
         private boolean awaitsBudget;
         private Shard.Timer hangWatch = () -> {};
 
-        /** Its records are in the topic's format, or will not be written. */
+        /** Its records are valid and in the topic's format, or will not be written. */
         private boolean packed;
 
         private Runnable releaseMemory = () -> {};
@@ -213,14 +213,14 @@ final class AppendQueue {
                     settings.compression(),
                     item.records(),
                     Math.min(request.patienceNanos(), VALIDATION_NANOS_MAX));
-            releaseMemory = validator.validate(validation, outcome -> onValidated(assigned.topic, outcome));
+            releaseMemory = validator.validate(validation, outcome -> onValidated(assigned.topic, settings, outcome));
         }
 
-        private void onValidated(String topic, ValidationOutcome outcome) {
+        private void onValidated(String topic, TopicSettings settings, ValidationOutcome outcome) {
             traffic.validated(topic, outcome.counts());
             if (outcome.refusal() != null) {
                 refuse(outcome.refusal());
-            } else if (outcome.repacked() != null) {
+            } else if (outcome.repacked() != null && !settings.limitsDecompressedRecords()) {
                 item = item.with(outcome.repacked());
                 packed = true;
             }
@@ -233,31 +233,29 @@ final class AppendQueue {
             packed = true;
         }
 
-        /** Also checks the keys for a compacted topic, and finds the maximum timestamp if the header lacks it. */
-        private void repack(TopicSettings settings) {
+        /** Returns false if another thread does it. */
+        private boolean prepare(TopicSettings settings) {
+            Repacking.@Nullable Outcome atOnce = preparer.tryPrepare(item.records(), settings);
+            if (atOnce != null) {
+                onPrepared(atOnce);
+                return true;
+            }
             inWork = true;
-            ByteBuffer records = item.records();
-            long nowMs = loop.wallClockMs();
-            conversions.run(() -> {
-                Repacking.@Nullable Outcome[] outcome = new Repacking.Outcome[1];
-                try {
-                    outcome[0] = Repacking.of(records, settings.log().rules(), settings.compression(), nowMs);
-                } finally {
-                    loop.execute(() -> onRepacked(outcome[0]));
-                }
+            preparer.prepareLater(item.records(), settings, outcome -> {
+                onPrepared(outcome);
+                endWork();
             });
+            return false;
         }
 
         /** @param outcome null after a bug */
-        private void onRepacked(Repacking.@Nullable Outcome outcome) {
+        private void onPrepared(Repacking.@Nullable Outcome outcome) {
             packed = true;
             switch (outcome) {
                 case null -> complete(PartitionAppendResult.failed(ErrorCode.UNKNOWN_SERVER_ERROR, null, -1, -1));
                 case Repacking.Outcome.Packed(ByteBuffer batches) -> item = item.with(batches);
-                case Repacking.Outcome.Refused(BatchProblem problem) ->
-                    complete(PartitionAppendResult.rejected(problem));
+                case Repacking.Outcome.Refused(BatchProblem problem) -> refuse(PartitionAppendResult.rejected(problem));
             }
-            endWork();
         }
 
         private void endWork() {
@@ -279,9 +277,7 @@ final class AppendQueue {
             }
             @Nullable AssignedPartition assigned = ledPartition();
             if (assigned != null && assigned.hosted != null) {
-                TopicSettings settings = assigned.settings;
-                if (!packed && Repacking.isNeeded(item.records(), settings.log().rules(), settings.compression())) {
-                    repack(settings);
+                if (!packed && !prepare(assigned.settings)) {
                     return false;
                 }
                 if (assigned.hosted.mustDelayAppend()) {

@@ -32,6 +32,8 @@ import org.jspecify.annotations.Nullable;
 record TopicSettings(
         LogConfig log,
         Packing compression,
+        boolean compressionValidationEnabled,
+        int decompressedRecordBytesMax,
         int minInsyncReplicas,
         Retention retention,
         @Nullable CleanRules compaction,
@@ -42,6 +44,17 @@ record TopicSettings(
         long flushMs,
         TopicTierSettings tier,
         @Nullable TopicValidation validation) {
+
+    /** The default of {@code max.decompressed.message.bytes}. */
+    private static final int UNLIMITED_RECORD_BYTES = Integer.MAX_VALUE - 8;
+
+    boolean limitsDecompressedRecords() {
+        return decompressedRecordBytesMax < UNLIMITED_RECORD_BYTES;
+    }
+
+    boolean validatesCompressed() {
+        return compressionValidationEnabled || compaction != null || limitsDecompressedRecords();
+    }
 
     /** Reads the effective values for one topic as of one image. */
     record Source(TopicConfigs configs) {
@@ -74,9 +87,12 @@ record TopicSettings(
                             value(image, topic, TopicKeys.RETENTION_MS), value(image, topic, TopicKeys.RETENTION_BYTES))
                     : Retention.FOREVER;
             @Nullable CleanRules compaction = compacted ? compaction(image, topic) : null;
+
             return new TopicSettings(
                     log,
                     compression(image, topic, rules.maxMessageBytes()),
+                    value(image, topic, TopicKeys.COMPRESSION_VALIDATION),
+                    value(image, topic, TopicKeys.DECOMPRESSED_BYTES),
                     value(image, topic, TopicKeys.MIN_INSYNC),
                     retention,
                     compaction,
@@ -106,9 +122,7 @@ record TopicSettings(
 
         /** The decompressed size of one request is capped, whatever the topic config says. */
         private Packing compression(ClusterImage image, String topic, int maxMessageBytes) {
-            int maxDecompressedBytes = Math.min(
-                    value(image, topic, TopicKeys.DECOMPRESSED_BYTES),
-                    Math.max(UpConversion.UNPACKED_BYTES_MAX, maxMessageBytes));
+            int maxDecompressedBytes = Math.max(UpConversion.UNPACKED_BYTES_MAX, maxMessageBytes);
             return switch (value(image, topic, TopicKeys.COMPRESSION_TYPE)) {
                 case "uncompressed" -> new Packing(Compression.NONE, 0, maxDecompressedBytes);
                 case "snappy" -> new Packing(Compression.SNAPPY, 0, maxDecompressedBytes);
