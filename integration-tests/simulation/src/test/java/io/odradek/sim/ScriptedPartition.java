@@ -48,6 +48,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
@@ -126,17 +127,19 @@ final class ScriptedPartition {
 
     /** Writes one record with acks=1, so that the followers need not have it. */
     void produceUncommitted(String value) {
-        var batch = new BatchBuilder().add(script.nowMs(), null, bytes(value)).build();
-        var request = new ProduceRequest(
-                null, (short) 1, TIMEOUT_MS, produceRequest(null, batch).topicData());
-        assertEquals(
-                0,
-                result(script.call(leader(), request, 12, ProduceResponse.class))
-                        .errorCode());
+        assertEquals(0, script.await(startProduce(leader(), (short) 1, value)).errorCode());
     }
 
     PartitionProduceResponse tryProduce(@Nullable String transactionalId, ByteBuffer batch) {
         return result(script.call(leader(), produceRequest(transactionalId, batch), 12, ProduceResponse.class));
+    }
+
+    /** Sends one record to that broker, without waiting or retrying. */
+    CompletableFuture<PartitionProduceResponse> startProduce(int broker, short acks, String value) {
+        var batch = new BatchBuilder().add(script.nowMs(), null, bytes(value)).build();
+        var request = new ProduceRequest(
+                null, acks, TIMEOUT_MS, produceRequest(null, batch).topicData());
+        return script.send(broker, request, 12, ProduceResponse.class).thenApply(ScriptedPartition::result);
     }
 
     private ProduceRequest produceRequest(@Nullable String transactionalId, ByteBuffer batch) {

@@ -96,6 +96,10 @@ final class AcceptedDifferences {
                                 ".*Share.*errorCode: UNKNOWN_SERVER_ERROR / .*",
                                 "\\w+: DescribeShareGroupOffsets timed out / \\w+")
                         .diverging(),
+                rule("Timeout of 0 or 1 ms", "(CreateTopics|CreatePartitions|DeleteTopics)\\..*")
+                        .when(it -> it.request().number("timeoutMs") <= 1
+                                && it.response().toString().contains(Errors.REQUEST_TIMED_OUT.name()))
+                        .diverging(),
                 rule("Automatic topic creation", "Metadata.topics.errorCode: UNKNOWN_TOPIC_OR_PARTITION / NONE")
                         .when(it ->
                                 it.request().values("allowAutoTopicCreation").contains(true)),
@@ -131,10 +135,28 @@ final class AcceptedDifferences {
                 rule("Size of a recompressed batch", "Produce.*errorCode: MESSAGE_TOO_LARGE / .*")
                         .when(it -> it.hasConfig("compression.type"))
                         .diverging(),
-                rule("Invalid timestamps", "Produce.*recordErrors: present / absent")
-                        .when(it -> it.apache().hasError(Errors.INVALID_TIMESTAMP)
-                                && it.produced("codec").stream()
-                                        .anyMatch(codec -> !codec.toString().equals("none"))),
+                rule(
+                                "Malformed contents",
+                                "Produce.*errorCode: (UNKNOWN_SERVER_ERROR|CORRUPT_MESSAGE) / INVALID_RECORD")
+                        .when(it -> it.odradek()
+                                .text("errorMessage")
+                                .matches("The record batch (was rejected|is inconsistent).*")),
+                rule("Malformed contents", "Produce.*errorCode: .* / INVALID_RECORD")
+                        .when(it -> it.odradek()
+                                        .text("errorMessage")
+                                        .matches("The record batch (was rejected|is inconsistent).*")
+                                && it.producesFaultyContents())
+                        .diverging(),
+                rule(
+                                "Failure with acks=0",
+                                "(Produce|Fetch|ShareFetch|ListOffsets|OffsetForLeaderEpoch|DeleteRecords)\\..*")
+                        .when(it -> it.earlier(ApiKeys.PRODUCE)
+                                .map(Exchange::response)
+                                .anyMatch(sent -> sent.number("pipelined") > 1
+                                        && sent.values("closed").contains(true)))
+                        .diverging(),
+                rule("Fetch above the last stable offset", "Fetch.waited: false / true")
+                        .when(DifferenceContext::fetchesAboveStableOffset),
                 rule("Unknown producer", "Produce.*errorCode: .* / NOT_LEADER_OR_FOLLOWER")
                         .when(it -> it.produced("sequence").stream().anyMatch(sequence -> (int) sequence > 0))
                         .diverging(),
@@ -164,12 +186,23 @@ final class AcceptedDifferences {
                                 "Oversized batch",
                                 "Fetch.responses(.partitions(.records|.abortedTransactions)?)?: (present / absent|absent / present)")
                         .when(DifferenceContext::competesForOversizedBatch),
+                rule(
+                                "Fetch from a future epoch",
+                                "Fetch.waited: false / true",
+                                "Fetch.responses(.partitions)?: present / absent")
+                        .when(it -> it.request()
+                                        .values("topics.partitions.lastFetchedEpoch")
+                                        .contains(1)
+                                && it.response()
+                                        .values("responses.partitions.errorCode")
+                                        .contains(Errors.OFFSET_OUT_OF_RANGE))
+                        .diverging(),
                 rule("Fetch sessions", "Fetch.sessionId: none / assigned")
                         .when(it -> !it.request().all("forgottenTopicsData").isEmpty())
                         .diverging(),
                 rule(
                                 "Fetch sessions",
-                                "Fetch.*: (UNKNOWN_TOPIC_OR_PARTITION|INCONSISTENT_TOPIC_ID) / (NOT_LEADER_OR_FOLLOWER|UNKNOWN_TOPIC_ID)")
+                                "Fetch.*: (UNKNOWN_TOPIC_OR_PARTITION|INCONSISTENT_TOPIC_ID|OFFSET_OUT_OF_RANGE|NONE) / (NOT_LEADER_OR_FOLLOWER|UNKNOWN_TOPIC_ID)")
                         .when(it -> it.request().number("sessionEpoch") > 0 && it.follows(ApiKeys.DELETE_TOPICS)),
                 rule("Incremental fetch", "Fetch.*(highWatermark|lastStableOffset): n / n")
                         .when(it -> it.request().number("sessionEpoch") > 0
@@ -200,13 +233,6 @@ final class AcceptedDifferences {
                         .diverging(),
                 rule("Batch after a refused one", "Produce.*: OUT_OF_ORDER_SEQUENCE_NUMBER / NONE")
                         .when(DifferenceContext::followsUnverifiedBatch)
-                        .diverging(),
-                // The placeholder log start offset is the only sign of this case in the response.
-                rule("Invalid first batch", "Produce.*logStartOffset: n / -1")
-                        .when(it -> !it.odradek().all("recordErrors").isEmpty()
-                                && it.history().getLast().version() >= 12
-                                && it.produced("transactional").contains(true)
-                                && it.produced("sequence").contains(0))
                         .diverging(),
                 rule("Abortable error", "(Produce|TxnOffsetCommit).*: TRANSACTION_ABORTABLE / INVALID_TXN_STATE")
                         .when(it -> !it.knowsAbortableError()),
@@ -384,6 +410,9 @@ final class AcceptedDifferences {
                                 "Share fetch after DeleteRecords",
                                 "ShareFetch.responses(.partitions.acquiredRecords)?: absent / present")
                         .when(DifferenceContext::followsDeletionOfRecords)
+                        .diverging(),
+                rule("Share fetch of nothing", "ShareFetch.responses(.partitions)?: .*")
+                        .when(DifferenceContext::listsOnlyEmptySharePartitions)
                         .diverging(),
                 rule("Redelivery and MaxRecords", "ShareFetch.*acquiredRecords: present / absent")
                         .when(it -> it.odradek().all("acquiredRecords").size()

@@ -17,6 +17,7 @@ record ConfigCalls(Session session, Topics topics) {
             "compression.type=zstd",
             "compression.type=uncompressed",
             "max.message.bytes=250",
+            "max.decompressed.message.bytes=250",
             "message.timestamp.type=LogAppendTime",
             "message.timestamp.before.max.ms=1000",
             "min.insync.replicas=2",

@@ -42,7 +42,12 @@ record ConnectionCalls(Session session, LogCalls log, StoredState stored) {
                 session.record(request, connection.read(request));
             }
             session.record(
-                    produce, struct("closed", readUnlessClosed(connection, PING).isEmpty()));
+                    produce,
+                    struct(
+                            "pipelined",
+                            requests.size(),
+                            "closed",
+                            readUnlessClosed(connection, PING).isEmpty()));
         }
         stored.awaitHighWatermarks();
     }

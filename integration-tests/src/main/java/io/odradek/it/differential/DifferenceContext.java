@@ -51,6 +51,23 @@ record DifferenceContext(Difference difference, List<Exchange> history) {
                 .anyMatch(it -> it.all("records").size() > 1);
     }
 
+    /** Whether Apache Kafka's consumer cannot read a produced batch, or the fault is one that it overlooks. */
+    boolean producesFaultyContents() {
+        return produced("records").contains(Batches.UNREADABLE)
+                || odradek().text("errorMessage").matches(".*(offset delta|follow the LZ4 frame|snappy).*");
+    }
+
+    /** Whether a share fetch with a limit of 0 was sent, and the partitions that only one server lists have no records. */
+    boolean listsOnlyEmptySharePartitions() {
+        Object listed = Difference.ABSENT.equals(difference.apache()) ? difference.odradek() : difference.apache();
+        return listed instanceof Struct entry
+                && partitionsOf(entry).allMatch(it -> it.all("acquiredRecords").isEmpty())
+                && history.stream()
+                        .filter(it -> it.api() == ApiKeys.SHARE_FETCH)
+                        .anyMatch(it -> it.request().number("maxBytes") == 0
+                                || it.request().number("maxRecords") == 0);
+    }
+
     /** The last successful heartbeat of the static member that sent this one. */
     private Optional<Exchange> lastHeartbeatOfInstance() {
         return earlier(history.getLast().api())
@@ -148,9 +165,10 @@ record DifferenceContext(Difference difference, List<Exchange> history) {
 
     /** Whether a fetch of several partitions, or its session, has a size limit below one batch. */
     boolean competesForOversizedBatch() {
-        Stream<Exchange> session = request().number("sessionEpoch") > 0 ? earlier(ApiKeys.FETCH) : Stream.empty();
+
         return response().all("responses.partitions").size() > (Difference.ABSENT.equals(difference.apache()) ? 0 : 1)
-                && Stream.concat(Stream.of(request()), session.map(Exchange::request))
+                && fetchesOfSession()
+                        .map(Exchange::request)
                         .anyMatch(it -> it.number("maxBytes") <= 1
                                 || it.all("topics.partitions").stream()
                                         .anyMatch(partition -> partition.number("partitionMaxBytes") <= 1));
@@ -160,6 +178,23 @@ record DifferenceContext(Difference difference, List<Exchange> history) {
         return request().all("topics.partitions").stream()
                 .anyMatch(it -> it.number("partition") == apache().number("partitionIndex")
                         && it.number("lastFetchedEpoch") > 0);
+    }
+
+    /** Whether a read_committed fetch, or its session, has a position inside or behind an open transaction. */
+    boolean fetchesAboveStableOffset() {
+        return request().number("isolationLevel") == 1
+                && fetchesOfSession()
+                        .anyMatch(fetch -> fetch.response().all("responses.partitions").stream()
+                                .anyMatch(log -> log.number("lastStableOffset") < log.number("highWatermark")
+                                        && fetch.request().all("topics.partitions").stream()
+                                                .anyMatch(it ->
+                                                        it.number("fetchOffset") > log.number("lastStableOffset"))));
+    }
+
+    private Stream<Exchange> fetchesOfSession() {
+        return Stream.concat(
+                Stream.of(history.getLast()),
+                request().number("sessionEpoch") > 0 ? earlier(ApiKeys.FETCH) : Stream.empty());
     }
 
     /** Whether a share group's start offsets were reset or deleted after it had fetched. */

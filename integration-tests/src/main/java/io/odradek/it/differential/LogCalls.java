@@ -34,10 +34,11 @@ final class LogCalls {
         });
     }
 
+    /** In the versions with error messages, which tell the rules what was wrong. */
     void produceMalformed(Dice dice) {
         session.send(
                 ApiKeys.PRODUCE,
-                dice.version(7, ApiKeys.PRODUCE.latestVersion(false)),
+                dice.version(8, ApiKeys.PRODUCE.latestVersion(false)),
                 produceRequest(dice, () -> MalformedBatches.generate(dice)).with("acks", -1),
                 _ -> {});
     }

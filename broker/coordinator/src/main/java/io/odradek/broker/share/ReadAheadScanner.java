@@ -131,7 +131,9 @@ final class ReadAheadScanner implements FetchWatch.Subscriber {
             busy = true;
             FetchWatch reader = watch;
             context.runOnIoThread(
-                    slice, () -> scan(slice, read.aborted(), reader), result -> applyScan(from, result, reader));
+                    slice,
+                    () -> scan(slice, read.forConsumer().aborted(), reader),
+                    result -> applyScan(from, result, reader));
         } else if (read.isLoading() || (read.error() == ErrorCode.NONE && !read.more())) {
             waiting = true;
         } else {

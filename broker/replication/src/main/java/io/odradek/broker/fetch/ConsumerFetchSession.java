@@ -51,12 +51,13 @@ final class ConsumerFetchSession extends FetchSession {
         return requestedNanos;
     }
 
-    /** If the ACLs changed while the request was waiting, the next one is authorized again. */
+    /** A fetch of no partitions does not wait. If the ACLs changed while the request was waiting, the next one is authorized again. */
     @Override
     @SuppressWarnings("ReferenceEquality") // See RequestContext.
     boolean prepare(PendingFetch head) {
         @Nullable Object acls = head.context().withAuthorization();
-        return acls == null || acls == sessions.image().access().acls();
+        return partitions.size() > 0
+                && (acls == null || acls == sessions.image().access().acls());
     }
 
     /** Only for a request that can wait: the notification of a record that is already committed may be on its way. */
@@ -69,7 +70,7 @@ final class ConsumerFetchSession extends FetchSession {
 
     @Override
     void onRead(FetchSessionPartition partition, PartitionReadResult read) {
-        partition.setLastStableOffset(read.lastStableOffset());
+        partition.setLastStableOffset(read.forConsumer().lastStableOffset());
     }
 
     @Override

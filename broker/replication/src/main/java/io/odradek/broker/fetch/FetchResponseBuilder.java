@@ -79,8 +79,8 @@ final class FetchResponseBuilder {
             coldRecords.add(new ColdRecords(partition, records));
         }
         PartitionData.Builder data = offsets(partition, ErrorCode.NONE).records(records);
-        if (!read.aborted().isEmpty()) {
-            data.abortedTransactions(read.aborted().stream()
+        if (!read.forConsumer().aborted().isEmpty()) {
+            data.abortedTransactions(read.forConsumer().aborted().stream()
                     .map(t -> new FetchResponse.AbortedTransaction(t.producerId(), t.firstOffset()))
                     .toList());
         }
@@ -105,10 +105,13 @@ final class FetchResponseBuilder {
      */
     void addImmediateResult(FetchSessionPartition partition, PartitionReadResult read) {
         ErrorCode error = LegacyErrorCodes.fetch(call.context().apiVersion(), read.error());
-        PartitionData.Builder data = withStableOffset(offsets(partition, error), read.lastStableOffset())
+        PartitionData.Builder data = withOwnOffset(
+                        offsets(partition, error),
+                        read.forConsumer().lastStableOffset(),
+                        read.forFollower().compactedOffset())
                 .highWatermark(read.highWatermark())
                 .logStartOffset(read.logStartOffset())
-                .preferredReadReplica(read.preferredReplica());
+                .preferredReadReplica(read.forConsumer().preferredReplica());
         @Nullable EpochEnd diverging = read.diverging();
         if (diverging != null) {
             data.divergingEpoch(new FetchResponse.EpochEndOffset(diverging.epoch(), diverging.endOffset()));
@@ -137,7 +140,7 @@ final class FetchResponseBuilder {
     }
 
     private PartitionData.Builder offsets(FetchSessionPartition partition, ErrorCode error) {
-        return withStableOffset(PartitionData.builder(), partition.lastStableOffset())
+        return withOwnOffset(PartitionData.builder(), partition.lastStableOffset(), partition.compactedOffset())
                 .partitionIndex(partition.partition())
                 .errorCode(error.code())
                 .highWatermark(partition.highWatermark())
@@ -147,8 +150,9 @@ final class FetchResponseBuilder {
                 .records(NO_RECORDS);
     }
 
-    private PartitionData.Builder withStableOffset(PartitionData.Builder data, long offset) {
-        return call.follower() < 0 ? data.lastStableOffset(offset) : CompactionProgress.with(data, offset);
+    /** Adds the one that this kind of client needs. */
+    private PartitionData.Builder withOwnOffset(PartitionData.Builder data, long lastStable, long compacted) {
+        return call.follower() < 0 ? data.lastStableOffset(lastStable) : CompactionProgress.with(data, compacted);
     }
 
     private void add(FetchSessionPartition partition, PartitionData.Builder data) {

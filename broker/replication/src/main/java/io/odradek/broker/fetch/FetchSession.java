@@ -92,10 +92,6 @@ abstract sealed class FetchSession implements FetchWatch.Subscriber permits Cons
         return lastUsedNanos;
     }
 
-    int size() {
-        return partitions.size();
-    }
-
     @Override
     public Shard shard() {
         return sessions.shard();
@@ -338,6 +334,8 @@ abstract sealed class FetchSession implements FetchWatch.Subscriber permits Cons
     private boolean tryComplete(FetchRound round) {
         PendingFetch head = parked.element();
         int bytes = 0;
+        long available = 0;
+        int unknown = 0;
         boolean respondNow = false;
         boolean loading = false;
         int remoteWaitMs = Integer.MAX_VALUE;
@@ -357,10 +355,13 @@ abstract sealed class FetchSession implements FetchWatch.Subscriber permits Cons
             if (read.remoteWaitMs() > 0) {
                 loading |= read.isLoading();
                 remoteWaitMs = Math.min(remoteWaitMs, read.remoteWaitMs());
+            } else if (partition.isUnknown() && !isFollower()) {
+                unknown++;
             } else {
                 // A remote read returns one block however long the fetch waits, and may lose it while it does.
                 respondNow |= read.requiresImmediateResponse() || read.isRemote();
             }
+            available += read.availableBytes(partition.bytesMax());
             if (read.slice() != null && bytes > 0 && bytes + (long) read.sizeInBytes() > head.bytesMax()) {
                 round.drop(i);
                 skipped.add(partition);
@@ -372,7 +373,9 @@ abstract sealed class FetchSession implements FetchWatch.Subscriber permits Cons
             }
         }
         ready.requeueSkipped(skipped);
-        boolean enough = respondNow || (bytes > 0 && bytes >= head.bytesMin()) || offsetsDue;
+        // As in Apache Kafka, the error of an unknown partition waits with the known ones.
+        respondNow |= unknown > 0 && unknown == partitions.size();
+        boolean enough = respondNow || (bytes > 0 && available >= head.bytesMin()) || offsetsDue;
         // An empty response would only make the client repeat its request until the download is complete.
         boolean awaitsDownload = loading && bytes == 0 && !head.remoteExpired;
         if (enough || ((head.expired || head.bytesMin() <= 0) && !awaitsDownload)) {
@@ -385,7 +388,7 @@ abstract sealed class FetchSession implements FetchWatch.Subscriber permits Cons
         }
         for (int i = 0; i < round.size(); i++) {
             @Nullable PartitionReadResult read = round.read(i);
-            if (read != null && read.slice() != null) {
+            if (read != null && (read.slice() != null || round.partition(i).isUnknown())) {
                 round.drop(i);
                 ready.add(round.partition(i));
             }

@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class FetchSessionCache {
     private static final long EVICTABLE_NANOS = 120_000_000_000L;
-    private static final int PARTITIONS_MAX = 500_000;
+    private static final long SWEEP_NANOS = 1_000_000_000;
 
     private final int index;
     private final Shard shard;
@@ -43,16 +43,16 @@ public final class FetchSessionCache {
     private final MetadataView metadata;
     private final RandomGenerator random;
 
-    private final int consumersMax;
+    private final FetchSessionLimits limits;
     private final int bytesMax;
     private final Map<Integer, FetchSession> byId = new LinkedHashMap<>(16, 0.75f, true);
     private final FetchTrace trace;
     private int partitions;
-    private int consumers;
+    private long lastSweepNanos;
     private long evictions;
 
     /**
-     * @param consumersMax the maximum number of consumer sessions on this event loop
+     * @param limits shared by all event loops
      * @param bytesMax the maximum size of one response to a consumer
      */
     public FetchSessionCache(
@@ -60,7 +60,7 @@ public final class FetchSessionCache {
             ReplicaManager service,
             MetadataView metadata,
             RandomGenerator random,
-            int consumersMax,
+            FetchSessionLimits limits,
             int bytesMax) {
         this.index = index;
         this.shards = service.shards();
@@ -70,7 +70,8 @@ public final class FetchSessionCache {
         this.metadata = metadata;
         this.random = random;
 
-        this.consumersMax = consumersMax;
+        this.limits = limits;
+        this.lastSweepNanos = shard.nanoTime();
         this.bytesMax = bytesMax;
     }
 
@@ -161,15 +162,13 @@ public final class FetchSessionCache {
         if (FetchDownConverter.needsDownConversion(context.apiVersion())) {
             limit = Math.min(limit, ConversionExecutor.MAX_RESPONSE_BYTES);
         }
-        boolean keep = request.sessionEpoch() == 0 && evictIdleAndCheckCapacity(follower >= 0);
+        boolean keep = request.sessionEpoch() == 0 && admits(request, follower >= 0);
         int id = keep ? newId() : 0;
         PendingFetch call = new PendingFetch(context, request, responder, follower, limit, true, id);
         FetchSession session = FetchSession.open(id, this, call);
         session.submit(call);
         if (keep) {
             byId.put(id, session);
-            consumers += session.isFollower() ? 0 : 1;
-            partitions += session.size();
         }
     }
 
@@ -178,13 +177,15 @@ public final class FetchSessionCache {
         int limit = follower >= 0 ? request.maxBytes() : Math.min(request.maxBytes(), bytesMax);
         PendingFetch call = new PendingFetch(context, request, responder, follower, limit, false, request.sessionId());
         ErrorCode error = session == null ? ErrorCode.FETCH_SESSION_ID_NOT_FOUND : session.advance(call);
+        if (session != null && error == ErrorCode.NONE && outgrowsLimits(session, request)) {
+            closeSession(session.id());
+            error = ErrorCode.FETCH_SESSION_ID_NOT_FOUND;
+        }
         if (session == null || error != ErrorCode.NONE) {
             responder.reply(new FetchResponse(0, error.code(), 0, List.of(), List.of()));
             return;
         }
-        int before = session.size();
         session.submit(call);
-        partitions += session.size() - before;
     }
 
     /**
@@ -232,8 +233,9 @@ public final class FetchSessionCache {
         }
         @Nullable FetchSession session = byId.remove(id);
         if (session != null) {
-            partitions -= session.size();
-            consumers -= session.isFollower() ? 0 : 1;
+            if (!session.isFollower()) {
+                limits.releaseSlot();
+            }
             session.close();
         }
     }
@@ -255,11 +257,43 @@ public final class FetchSessionCache {
         }
     }
 
-    /**
-     * Follower sessions are always cached: there is only one per peer and event loop. Every fetch of a consumer that
-     * found no slot comes here, so this visits only the least recently used sessions.
-     */
-    private boolean evictIdleAndCheckCapacity(boolean follower) {
+    /** Follower sessions are always cached: there is only one per peer and event loop. */
+    private boolean admits(FetchRequest request, boolean follower) {
+        evictIdle();
+        if (follower || (limits.hasRoomFor(countListed(request)) && limits.tryTakeSlot())) {
+            return true;
+        }
+        if (shard.nanoTime() - lastSweepNanos >= SWEEP_NANOS) {
+            lastSweepNanos = shard.nanoTime();
+            peers.forEach(peer -> peer.shard.execute(peer::evictIdle));
+        }
+        return false;
+    }
+
+    private boolean outgrowsLimits(FetchSession session, FetchRequest request) {
+        return !session.isFollower()
+                && !limits.hasRoomFor(countListed(request))
+                && !limits.hasRoomFor(session.partitions.countNew(request));
+    }
+
+    private static int countListed(FetchRequest request) {
+        int count = 0;
+        for (FetchRequest.FetchTopic topic : request.topics()) {
+            count += topic.partitions().size();
+        }
+        return count;
+    }
+
+    /** Called when partitions enter or leave a session. */
+    void countPartitions(FetchSession session, int change) {
+        if (session.id() != 0) {
+            partitions += change;
+            limits.countPartitions(session.isFollower() ? 0 : change);
+        }
+    }
+
+    /** Every fetch of a consumer that found no slot comes here, so this visits only the least recently used sessions. */
+    private void evictIdle() {
         long now = shard.nanoTime();
         while (!byId.isEmpty()) {
             FetchSession eldest = byId.values().iterator().next();
@@ -269,7 +303,6 @@ public final class FetchSessionCache {
             closeSession(eldest.id());
             evictions++;
         }
-        return follower || (consumers < consumersMax && partitions < PARTITIONS_MAX);
     }
 
     /** The cache's size, and the number of sessions evicted for being idle. */

@@ -32,6 +32,7 @@ final class FetchSessionPartition {
     private long highWatermark = -1;
     private long logStartOffset = -1;
     private long lastStableOffset = -1;
+    private long compactedOffset = -1;
     private long sentHighWatermark = Long.MIN_VALUE;
     private long sentLogStartOffset = Long.MIN_VALUE;
 
@@ -79,6 +80,10 @@ final class FetchSessionPartition {
         return unresolved;
     }
 
+    boolean isUnknown() {
+        return unresolved == ErrorCode.UNKNOWN_TOPIC_OR_PARTITION || unresolved == ErrorCode.UNKNOWN_TOPIC_ID;
+    }
+
     long position() {
         return position;
     }
@@ -91,9 +96,14 @@ final class FetchSessionPartition {
         return highWatermark;
     }
 
-    /** For a consumer, the last stable offset; for a follower, the offset up to which all replicas have compacted. */
+    /** -1 for a follower. */
     long lastStableOffset() {
         return lastStableOffset;
+    }
+
+    /** The offset up to which all replicas have compacted; -1 for a consumer. */
+    long compactedOffset() {
+        return compactedOffset;
     }
 
     void setLastStableOffset(long offset) {
@@ -102,8 +112,8 @@ final class FetchSessionPartition {
 
     /** For a follower. The offset only rises within a leader epoch. */
     void updateCompactedOffset(int epoch, long offset) {
-        if (epoch == offsetsEpoch && offset > lastStableOffset) {
-            lastStableOffset = offset;
+        if (epoch == offsetsEpoch && offset > compactedOffset) {
+            compactedOffset = offset;
             sentHighWatermark = Long.MIN_VALUE;
         }
     }
@@ -209,6 +219,7 @@ final class FetchSessionPartition {
         if (epoch > offsetsEpoch) {
             offsetsEpoch = epoch;
             lastStableOffset = -1;
+            compactedOffset = -1;
             highWatermark = newWatermark;
             logStartOffset = newLogStart;
         } else if (epoch == offsetsEpoch) {

@@ -2,6 +2,7 @@ package io.odradek.broker.fetch;
 
 import io.odradek.broker.replica.request.FetchWatch;
 import io.odradek.wire.api.ErrorCode;
+import io.odradek.wire.message.FetchRequest;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -20,7 +21,7 @@ final class FetchSessionPartitions {
     /** A partition as the client identifies it: by topic name or by topic id. */
     private record ClientKey(String topic, UUID topicId, int partition) {}
 
-    private final FetchWatch.Subscriber session;
+    private final FetchSession session;
     private final FetchSessionCache sessions;
     private final FetchWatch.FetcherInfo fetcher;
     private final boolean byTopicId;
@@ -36,7 +37,7 @@ final class FetchSessionPartitions {
      * @param session receives change notifications
      * @param first the session's first request, which identifies the client
      */
-    FetchSessionPartitions(FetchWatch.Subscriber session, FetchSessionCache sessions, PendingFetch first) {
+    FetchSessionPartitions(FetchSession session, FetchSessionCache sessions, PendingFetch first) {
         this.session = session;
         this.sessions = sessions;
         this.fetcher = new FetchWatch.FetcherInfo(
@@ -52,6 +53,17 @@ final class FetchSessionPartitions {
 
     int size() {
         return byName.size();
+    }
+
+    /** How many partitions the request would add. */
+    int countNew(FetchRequest request) {
+        int count = 0;
+        for (FetchRequest.FetchTopic topic : request.topics()) {
+            for (FetchRequest.FetchPartition fetched : topic.partitions()) {
+                count += get(topic.topic(), topic.topicId(), fetched.partition()) == null ? 1 : 0;
+            }
+        }
+        return count;
     }
 
     Collection<FetchSessionPartition> all() {
@@ -70,6 +82,7 @@ final class FetchSessionPartitions {
         if (known == null) {
             known = resolve(clientKey);
             byName.put(clientKey, known);
+            sessions.countPartitions(session, 1);
         }
         return known;
     }
@@ -124,11 +137,13 @@ final class FetchSessionPartitions {
         @Nullable FetchSessionPartition forgotten = byName.remove(new ClientKey(topic, topicId, partition));
         if (forgotten != null) {
             remove(forgotten);
+            sessions.countPartitions(session, -1);
         }
     }
 
     void removeAll() {
         byName.values().forEach(this::remove);
+        sessions.countPartitions(session, -byName.size());
         byName.clear();
     }
 

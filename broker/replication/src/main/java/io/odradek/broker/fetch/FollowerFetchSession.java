@@ -33,7 +33,7 @@ final class FollowerFetchSession extends FetchSession {
         }
         for (FetchRequest.FetchTopic topic : call.request().topics()) {
             for (FetchRequest.FetchPartition partition : topic.partitions()) {
-                if (partition.partitionMaxBytes() > 0) {
+                if (setsPosition(partition)) {
                     return true;
                 }
             }
@@ -41,12 +41,17 @@ final class FollowerFetchSession extends FetchSession {
         return false;
     }
 
+    /** False for a mere progress report, which no read ever sees. */
+    private static boolean setsPosition(FetchRequest.FetchPartition fetched) {
+        return fetched.partitionMaxBytes() > 0;
+    }
+
     @Override
     void update(PendingFetch call) {
         Map<Integer, List<Runnable>> progress = new HashMap<>();
         for (FetchRequest.FetchTopic topic : call.request().topics()) {
             for (FetchRequest.FetchPartition fetched : topic.partitions()) {
-                if (fetched.partitionMaxBytes() > 0) {
+                if (setsPosition(fetched)) {
                     start(FetchWatch.ReadRequest.Kind.FOLLOWER_START, topic, fetched);
                 }
                 @Nullable
@@ -64,7 +69,7 @@ final class FollowerFetchSession extends FetchSession {
             FetchSessionPartition partition,
             FetchRequest.FetchPartition fetched,
             Map<Integer, List<Runnable>> byShard) {
-        boolean starts = fetched.partitionMaxBytes() > 0;
+        boolean starts = setsPosition(fetched);
         if (!starts) {
             pacer.onProgress(partition, fetched.fetchOffset(), lastUsedNanos());
         }
@@ -107,7 +112,7 @@ final class FollowerFetchSession extends FetchSession {
 
     @Override
     void onRead(FetchSessionPartition partition, PartitionReadResult read) {
-        partition.updateCompactedOffset(read.leaderEpoch(), read.lastStableOffset());
+        partition.updateCompactedOffset(read.leaderEpoch(), read.forFollower().compactedOffset());
         markIfOffsetsChanged(partition);
         pacer.onOffsetsRead(partition);
     }

@@ -45,7 +45,7 @@ final class PendingFetch {
         this.full = full;
         this.sessionId = sessionId;
         // A follower needs the session id of the first response before it can continue.
-        this.expired = request.maxWaitMs() <= 0 || (full && follower >= 0);
+        this.expired = request.maxWaitMs() <= 0 || (follower >= 0 ? full : bytesMin() <= 0);
     }
 
     RequestContext context() {

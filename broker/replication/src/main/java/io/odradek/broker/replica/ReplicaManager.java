@@ -86,6 +86,8 @@ public final class ReplicaManager implements MetadataListener {
     private static final long SPACE_REVIEW_NANOS = 500_000_000;
 
     private static final long QUARANTINE_CHECK_NANOS = 30_000_000_000L;
+    private static final long HANDOVER_POLL_NANOS = 20_000_000;
+    private static final int HANDOVER_POLLS = 25;
 
     private final ReplicaSettings settings;
     private final TopicSettings.Source topics;
@@ -332,6 +334,10 @@ public final class ReplicaManager implements MetadataListener {
         return settings.producerBudget();
     }
 
+    public long heapBytes() {
+        return settings.heapBytes();
+    }
+
     /** Only its totals may be read outside the control event loop. */
     public RetainedLogIndex retainedLogs() {
         return store.retained().index();
@@ -559,6 +565,27 @@ public final class ReplicaManager implements MetadataListener {
 
     private <T> CompletableFuture<List<T>> gatherProducers(Function<List<ProducerEvictor.Producers>, T> query) {
         return gather(shardReplicas -> query.apply(shardReplicas.producers()));
+    }
+
+    /** After a controlled shutdown has moved leadership away, gives the last appends a moment to get their results. */
+    public CompletableFuture<Void> finishHandover() {
+        var done = new CompletableFuture<Void>();
+        pollPendingAcks(HANDOVER_POLLS, done);
+        return done;
+    }
+
+    private void pollPendingAcks(int pollsLeft, CompletableFuture<Void> done) {
+        var _ = gather(ShardReplicas::hasPendingAcks)
+                .thenAcceptAsync(
+                        pending -> {
+                            if (pollsLeft == 0 || !pending.contains(true)) {
+                                done.complete(null);
+                            } else {
+                                Shard.Timer _ = control.schedule(
+                                        () -> pollPendingAcks(pollsLeft - 1, done), HANDOVER_POLL_NANOS);
+                            }
+                        },
+                        control::execute);
     }
 
     /**

@@ -138,7 +138,7 @@ public final class ShardReplicas {
         var integrity = new ReplicaIntegrityMonitor(context, ground.control(), reports, stats, this::assigned);
         this.repairs = new SegmentRepairer(context, settings.fetching().listener(), peers, integrity, stats);
         var shared = new ReplicaServices(
-                new UnknownProducerGuard(),
+                new UnknownProducerGuard(context::now),
                 producers,
                 new RecentWriteWindow(settings.recentBytes()),
                 throttles.leader().newShardThrottle(loop),
@@ -341,6 +341,10 @@ public final class ShardReplicas {
     /** The current statistics of every online replica. */
     public List<ReplicaStats> stats() {
         return hosted().map(HostedPartition::stats).toList();
+    }
+
+    boolean hasPendingAcks() {
+        return hosted().anyMatch(HostedPartition::hasPendingAcks);
     }
 
     /** The corrupt batches and damaged logs that are known and not yet repaired. */

@@ -3,6 +3,7 @@ package io.odradek.broker.fetch;
 import static io.odradek.broker.fetch.TwoShardBroker.FOLLOWER;
 import static io.odradek.broker.fetch.TwoShardBroker.LEADER_EPOCH;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.broker.net.handler.ClientSoftware;
@@ -28,6 +29,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -224,6 +226,16 @@ final class FetchSessionTest {
             used.submit(call);
             return pending;
         }
+
+        /** Sends the request to a cache, which decides on its session. */
+        FetchResponse sendTo(FetchSessionCache cache, int sessionId, int sessionEpoch) {
+            var pending = new CapturedResponse();
+            request.maxWaitMs(0).sessionId(sessionId).sessionEpoch(sessionEpoch);
+            PendingFetch call = call(pending, true);
+            cache.fetch(call.context(), call.request(), pending, follower);
+            broker.run();
+            return Objects.requireNonNull(pending.response);
+        }
     }
 
     private FetchSession session() {
@@ -274,6 +286,149 @@ final class FetchSessionTest {
         readAhead();
         broker.configuredTopic(TOPIC, "delivery.delay.ms", "60000");
         assertEquals(List.of(), new FetchBuilder().waitMs(0).send().batches().getOrDefault(remote, List.of()));
+    }
+
+    // ------------------------------------------------------------------ offsets of idle partitions
+
+    @Test
+    void anIdlePartitionReportsItsNewLogStart() {
+        for (int partition : List.of(a, remote)) {
+            readToEnd(partition);
+            new FetchBuilder().waitMs(0).from(at(partition, 1)).send();
+
+            broker.deleteRecords(TOPIC, partition, 1);
+
+            assertEquals(1, polled(partition).logStartOffset());
+        }
+    }
+
+    @Test
+    void aConsumerThatCannotReadOnLearnsTheHighWatermarkAndADeletion() {
+        broker.configuredTopic(TOPIC, "delivery.delay.ms", "60000");
+        for (int partition : List.of(a, remote)) {
+            session = null;
+            new FetchBuilder().waitMs(0).from(at(partition, 0)).send();
+            CapturedResponse waiting = new FetchBuilder().waitMs(100).send();
+
+            broker.append(TOPIC, partition);
+            assertTrue(!waiting.isComplete());
+            broker.advanceMs(100);
+            assertEquals(
+                    1,
+                    Objects.requireNonNull(waiting.partitions().get(partition)).highWatermark());
+
+            broker.deleteRecords(TOPIC, partition, 1);
+            assertEquals(ErrorCode.OFFSET_OUT_OF_RANGE.code(), polled(partition).errorCode());
+        }
+    }
+
+    private PartitionData polled(int partition) {
+        return Objects.requireNonNull(
+                new FetchBuilder().waitMs(0).send().partitions().get(partition), "it is not listed");
+    }
+
+    // ------------------------------------------------------------------ minimum bytes
+
+    @Test
+    void aBacklogCountsUpToThePartitionsLimitAlthoughWholeBatchesStayBelowIt() {
+        writeUncached(a, remote);
+
+        assertEquals(
+                Map.of(a, List.of(0L, 1L)),
+                new FetchBuilder()
+                        .minBytes(TWO_BATCHES)
+                        .from(partition(a, 0, TWO_BATCHES))
+                        .send()
+                        .batches());
+        assertTrue(!new FetchBuilder().minBytes(TWO_BATCHES + 1).send().isComplete());
+        assertTrue(new FetchBuilder()
+                .minBytes(2 * TWO_BATCHES)
+                .from(partition(remote, 0, TWO_BATCHES))
+                .send()
+                .isComplete());
+        assertTrue(new FetchBuilder()
+                .minBytes(MAX_BYTES)
+                .maxBytes(TWO_BATCHES + BATCH_BYTES)
+                .send()
+                .isComplete());
+    }
+
+    @Test
+    void aBacklogInAnOlderSegmentDoesNotWait() {
+        broker.configuredTopic(TOPIC, "segment.bytes", Integer.toString(MAX_BYTES));
+        writeUncached(a, a, a, a);
+
+        for (long offset : List.of(0L, 9L)) {
+            assertTrue(new FetchBuilder()
+                    .minBytes(MAX_BYTES)
+                    .from(partition(a, offset, TWO_BATCHES))
+                    .send()
+                    .isComplete());
+        }
+    }
+
+    @Test
+    void aFetchThatNeedsNoBytesOrHasNoPartitionsDoesNotWait() {
+        new FetchBuilder().waitMs(0).from(at(a, 0)).send();
+
+        assertTrue(new FetchBuilder().minBytes(0).send().isComplete());
+        assertTrue(new FetchBuilder().forget(a).send().isComplete());
+    }
+
+    /** Or its consumer would fetch in a busy loop. */
+    @Test
+    void anUnknownPartitionDoesNotEndTheWaitForTheOthers() {
+        CapturedResponse pending =
+                new FetchBuilder().waitMs(100).from(at(99, 0), at(remote, 0)).send();
+        assertTrue(!pending.isComplete());
+
+        broker.advanceMs(100);
+        assertEquals(
+                ErrorCode.UNKNOWN_TOPIC_OR_PARTITION.code(),
+                Objects.requireNonNull(pending.partitions().get(99)).errorCode());
+        assertTrue(new FetchBuilder().forget(remote).send().isComplete());
+    }
+
+    // ------------------------------------------------------------------ limits
+
+    private int openSession(FetchSessionCache cache) {
+        return new FetchBuilder().from(at(a, 0)).sendTo(cache, 0, 0).sessionId();
+    }
+
+    @Test
+    void oneEventLoopMayUseAllSlotsUntilItsSessionsAreIdle() {
+        List<FetchSessionCache> caches = broker.caches(new FetchSessionLimits(10, 1 << 30));
+
+        assertEquals(
+                10,
+                IntStream.range(0, 100)
+                        .filter(_ -> openSession(caches.getFirst()) != 0)
+                        .count());
+        assertEquals(0, openSession(caches.getLast()));
+
+        broker.advanceMs(121_000);
+        assertEquals(
+                10,
+                IntStream.range(0, 100)
+                        .filter(_ -> openSession(caches.getLast()) != 0)
+                        .count());
+    }
+
+    @Test
+    void aSessionCannotGrowBeyondTheHeapsShareOfPartitions() {
+        FetchSessionCache cache =
+                broker.caches(new FetchSessionLimits(10, 2 * 4_096)).getFirst();
+        int id = openSession(cache);
+        assertEquals(id, new FetchBuilder().from(at(b, 0)).sendTo(cache, id, 1).sessionId());
+        assertEquals(
+                id,
+                new FetchBuilder().from(at(a, 0), at(b, 0)).sendTo(cache, id, 2).sessionId());
+        assertEquals(0, openSession(cache));
+
+        assertEquals(
+                ErrorCode.FETCH_SESSION_ID_NOT_FOUND.code(),
+                new FetchBuilder().from(at(remote, 0)).sendTo(cache, id, 3).errorCode());
+        assertNotEquals(0, openSession(cache));
     }
 
     // ------------------------------------------------------------------ consumers at the log end
@@ -511,7 +666,7 @@ final class FetchSessionTest {
         broker.append(TOPIC, a);
         broker.append(TOPIC, b);
         assertEquals(Map.of(b, List.of(0L)), new FetchBuilder().forget(a).send().batches());
-        assertEquals(1, session().size());
+        assertEquals(1, session().partitions.size());
     }
 
     @Test

@@ -27,7 +27,18 @@ final class FollowerFetchPacerTest {
     private List<FetchSessionPartition> send(FetchSessionPartition partition, long until, boolean more, long nowNanos) {
         partition.start(FetchWatch.ReadRequest.Kind.FOLLOWER_STREAM, until, 0, -1, -1, 1);
         var read = new PartitionReadResult(
-                ErrorCode.NONE, WATERMARK, 0, null, null, until, more, false, 1, 0, -1, -1, List.of(), 0);
+                ErrorCode.NONE,
+                WATERMARK,
+                0,
+                null,
+                null,
+                until,
+                more,
+                false,
+                1,
+                0,
+                PartitionReadResult.ForFollower.UNKNOWN,
+                0);
         stream.onSent(partition, read, nowNanos);
         return ready.takeAll();
     }

@@ -13,6 +13,7 @@ import io.odradek.broker.replica.ReplicaManager;
 import io.odradek.broker.replica.ReplicaSettings;
 import io.odradek.broker.replica.disk.LogDirThreads;
 import io.odradek.broker.replica.request.DeleteRecordsSink;
+import io.odradek.broker.replica.request.PartitionAppendResult;
 import io.odradek.broker.replica.request.ShardAppendRequest;
 import io.odradek.broker.replica.rules.PartitionKey;
 import io.odradek.broker.support.ManualShard;
@@ -40,6 +41,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.UUID;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePVector;
 
@@ -93,7 +96,7 @@ final class TwoShardBroker {
                 ReplicaSettings.of(config, 1, incarnation, "PLAINTEXT", new HostLimits(100, 1 << 30, 1L << 30)),
                 TopicConfigs.ofBroker(config.given(), 1));
         view.addListener(service);
-        sessions = new FetchSessionCache(0, service, view, new SplittableRandom(2), 100, 1 << 20);
+        sessions = caches(new FetchSessionLimits(100, 1 << 30)).getFirst();
         publish(List.of());
     }
 
@@ -141,6 +144,16 @@ final class TwoShardBroker {
     /** The fetch sessions of the first event loop. */
     FetchSessionCache sessions() {
         return sessions;
+    }
+
+    /** New caches, one for each event loop. */
+    List<FetchSessionCache> caches(FetchSessionLimits limits) {
+        List<FetchSessionCache> all = IntStream.range(0, shards.count())
+                .mapToObj(
+                        index -> new FetchSessionCache(index, service, view, new SplittableRandom(2), limits, 1 << 20))
+                .toList();
+        FetchSessionCache.linkPeers(all);
+        return all;
     }
 
     static UUID id(String topic) {
@@ -239,10 +252,14 @@ final class TwoShardBroker {
     int appendOnly(String topic, int partition, int valueBytes) {
         BatchBuilder builder = new BatchBuilder();
         builder.add(1000, null, ByteBuffer.allocate(valueBytes));
-        ByteBuffer records = builder.build();
+        return appendOnly(
+                topic, partition, builder.build(), response -> assertEquals(ErrorCode.NONE, response.error()));
+    }
+
+    int appendOnly(String topic, int partition, ByteBuffer records, Consumer<PartitionAppendResult> onResult) {
         int bytes = records.remaining();
-        ShardAppendRequest batch = new ShardAppendRequest(
-                (_, response) -> assertEquals(ErrorCode.NONE, response.error()), (short) 1, 1_000_000_000);
+        ShardAppendRequest batch =
+                new ShardAppendRequest((_, result) -> onResult.accept(result), (short) 1, 1_000_000_000);
         batch.add(0, new PartitionKey(id(topic), partition), records);
         int owner = shards.indexOf(id(topic), partition);
         shards.shard(owner).execute(() -> service.replicas(owner).append(batch));

@@ -608,7 +608,7 @@ public final class BrokerCore {
 
     /** Performs a controlled shutdown: moves partition leadership away and ends the controller session. */
     public CompletableFuture<Void> controlledShutdown(long timeoutMs) {
-        return requireSession().shutDown(timeoutMs);
+        return requireSession().shutDown(timeoutMs).thenCompose(_ -> replicas.finishHandover());
     }
 
     /** Stops serving, then flushes and cleanly closes the logs. */

@@ -158,9 +158,8 @@ final class SourceBroker {
     }
 
     private CompletableFuture<Long> send(SourceConnection ready) {
-        // A session would not repeat the offsets that it has reported to a partition's predecessor, and need not report
-        // that
-        // an idle partition's log start has moved.
+        // A session would not repeat the offsets that it has reported to a partition's predecessor.
+        // In Odradek 0.4.0 it does not report that an idle partition's log start has moved.
         if (sessionEpoch == 0
                 || loop.nanoTime() - sessionNanos
                         >= TimeUnit.MILLISECONDS.toNanos(fetcher.settings().get(MirrorKeys.REFRESH_MS))

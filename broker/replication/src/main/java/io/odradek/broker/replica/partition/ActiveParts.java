@@ -54,7 +54,7 @@ final class ActiveParts implements ReplicaActivity {
         Runnable touchFiles = () -> maintenance.files().touch(host);
         this.access = owner.access();
         this.flushes = add(new FlushSchedule(access.log(), context.loop(), host::flush));
-        this.acks = add(new PendingAcks(access, context.durability(), flushes));
+        this.acks = add(new PendingAcks(context.loop(), access, context.durability(), flushes));
         this.delay = add(new DeliveryDelay(
                 access, context, touchFiles, () -> context.iteration().queueNotification(host)));
         this.reads = add(new PartitionReader(
@@ -86,7 +86,7 @@ final class ActiveParts implements ReplicaActivity {
         this.leader = add(new LeaderAppender(
                 host, access, context, maintenance, shared, traffic, tail, producers, acks, transactions, leadership));
         this.follower = add(new FollowerAppender(
-                host, access, context, maintenance, shared, traffic, tail, producers, flushes, deleter));
+                host, access, context, maintenance, shared, traffic, tail, producers, flushes, deleter, acks));
     }
 
     private AppendOutcome appendInternal(ByteBuffer batch, int bytesMax) throws LogException {
@@ -129,6 +129,7 @@ final class ActiveParts implements ReplicaActivity {
 
     @Override
     public void close(Runnable callback) {
+        acks.giveUp();
         delay.close();
         flushes.cancel();
         groupCommit.whenIdle(callback);

@@ -36,6 +36,7 @@ public final class FollowerAppender implements IdleReplicaSweeper.Part {
     private final ProducerLimit producers;
     private final FlushSchedule flushes;
     private final RecordDeleter deleter;
+    private final PendingAcks acks;
     private final PartitionKey key;
     private final PartitionLog log;
     private final PartitionReplica replica;
@@ -54,7 +55,8 @@ public final class FollowerAppender implements IdleReplicaSweeper.Part {
             CachedTailEstimator tail,
             ProducerLimit producers,
             FlushSchedule flushes,
-            RecordDeleter deleter) {
+            RecordDeleter deleter,
+            PendingAcks acks) {
         this.host = host;
         this.access = access;
         this.context = context;
@@ -65,6 +67,7 @@ public final class FollowerAppender implements IdleReplicaSweeper.Part {
         this.producers = producers;
         this.flushes = flushes;
         this.deleter = deleter;
+        this.acks = acks;
         this.key = access.key();
         this.log = access.log();
         this.replica = access.replica();
@@ -162,6 +165,7 @@ public final class FollowerAppender implements IdleReplicaSweeper.Part {
             host.flush();
             return true;
         }
+        acks.beforeTruncation(target);
         log.truncateTo(target);
         shared.truncations().forget(access);
         host.flush();
@@ -201,6 +205,7 @@ public final class FollowerAppender implements IdleReplicaSweeper.Part {
     public void restartAt(long offset) throws LogException {
         long before = log.logEndOffset();
         truncationReader = null;
+        acks.giveUp();
         log.truncateFullyAndStartAt(offset);
         host.flush();
         context.eventLogger().restart(access, before, offset);

@@ -424,7 +424,7 @@ public final class HostedPartition extends ManagedReplica
     /** Sets how long after its append a record becomes visible to consumers. */
     public void setDeliveryDelay(long delayMs) {
         if ((isActive() || delayMs != 0) && active().delay.set(delayMs)) {
-            watches.invalidateReadAhead();
+            watches.wakeConsumers();
         }
     }
 
@@ -596,10 +596,11 @@ public final class HostedPartition extends ManagedReplica
     }
 
     private void onMoreDurable() {
+        // First, so that a request that follows an acknowledgement sees the high watermark of a sole replica.
+        replica.logChanged(context.now());
         if (activity instanceof ActiveParts parts) {
             parts.acks.onFlushed();
         }
-        replica.logChanged(context.now());
         afterStateChange();
         shared.onProgress().accept(key);
     }
@@ -625,6 +626,11 @@ public final class HostedPartition extends ManagedReplica
     /** The local start offset without the deletions that a crash would undo. */
     public long durableStart() {
         return activity instanceof ActiveParts parts ? parts.deleter.durableStart() : log.logStartOffset();
+    }
+
+    /** Whether a producer waits for an acknowledgement. */
+    public boolean hasPendingAcks() {
+        return activity instanceof ActiveParts parts && !parts.acks.isIdle();
     }
 
     /** Called after a completed fsync. */

@@ -87,6 +87,7 @@ public final class LeaderAppender implements IdleReplicaSweeper.Part {
                     return;
                 }
                 if (refusal != null) {
+                    noteIfRetriable(item, refusal.error());
                     batch.complete(item.index(), refusal);
                 } else if (checkWritable(batch, item)) {
                     writeInOrder(batch, item);
@@ -99,7 +100,7 @@ public final class LeaderAppender implements IdleReplicaSweeper.Part {
     /** The item has timed out before it was appended, and its producer will retry it. */
     public void onTimedOut(ShardAppendRequest.Item item) {
         traffic.rejected(ErrorCode.REQUEST_TIMED_OUT, item.records().remaining());
-        shared.unknownProducers().onRejected(key, item.records(), log::lastSequence);
+        noteIfRetriable(item, ErrorCode.REQUEST_TIMED_OUT);
     }
 
     private boolean checkWritable(ShardAppendRequest batch, ShardAppendRequest.Item item) {
@@ -119,7 +120,6 @@ public final class LeaderAppender implements IdleReplicaSweeper.Part {
         // A topic that is about to become writable makes the producer retry.
         ErrorCode error = mirrored != null ? ErrorCode.NOT_LEADER_OR_FOLLOWER : checkAppend(batch.acks() == -1);
         if (error != ErrorCode.NONE) {
-            shared.unknownProducers().onRejected(key, item.records(), log::lastSequence);
             reject(batch, item, errorResult(error));
         }
         return error == ErrorCode.NONE;
@@ -144,26 +144,27 @@ public final class LeaderAppender implements IdleReplicaSweeper.Part {
                     item,
                     PartitionAppendResult.failed(
                             ErrorCode.POLICY_VIOLATION, message, replica.leader(), replica.leaderEpoch()));
-        } else if (shared.unknownProducers().mustRetry(key, item.records(), log::lastSequence)) {
+        } else if (shared.unknownProducers()
+                .mustRetry(key, item.records(), log::lastSequence, replica.leaderSince(context.now()))) {
             batch.complete(item.index(), errorResult(ErrorCode.NOT_LEADER_OR_FOLLOWER));
         } else if (item.refusal() != null && !log.isDuplicate(item.records())) {
-            refuse(batch, item, item.refusal());
+            reject(batch, item, item.refusal());
         } else {
             write(batch, item);
         }
     }
 
-    private void refuse(ShardAppendRequest batch, ShardAppendRequest.Item item, PartitionAppendResult refusal) {
-        if (refusal.error() == ErrorCode.NOT_ENOUGH_REPLICAS || refusal.error() == ErrorCode.CORRUPT_MESSAGE) {
-            // The producer will retry it, so its later batches must not get ahead.
-            shared.unknownProducers().onRejected(key, item.records(), log::lastSequence);
-        }
-        reject(batch, item, refusal);
-    }
-
     private void reject(ShardAppendRequest batch, ShardAppendRequest.Item item, PartitionAppendResult result) {
+        noteIfRetriable(item, result.error());
         traffic.rejected(result.error(), item.records().remaining());
         batch.complete(item.index(), result);
+    }
+
+    /** If the producer will retry it, its later batches must not get ahead. */
+    private void noteIfRetriable(ShardAppendRequest.Item item, ErrorCode error) {
+        if (error.retriable()) {
+            shared.unknownProducers().onRejected(key, item.records(), log::lastSequence);
+        }
     }
 
     private void write(ShardAppendRequest batch, ShardAppendRequest.Item item) {

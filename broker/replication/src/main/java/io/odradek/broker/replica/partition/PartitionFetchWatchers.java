@@ -2,6 +2,7 @@ package io.odradek.broker.replica.partition;
 
 import io.odradek.broker.remote.read.RemoteWaiter;
 import io.odradek.broker.replica.request.FetchWatch;
+import io.odradek.broker.replica.rules.PartitionReplica;
 import io.odradek.broker.replica.throttle.ShardThrottle;
 import io.odradek.log.io.PageCacheMissException;
 import java.util.ArrayList;
@@ -86,15 +87,21 @@ final class PartitionFetchWatchers implements RemoteWaiter {
     }
 
     /**
-     * Discards what was read ahead for consumers' sessions. A session keeps such a read until its client's next request, which must not
-     * get records that a new log start offset or delivery delay hides.
+     * Has consumers' sessions read again, after a change of the log start offset, the delivery delay or the role. A waiting one must learn
+     * of it, and must not serve records that were read ahead and are hidden now.
      */
-    void invalidateReadAhead() {
+    void wakeConsumers() {
         for (FetchWatch watch : watches) {
-            if (watch.readAhead && !watch.isFollower()) {
-                watch.readAhead = false;
-                iteration.send(watch.subscriber(), new FetchWatch.Notification.DataAvailable(watch, null));
+            if (!watch.isFollower()) {
+                wake(watch);
             }
+        }
+    }
+
+    private void wake(FetchWatch consumer) {
+        if (consumer.disarm() || consumer.readAhead) {
+            consumer.readAhead = false;
+            iteration.send(consumer.subscriber(), new FetchWatch.Notification.DataAvailable(consumer, null));
         }
     }
 
@@ -241,10 +248,27 @@ final class PartitionFetchWatchers implements RemoteWaiter {
                     && limit > armed.offset()
                     && (watch.isFollower() || delay.visibleLimit(limit) > armed.offset())) {
                 fire(watch, armed);
-            } else if (watch.isFollower() && pushesWatermark && highWatermark != watch.sentWatermark) {
-                // Followers that serve consumers need the high watermark without delay.
+            } else if (watch.isFollower() && highWatermark != watch.sentWatermark && needsWatermarkAtOnce(watch)) {
                 notifyOffsets(watch);
+            } else if (!watch.isFollower() && armed != null && highWatermark > watch.sentWatermark) {
+                // It may not read the new records, but its lag includes them.
+                wake(watch);
             }
+        }
+    }
+
+    /** A follower does if it serves consumers, or may be the former leader, whose producers wait for the records of its epoch. */
+    private boolean needsWatermarkAtOnce(FetchWatch follower) {
+        return pushesWatermark
+                || (follower.armedWith != null
+                        && follower.sentWatermark < partition.replica().epochStart());
+    }
+
+    /** Tells a follower that starts at the end of the former leader's records whether they are committed; it may be that leader. */
+    void onFollowerStart(FetchWatch follower, long offset) {
+        PartitionReplica leader = partition.replica();
+        if (offset > 0 && offset == leader.epochStart() && offset <= leader.highWatermark()) {
+            notifyOffsets(follower);
         }
     }
 
@@ -285,7 +309,7 @@ final class PartitionFetchWatchers implements RemoteWaiter {
 
     /** Wakes all waiting sessions, because this replica's role has ended. */
     void fireAll() {
-        invalidateReadAhead();
+        wakeConsumers();
         retryRemoteRead();
         for (FetchWatch watch : List.copyOf(watches)) {
             stopAwaitingQuota(watch);

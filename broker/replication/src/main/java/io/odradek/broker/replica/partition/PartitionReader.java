@@ -92,16 +92,18 @@ final class PartitionReader implements IdleReplicaSweeper.Part {
         this.replica = partition.replica();
     }
 
-    /** Discards what was read ahead for sessions when a new head hides records. */
+    /** Has consumers' sessions read again when a new head hides records. */
     TierListener newHeadListener() {
         return new TierListener() {
             private long readableStart = partition.localReadableStart();
+            private long logStart = partition.logStartOffset();
 
             @Override
             public void onHead() {
-                if (partition.localReadableStart() != readableStart) {
+                if (partition.localReadableStart() != readableStart || partition.logStartOffset() != logStart) {
+                    logStart = partition.logStartOffset();
                     readableStart = partition.localReadableStart();
-                    watches.invalidateReadAhead();
+                    watches.wakeConsumers();
                 }
             }
         };
@@ -152,6 +154,9 @@ final class PartitionReader implements IdleReplicaSweeper.Part {
                         request.flushed(),
                         context.now());
                 afterStateChange.run();
+                if (compared instanceof FetchValidation.Granted) {
+                    watches.onFollowerStart(request.watch(), request.offset());
+                }
                 yield compared;
             }
             case FOLLOWER_STREAM -> validateStream(request);
@@ -334,9 +339,7 @@ final class PartitionReader implements IdleReplicaSweeper.Part {
                 logRead.cold,
                 replica.leader(),
                 replica.leaderEpoch(),
-                -1,
-                -1,
-                List.of(),
+                PartitionReadResult.ForConsumer.UNKNOWN,
                 0);
     }
 
@@ -350,6 +353,11 @@ final class PartitionReader implements IdleReplicaSweeper.Part {
 
     private long lastStable() {
         return log.committed(replica.highWatermark());
+    }
+
+    private boolean isSegmentsBehind(FetchWatch.ReadRequest request) {
+        return log.segmentEnd(request.offset())
+                < (request.watch().readsCommitted() ? lastStable() : replica.highWatermark());
     }
 
     /** The replica in the consumer's rack that it should read from; -1 to read from this one. */
@@ -485,9 +493,10 @@ final class PartitionReader implements IdleReplicaSweeper.Part {
                 logRead.cold,
                 replica.leader(),
                 replica.leaderEpoch(),
-                preferredReplica,
-                request.watch().isFollower() ? cleanedByAll(replica, log) : lastStable(),
-                logRead.aborted,
+                request.watch().isFollower()
+                        ? new PartitionReadResult.ForFollower(cleanedByAll(replica, log))
+                        : new PartitionReadResult.ForConsumer(
+                                lastStable(), logRead.aborted, preferredReplica, more && isSegmentsBehind(request)),
                 0);
     }
 

@@ -8,8 +8,11 @@ import io.odradek.broker.replica.rules.PartitionReplica;
 import io.odradek.broker.replica.schedule.FlushSchedule;
 import io.odradek.broker.replica.schedule.IdleReplicaSweeper;
 import io.odradek.broker.replica.wait.OffsetWaiters;
+import io.odradek.controller.image.PartitionImage;
 import io.odradek.log.partition.PartitionLog;
+import io.odradek.log.shard.Shard;
 import io.odradek.wire.api.ErrorCode;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,20 +20,26 @@ import org.jspecify.annotations.Nullable;
  * like Apache's DelayedProduce purgatory. Confined to its event loop.
  */
 final class PendingAcks implements IdleReplicaSweeper.Part {
+    /** How long a former leader tries to learn the outcome of its last appends. Their producers wait meanwhile. */
+    private static final long HANDOVER_NANOS = 300_000_000;
+
+    private final Shard loop;
     private final PartitionAccess partition;
     private final PartitionReplica replica;
     private final PartitionLog log;
     private final Durability durability;
     private final FlushSchedule flushes;
     private final OffsetWaiters<PendingAck> awaitingCommit = new OffsetWaiters<>();
-    private final OffsetWaiters<PendingAck> awaitingFsync = new OffsetWaiters<>();
+    private final OffsetWaiters<Unflushed> awaitingFsync = new OffsetWaiters<>();
 
     private final OffsetWaiters<Unflushed> awaitingFsyncThenCommit = new OffsetWaiters<>();
+    private Shard.Timer handover = () -> {};
 
-    /** With {@code acks=all} it waits for its write or the fsync of {@code flush.messages}, then for the high watermark. */
+    /** It waits for its write or its fsync, and with {@code acks=all} then for the high watermark. */
     private record Unflushed(long end, PendingAck pendingAck) {}
 
-    PendingAcks(PartitionAccess partition, Durability durability, FlushSchedule flushes) {
+    PendingAcks(Shard loop, PartitionAccess partition, Durability durability, FlushSchedule flushes) {
+        this.loop = loop;
         this.flushes = flushes;
         this.partition = partition;
         this.replica = partition.replica();
@@ -48,10 +57,13 @@ final class PendingAcks implements IdleReplicaSweeper.Part {
                 partition.logStartOffset(),
                 replica.leader(),
                 replica.leaderEpoch());
+        if (batch.acks() == -1 && batch.hasShortTimeout() && replica.isr().size() > 1) {
+            batch.markAwaitsFollowers();
+        }
         if (batch.acks() != 0 && durability == Durability.PAGE_CACHE && last >= flushes.acknowledgeable()) {
             PendingAck pendingAck = new PendingAck(batch, index, result);
             if (batch.acks() == 1) {
-                awaitingFsync.add(last + 1, pendingAck);
+                awaitingFsync.add(last + 1, new Unflushed(last + 1, pendingAck));
             } else {
                 awaitingFsyncThenCommit.add(last + 1, new Unflushed(last + 1, pendingAck));
             }
@@ -62,7 +74,7 @@ final class PendingAcks implements IdleReplicaSweeper.Part {
                 awaitingCommit.add(last + 1, new PendingAck(batch, index, result));
             }
         } else if (batch.acks() == 1 && durability == Durability.SYNC && last >= log.flushedOffset()) {
-            awaitingFsync.add(last + 1, new PendingAck(batch, index, result));
+            awaitingFsync.add(last + 1, new Unflushed(last + 1, new PendingAck(batch, index, result)));
         } else {
             batch.complete(index, result);
         }
@@ -72,10 +84,9 @@ final class PendingAcks implements IdleReplicaSweeper.Part {
     void completeCommitted() {
         awaitingCommit.release(replica.highWatermark(), PendingAck::succeed);
         if (!awaitingCommit.isEmpty() && replica.isLeader() && !replica.hasMinIsr()) {
-            failAll(
-                    awaitingCommit,
+            awaitingCommit.releaseAll(failing(
                     ErrorCode.NOT_ENOUGH_REPLICAS_AFTER_APPEND,
-                    "The records are in the leader's log, but the ISR has since shrunk below min.insync.replicas.");
+                    "The records are in the leader's log, but the ISR has since shrunk below min.insync.replicas."));
         }
     }
 
@@ -90,11 +101,32 @@ final class PendingAcks implements IdleReplicaSweeper.Part {
         if (!awaitingFsyncThenCommit.isEmpty()) {
             awaitingFsyncThenCommit.release(stored, this::awaitCommit);
         }
-        awaitingFsync.release(stored, PendingAck::succeed);
+        awaitingFsync.release(stored, waiter -> waiter.pendingAck.succeed());
     }
 
-    /** Fails all waiting requests: the next leader decides whether their records survive. */
+    /**
+     * The next leader decides whether the waiting records survive. As its follower, this replica soon learns that: they are committed, or
+     * truncated. To fail them at once would make their producers write those twice that do survive.
+     */
     void onRoleEnded() {
+        handover.cancel();
+        if (replica.leader() == PartitionImage.NO_LEADER) {
+            giveUp();
+        } else if (replica.isFollower() && !isIdle()) {
+            awaitingFsync.releaseAll(this::awaitCommit);
+            awaitingFsyncThenCommit.releaseAll(this::awaitCommit);
+            handover = loop.schedule(this::giveUp, HANDOVER_NANOS);
+        }
+    }
+
+    /** Call before a follower removes its records from {@code offset} on. */
+    void beforeTruncation(long offset) {
+        awaitingCommit.releaseAbove(offset, failing(ErrorCode.NOT_LEADER_OR_FOLLOWER, null));
+    }
+
+    /** Fails all waiting requests, whose records may still survive. */
+    void giveUp() {
+        handover.cancel();
         failAll(ErrorCode.NOT_LEADER_OR_FOLLOWER, null);
     }
 
@@ -107,14 +139,14 @@ final class PendingAcks implements IdleReplicaSweeper.Part {
 
     private void failAll(ErrorCode error, @Nullable String message) {
         awaitingFsyncThenCommit.releaseAll(this::awaitCommit);
-        failAll(awaitingCommit, error, message);
-        failAll(awaitingFsync, error, message);
+        awaitingFsync.releaseAll(this::awaitCommit);
+        awaitingCommit.releaseAll(failing(error, message));
     }
 
-    private void failAll(OffsetWaiters<PendingAck> waiters, ErrorCode error, @Nullable String message) {
+    private Consumer<PendingAck> failing(ErrorCode error, @Nullable String message) {
         PartitionAppendResult result =
                 PartitionAppendResult.failed(error, message, replica.leader(), replica.leaderEpoch());
-        waiters.releaseAll(pending -> pending.complete(result));
+        return pending -> pending.complete(result);
     }
 
     /** Whether no request is waiting. */

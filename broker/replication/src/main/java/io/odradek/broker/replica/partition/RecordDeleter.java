@@ -259,7 +259,7 @@ public final class RecordDeleter implements IdleReplicaSweeper.Part {
             // No checkpoint will flush this idle log, and until it is flushed it cannot close its files.
             context.iteration().queueFlush(host);
         }
-        watches.invalidateReadAhead();
+        watches.wakeConsumers();
         if (replica.isLeader()) {
             watches.notifyOffsets();
         }

@@ -15,9 +15,6 @@ import org.jspecify.annotations.Nullable;
  * @param more whether there may be more records after those read
  * @param cold whether the slice may not be in the page cache
  * @param leader the leader as known here; -1 if unknown
- * @param preferredReplica the replica that a consumer should read from instead (KIP-392); -1 for this one
- * @param lastStableOffset below it every transaction is decided; for a follower, all replicas have compacted up to it
- * @param aborted the aborted transactions with records in the slice, for read_committed consumers
  * @param remoteWaitMs 0 unless a remote read is pending or has failed: how long a fetch that has nothing else waits
  */
 public record PartitionReadResult(
@@ -31,14 +28,39 @@ public record PartitionReadResult(
         boolean cold,
         int leader,
         int leaderEpoch,
-        int preferredReplica,
-        long lastStableOffset,
-        List<AbortedTransaction> aborted,
+        Details details,
         int remoteWaitMs) {
+    /** The part of a result that depends on who has asked. */
+    public sealed interface Details {}
+
+    /**
+     * @param lastStableOffset below it every transaction is decided
+     * @param aborted the aborted transactions with records in the slice, for read_committed
+     * @param preferredReplica the replica to read from instead (KIP-392); -1 for this one
+     * @param segmentsBehind whether a later segment has records that it may read
+     */
+    public record ForConsumer(
+            long lastStableOffset, List<AbortedTransaction> aborted, int preferredReplica, boolean segmentsBehind)
+            implements Details {
+        public static final ForConsumer UNKNOWN = new ForConsumer(-1, List.of(), -1, false);
+    }
+
+    /** @param compactedOffset all replicas have compacted up to it; -1 if unknown */
+    public record ForFollower(long compactedOffset) implements Details {
+        public static final ForFollower UNKNOWN = new ForFollower(-1);
+    }
+
+    public ForConsumer forConsumer() {
+        return details instanceof ForConsumer known ? known : ForConsumer.UNKNOWN;
+    }
+
+    public ForFollower forFollower() {
+        return details instanceof ForFollower known ? known : ForFollower.UNKNOWN;
+    }
 
     public static PartitionReadResult failed(ErrorCode error, int leader, int leaderEpoch) {
         return new PartitionReadResult(
-                error, -1, -1, null, null, -1, false, false, leader, leaderEpoch, -1, -1, List.of(), 0);
+                error, -1, -1, null, null, -1, false, false, leader, leaderEpoch, ForConsumer.UNKNOWN, 0);
     }
 
     public PartitionReadResult withRemoteWait(int waitMs) {
@@ -53,9 +75,7 @@ public record PartitionReadResult(
                 cold,
                 leader,
                 leaderEpoch,
-                preferredReplica,
-                lastStableOffset,
-                aborted,
+                details,
                 waitMs);
     }
 
@@ -73,8 +93,19 @@ public record PartitionReadResult(
         return slice == null ? 0 : slice.sizeInBytes();
     }
 
+    /**
+     * What it counts towards a fetch's minimum bytes. As in Apache Kafka, a backlog counts up to the partition's limit even if whole batches
+     * do not fill that, and a consumer that is segments behind never waits.
+     */
+    public int availableBytes(int partitionBytesMax) {
+        if (!more || remoteWaitMs > 0) {
+            return sizeInBytes();
+        }
+        return forConsumer().segmentsBehind ? Integer.MAX_VALUE : Math.max(sizeInBytes(), partitionBytesMax);
+    }
+
     /** Whether a waiting fetch must be completed with this result, regardless of its size. */
     public boolean requiresImmediateResponse() {
-        return error != ErrorCode.NONE || diverging != null || preferredReplica >= 0;
+        return error != ErrorCode.NONE || diverging != null || forConsumer().preferredReplica >= 0;
     }
 }

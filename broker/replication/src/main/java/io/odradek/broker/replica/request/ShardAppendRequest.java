@@ -18,7 +18,7 @@ public final class ShardAppendRequest {
     /** Bounds the size of a response that rejects many batches. */
     private static final int RECORD_ERRORS_MAX = 1_000;
 
-    /** To a client, the timeout concerns replication. A short one must not keep its records from being checked. */
+    /** To a client, the timeout concerns replication. A short one must not keep its records from being checked or fsynced. */
     private static final long PATIENCE_NANOS_MIN = 1_000_000_000;
 
     /**
@@ -111,6 +111,7 @@ public final class ShardAppendRequest {
     private int recordErrors;
     private int unconsumed;
     private int pendingCount;
+    private boolean awaitsFollowers;
 
     /** Whether an item has had to wait to be appended. */
     private boolean delayed;
@@ -168,6 +169,15 @@ public final class ShardAppendRequest {
         return acks;
     }
 
+    /** Whether its timeout is so short that it applies only once {@link #markAwaitsFollowers} is called. */
+    public boolean hasShortTimeout() {
+        return timeoutNanos < PATIENCE_NANOS_MIN;
+    }
+
+    public void markAwaitsFollowers() {
+        awaitsFollowers = true;
+    }
+
     public @Nullable TransactionalClient client() {
         return client;
     }
@@ -202,7 +212,8 @@ public final class ShardAppendRequest {
     /** Starts the request timeout, if any item is still waiting to be appended or acknowledged. */
     public void startTimer(Shard shard) {
         if (timer == null && pendingCount > 0) {
-            long nanos = delayed ? patienceNanos() - (shard.nanoTime() - delayedSinceNanos) : timeoutNanos;
+            long undelayed = awaitsFollowers ? timeoutNanos : patienceNanos();
+            long nanos = delayed ? patienceNanos() - (shard.nanoTime() - delayedSinceNanos) : undelayed;
             timer = shard.schedule(this::timedOut, Math.max(0, nanos));
         }
     }

@@ -89,6 +89,10 @@ final class LeaderReplica {
         return epochStart > 0 && now - sinceNanos < TAKEOVER_NANOS;
     }
 
+    long sinceNanos() {
+        return sinceNanos;
+    }
+
     boolean hasNoPendingProposal() {
         return pending == null;
     }

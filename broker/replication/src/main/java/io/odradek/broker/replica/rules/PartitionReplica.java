@@ -268,6 +268,16 @@ public final class PartitionReplica {
         return leaderState == null || !eligibility.hasLease() || leaderState.hasJustTakenOver(now);
     }
 
+    /** When its leader epoch began here; {@code now} unless it leads. */
+    public long leaderSince(long now) {
+        return leaderState == null ? now : leaderState.sinceNanos();
+    }
+
+    /** The log end offset when it became the leader; 0 unless it leads. */
+    public long epochStart() {
+        return leaderState == null ? 0 : leaderState.epochStart();
+    }
+
     /**
      * The in-sync follower among {@code candidates} whose log covers {@code offset} and extends furthest; -1 if there
      * is none or this replica is not the leader.

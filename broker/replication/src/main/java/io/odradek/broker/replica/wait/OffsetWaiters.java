@@ -32,6 +32,13 @@ public final class OffsetWaiters<T> {
         }
     }
 
+    /** Removes every waiter for an offset above {@code end}. */
+    public void releaseAbove(long end, Consumer<T> released) {
+        while (!queue.isEmpty() && queue.getLast().offset > end) {
+            released.accept(queue.removeLast().waiter);
+        }
+    }
+
     /** Removes every waiter. */
     public void releaseAll(Consumer<T> released) {
         release(Long.MAX_VALUE, released);

@@ -1,6 +1,7 @@
 package io.odradek.broker.api.data;
 
 import io.odradek.broker.fetch.FetchSessionCache;
+import io.odradek.broker.fetch.FetchSessionLimits;
 import io.odradek.broker.metadata.MetadataView;
 import io.odradek.broker.net.handler.ApiHandler;
 import io.odradek.broker.replica.PartitionShards;
@@ -26,7 +27,7 @@ public final class DataApis {
             ReplicaManager replicas, MetadataView metadata, BrokerConfig config, RandomGenerator random) {
 
         PartitionShards shards = replicas.shards();
-        int sessionsPerShard = (config.get(ReplicationKeys.FETCH_SESSIONS) + shards.count() - 1) / shards.count();
+        var limits = new FetchSessionLimits(config.get(ReplicationKeys.FETCH_SESSIONS), replicas.heapBytes());
         List<FetchSessionCache> sessions = new ArrayList<>(shards.count());
         for (int i = 0; i < shards.count(); i++) {
             sessions.add(new FetchSessionCache(
@@ -34,7 +35,7 @@ public final class DataApis {
                     replicas,
                     metadata,
                     new SplittableRandom(random.nextLong()),
-                    sessionsPerShard,
+                    limits,
                     config.get(ReplicationKeys.CLIENT_FETCH_BYTES)));
         }
         FetchSessionCache.linkPeers(sessions);

@@ -26,6 +26,9 @@ import org.jspecify.annotations.Nullable;
 final class DeleteRecordsCall implements DeleteRecordsSink {
     private record PartitionResult(ErrorCode error, long lowWatermark) {}
 
+    /** To a client, the timeout concerns replication, and not the leader's own work. */
+    private static final int TIMEOUT_MS_MIN = 1_000;
+
     private static final PartitionResult TIMED_OUT = new PartitionResult(ErrorCode.REQUEST_TIMED_OUT, -1);
 
     private final DeleteRecordsRequest request;
@@ -62,8 +65,8 @@ final class DeleteRecordsCall implements DeleteRecordsSink {
             responder.reply(response());
             return;
         }
-        Shard.Timer _ =
-                timers.schedule(this::onTimeout, TimeUnit.MILLISECONDS.toNanos(Math.max(0, request.timeoutMs())));
+        Shard.Timer _ = timers.schedule(
+                this::onTimeout, TimeUnit.MILLISECONDS.toNanos(Math.max(TIMEOUT_MS_MIN, request.timeoutMs())));
     }
 
     private void onTimeout() {
