@@ -10,8 +10,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Detects when a starting broker's metadata has become current: it contains the registration of this incarnation, and so
  * everything that was committed before the start. Until then the broker must serve no request, because it would report
- * existing topics, configs, ACLs and credentials as missing. Some broker must also be unfenced, or clients would see a cluster
- * without brokers, in which no topic can be created.
+ * existing topics, configs, ACLs and credentials as missing.
  */
 public final class MetadataCatchUp {
     private MetadataCatchUp() {}
@@ -21,9 +20,7 @@ public final class MetadataCatchUp {
         CompletableFuture<Void> caughtUp = new CompletableFuture<>();
         MetadataListener listener = (image, _) -> {
             @Nullable BrokerImage self = image.brokers().get(nodeId);
-            if (self != null
-                    && self.incarnationId().equals(incarnationId)
-                    && !image.brokers().values().stream().allMatch(BrokerImage::fenced)) {
+            if (self != null && self.incarnationId().equals(incarnationId)) {
                 caughtUp.complete(null);
             }
         };

@@ -453,6 +453,7 @@ public final class GroupCoordinator implements CoordinatorStateMachine, GroupReq
 
     /** Finds the group of an offset commit. A commit from a non-member creates the group if it is missing. */
     private Group groupForCommit(boolean reportsMissingGroup, OffsetCommitRequest request, StepTime now) {
+        commits.checkSize(request);
         retainedOffsets.checkCommit(request, now);
         Group group = groups.find(request.groupId());
         if (group != null) {

@@ -10,8 +10,10 @@ import io.odradek.broker.coordinator.group.common.GroupType;
 import io.odradek.broker.limit.CoordinatorBudget;
 import io.odradek.broker.limit.HeapBudget;
 import io.odradek.wire.api.ErrorCode;
+import io.odradek.wire.message.OffsetCommitRequest.OffsetCommitRequestPartition;
 import io.odradek.wire.message.ShareGroupHeartbeatRequest;
 import io.odradek.wire.message.ShareGroupHeartbeatResponse;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntFunction;
@@ -95,6 +97,18 @@ final class GroupLimitsTest {
         assertEquals(ErrorCode.INVALID_COMMIT_OFFSET_SIZE, commit("job-1", 0, "x".repeat(4_000)));
         state.charge(10 * LIMIT);
         assertEquals(ErrorCode.NONE, commit("job-1", 0, "short"));
+    }
+
+    @Test
+    void aCommitWhoseRecordsWouldNotFitOneAppendIsRefusedEvenIfItOnlyOverwrites() {
+        String group = "g".repeat(4_000);
+        assertEquals(ErrorCode.NONE, commit(group, 0, ""));
+        var client = new OffsetClient(coordinator, group);
+        var repeated = Collections.nCopies(20_000, at(0, 2)).toArray(OffsetCommitRequestPartition[]::new);
+
+        assertEquals(
+                ErrorCode.INVALID_COMMIT_OFFSET_SIZE,
+                client.commit(8, client.request(repeated).build()));
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.odradek.broker.coordinator.group.offsets;
 
+import io.odradek.broker.coordinator.group.common.GroupException;
 import io.odradek.broker.coordinator.group.common.GroupSettings;
 import io.odradek.broker.coordinator.runtime.CoordinatorEffects;
 import io.odradek.broker.coordinator.runtime.StepTime;
@@ -11,14 +12,19 @@ import io.odradek.wire.message.OffsetCommitRequest.OffsetCommitRequestTopic;
 import io.odradek.wire.message.OffsetCommitResponse;
 import io.odradek.wire.message.OffsetCommitResponse.OffsetCommitResponsePartition;
 import io.odradek.wire.message.OffsetCommitResponse.OffsetCommitResponseTopic;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.ToIntFunction;
+import org.jspecify.annotations.Nullable;
 
 /** Handles OffsetCommit. The caller has already checked that the member may commit. */
 public final class OffsetCommits {
+    private static final int COMMIT_BYTES_MAX = 32 << 20;
+    private static final int RECORD_OVERHEAD_BYTES = 80;
+
     private final int metadataMax;
     private final Runnable committed;
 
@@ -61,6 +67,30 @@ public final class OffsetCommits {
             }
         }
         return bytes;
+    }
+
+    /** Each record repeats the group id and the topic, so a small request can need more than one append may have. */
+    public void checkSize(OffsetCommitRequest request) {
+        long bytes = 0;
+        int groupBytes = utf8Bytes(request.groupId());
+        for (OffsetCommitRequestTopic topic : request.topics()) {
+            long keyBytes = (long) groupBytes + utf8Bytes(topic.name());
+            for (OffsetCommitRequestPartition partition : topic.partitions()) {
+                bytes += accepts(partition)
+                        ? RECORD_OVERHEAD_BYTES + keyBytes + utf8Bytes(partition.committedMetadata())
+                        : 0;
+            }
+        }
+        if (bytes > COMMIT_BYTES_MAX) {
+            throw new GroupException(
+                    ErrorCode.INVALID_COMMIT_OFFSET_SIZE,
+                    "The offsets take %d bytes, and one commit may have %d; commit fewer at a time."
+                            .formatted(bytes, COMMIT_BYTES_MAX));
+        }
+    }
+
+    private static int utf8Bytes(@Nullable String text) {
+        return text == null || text.isEmpty() ? 0 : text.getBytes(StandardCharsets.UTF_8).length;
     }
 
     /** Whether the offset's metadata is short enough to be stored. */
