@@ -50,7 +50,7 @@ public final class RequestDeduplicator {
             waiter.callback = callback;
             return false;
         }
-        if (attempt.isRetry() && responseCache.mayHaveEvicted(shard.nanoTime())) {
+        if (attempt.isRetry() && responseCache.mayHaveEvicted(attempt.id(), shard.nanoTime())) {
             // The first response may have been evicted, so executing again is unsafe: let the sender time out.
             callback.accept(new CommandResult.Busy<>());
             return false;

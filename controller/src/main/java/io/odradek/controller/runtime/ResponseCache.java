@@ -24,8 +24,12 @@ final class ResponseCache {
     private final LinkedHashMap<UUID, CachedResponse> responses = new LinkedHashMap<>();
     private final long bytesMax;
     private long bytes;
-    private boolean evictedEarly;
-    private long evictedEarlyNanos;
+
+    /** By sender, which the upper half of a request id names; the longest unchanged first. */
+    private final LinkedHashMap<Long, Eviction> evictedEarly = new LinkedHashMap<>();
+
+    /** @param sequence the highest lower half of that sender's request ids whose responses were evicted */
+    private record Eviction(long sequence, long atNanos) {}
 
     private record CachedResponse(ByteString response, long atNanos) {
         long weight() {
@@ -53,12 +57,25 @@ final class ResponseCache {
                 return;
             }
             if (!expired) {
-                evictedEarly = true;
-                evictedEarlyNanos = nowNanos;
+                noteEviction(responses.firstEntry().getKey(), nowNanos);
             }
             responses.pollFirstEntry();
             bytes -= oldest.weight();
         }
+    }
+
+    private void noteEviction(UUID id, long nowNanos) {
+        @Nullable Eviction before = evictedEarly.get(id.getMostSignificantBits());
+        long sequence = before != null && covers(before, id) ? before.sequence : id.getLeastSignificantBits();
+        evictedEarly.putLast(id.getMostSignificantBits(), new Eviction(sequence, nowNanos));
+        while (nowNanos - evictedEarly.firstEntry().getValue().atNanos > RETENTION_NANOS) {
+            evictedEarly.pollFirstEntry();
+        }
+    }
+
+    /** A sender's sequence starts at a random number, and may wrap around. */
+    private static boolean covers(Eviction eviction, UUID id) {
+        return eviction.sequence - id.getLeastSignificantBits() >= 0;
     }
 
     @Nullable
@@ -67,9 +84,10 @@ final class ResponseCache {
         return cached == null ? null : cached.response();
     }
 
-    /** Whether a response that a retry could still need was evicted for lack of space. */
-    boolean mayHaveEvicted(long nowNanos) {
-        return evictedEarly && nowNanos - evictedEarlyNanos <= RETENTION_NANOS;
+    /** Whether this request's response, or that to a later one of its sender, was evicted for lack of space. */
+    boolean mayHaveEvicted(UUID id, long nowNanos) {
+        @Nullable Eviction eviction = evictedEarly.get(id.getMostSignificantBits());
+        return eviction != null && covers(eviction, id) && nowNanos - eviction.atNanos <= RETENTION_NANOS;
     }
 
     List<Answered> all(long nowNanos) {

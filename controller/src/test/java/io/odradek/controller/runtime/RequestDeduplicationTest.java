@@ -170,7 +170,9 @@ final class RequestDeduplicationTest {
         assertTrue(cache.all(100).size() < 10);
         assertEquals(ByteString.copyFromUtf8("x"), cache.find(new UUID(8, 99)));
         assertEquals(null, cache.find(new UUID(8, 1)));
-        assertTrue(cache.mayHaveEvicted(100));
-        assertTrue(!cache.mayHaveEvicted(100 + ResponseCache.RETENTION_NANOS));
+        assertTrue(cache.mayHaveEvicted(new UUID(8, 1), 100));
+        assertTrue(!cache.mayHaveEvicted(new UUID(8, 100), 100), "a newer request may be retried");
+        assertTrue(!cache.mayHaveEvicted(new UUID(9, 1), 100), "so may that of another sender");
+        assertTrue(!cache.mayHaveEvicted(new UUID(8, 1), 100 + ResponseCache.RETENTION_NANOS));
     }
 }
