@@ -308,7 +308,8 @@ final class MisbehavingClientsIT {
             cluster.createTopic(TOPIC, 1, 1, Map.of());
             cluster.createTopic("timed", 1, 1, Map.of());
             // The bomb's records have timestamps from 1970, so retention is disabled above.
-            cluster.createTopic(BOMB_TOPIC, 1, 1, Map.of("retention.ms", "-1"));
+            cluster.createTopic(
+                    BOMB_TOPIC, 1, 1, Map.of("retention.ms", "-1", "compression.validation.enable", "false"));
             Map<String, Object> client = cluster.client(Map.of("linger.ms", "0"));
             var bytes = new ByteArraySerializer();
             try (var steady = new SteadyProducer(client, TOPIC, 1, 100, 100);

@@ -139,7 +139,11 @@ final class RecordScan {
     }
 
     private int readInt() throws IOException, DataFormatException {
-        return (int) readVarint(INT_BYTES_MAX);
+        long value = readVarint(INT_BYTES_MAX);
+        if (value != (int) value) {
+            throw new DataFormatException("a number in a record has more than 32 bits");
+        }
+        return (int) value;
     }
 
     private long readVarint(int bytesMax) throws IOException, DataFormatException {

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.ByteBuffer;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import java.util.SplittableRandom;
@@ -84,6 +85,17 @@ final class ContentValidatorTest {
                 RejectReason.INVALID_RECORD,
                 refusal(check(compressed(plain(5).put(FIRST_OFFSET_DELTA, (byte) 2))))
                         .reason());
+    }
+
+    /** Cut to 32 bits, it would be negative here, and 36 for a consumer. */
+    @Test
+    void aValueLengthOfMoreThan32BitsIsRefused() {
+        ByteBuffer plain =
+                new BatchBuilder().add(0, null, ByteBuffer.allocate(4)).build();
+        plain.put(FIRST_OFFSET_DELTA + 2, HexFormat.of().parseHex("c880808010"));
+
+        assertEquals(
+                RejectReason.INVALID_RECORD, refusal(check(compressed(plain))).reason());
     }
 
     @Test

@@ -91,7 +91,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
         this.port = port;
         this.peer = peer;
         this.dispatcher = dispatcher;
-        this.memory = port.connectionMemory().open(() -> onLoopLater(() -> reject(EVICTED)));
+        this.memory = port.connectionMemory().open(() -> onLoopLater(this::evict));
         this.responses = new ResponseQueue(port, affinity.isEncrypted(), memory, this);
         this.admission = new RequestAdmission(this, port);
         this.idleNanos = TimeUnit.MILLISECONDS.toNanos(port.settings().idleMs());
@@ -423,6 +423,14 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
         ChannelHandlerContext context = ctx;
         if (context != null) {
             reject(context, reason);
+        }
+    }
+
+    private void evict() {
+        if (!closed && ctx != null) {
+            reject(ctx, EVICTED);
+            // Below TLS, which would keep the buffers for seconds while it waits to send its own close.
+            var _ = ctx.pipeline().firstContext().close();
         }
     }
 

@@ -167,7 +167,7 @@ final class BatchValidation {
         }
         if (!errors.isEmpty() && !audit) {
             finish(unlessCorrupt(errors.refusal()), null);
-        } else if (walk.isSingleBatch() && Repacking.isNeeded(request.records(), request.rules(), request.packing())) {
+        } else if (walk.isSingleBatch() && Repacking.changesCodec(request.records(), request.packing())) {
             repack();
         } else {
             finish(null, null);

@@ -223,7 +223,8 @@ final class BrokerRole implements AutoCloseable {
             KeystoreRotation rotation = nodeTls.rotation(core.view(), plan.nodeId());
             caughtUp = MetadataCatchUp.of(core.view(), plan.nodeId(), core.incarnationId())
                     .thenCompose(_ -> rotation.applied());
-            port.holdConnectionsUntil(caughtUp);
+            port.holdConnectionsUntil(CompletableFuture.allOf(
+                    caughtUp, MetadataCatchUp.withBrokers(core.view(), plan.nodeId(), core.incarnationId())));
             HandlerRegistry handlers = StaleMetadataHandler.around(
                     KeystoreChangeHandler.around(core.handlers(), rotation), this::hasCurrentMetadata);
             handlers = OwnApi.addTo(handlers, List.of(new HistoryHandler(history.source(transport)).api()));

@@ -3,8 +3,10 @@ package io.odradek.broker.app;
 import io.odradek.broker.metadata.MetadataListener;
 import io.odradek.broker.metadata.MetadataView;
 import io.odradek.controller.image.BrokerImage;
+import io.odradek.controller.image.ClusterImage;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,10 +19,26 @@ public final class MetadataCatchUp {
 
     /** Call before the broker starts to follow the metadata. The result completes on the control event loop. */
     public static CompletableFuture<Void> of(MetadataView view, int nodeId, UUID incarnationId) {
+        return when(view, image -> isRegistered(image, nodeId, incarnationId));
+    }
+
+    /** Also waits until some broker is unfenced, or Kafka clients would see a cluster without brokers, in which no topic can be created. */
+    public static CompletableFuture<Void> withBrokers(MetadataView view, int nodeId, UUID incarnationId) {
+        return when(
+                view,
+                image -> isRegistered(image, nodeId, incarnationId)
+                        && !image.brokers().values().stream().allMatch(BrokerImage::fenced));
+    }
+
+    private static boolean isRegistered(ClusterImage image, int nodeId, UUID incarnationId) {
+        @Nullable BrokerImage self = image.brokers().get(nodeId);
+        return self != null && self.incarnationId().equals(incarnationId);
+    }
+
+    private static CompletableFuture<Void> when(MetadataView view, Predicate<ClusterImage> condition) {
         CompletableFuture<Void> caughtUp = new CompletableFuture<>();
         MetadataListener listener = (image, _) -> {
-            @Nullable BrokerImage self = image.brokers().get(nodeId);
-            if (self != null && self.incarnationId().equals(incarnationId)) {
+            if (condition.test(image)) {
                 caughtUp.complete(null);
             }
         };

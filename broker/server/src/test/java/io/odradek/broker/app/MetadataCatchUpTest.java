@@ -25,7 +25,7 @@ final class MetadataCatchUpTest {
     @Test
     void metadataFromThePreviousIncarnationIsNotCurrent() {
         var caughtUp = MetadataCatchUp.of(view, 1, new UUID(1, 2));
-        register(2, new UUID(2, 1), false);
+
         register(1, new UUID(1, 1), true);
         assertFalse(caughtUp.isDone());
         register(1, new UUID(1, 2), true);
@@ -34,7 +34,7 @@ final class MetadataCatchUpTest {
 
     @Test
     void clientsNeverSeeAClusterWithoutBrokers() {
-        var caughtUp = MetadataCatchUp.of(view, 1, new UUID(1, 2));
+        var caughtUp = MetadataCatchUp.withBrokers(view, 1, new UUID(1, 2));
 
         register(1, new UUID(1, 2), true);
         assertFalse(caughtUp.isDone());

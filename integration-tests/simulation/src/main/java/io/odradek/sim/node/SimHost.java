@@ -541,7 +541,8 @@ public final class SimHost {
                     world.metadataApplied(id(), image);
                 }
             });
-            var _ = caughtUp.thenRun(() -> world.streams().listen(id(), process, SimKafkaPort.SERVICE, port));
+            var _ = MetadataCatchUp.withBrokers(opened.view(), id(), opened.incarnationId())
+                    .thenRun(() -> world.streams().listen(id(), process, SimKafkaPort.SERVICE, port));
             opened.start(List.of(new BrokerImage.Endpoint(LISTENER, nameOf(id()), 9092, "PLAINTEXT")));
         }
 

@@ -28,8 +28,8 @@ public final class UnknownProducerGuard {
     /** A client's backoff is far shorter, so an entry that was unused for this long may make room. */
     private static final long ABANDONED_NANOS = 15_000_000_000L;
 
-    /** How long a batch that was rejected without a trace here may be retried: the default {@code delivery.timeout.ms}. */
-    static final long RETRY_WINDOW_NANOS = 120_000_000_000L;
+    /** How long a batch may go to a former leader and be retried: the default {@code metadata.max.age.ms} and {@code delivery.timeout.ms}. */
+    static final long RETRY_WINDOW_NANOS = 420_000_000_000L;
 
     private record Attempts(int lowestSequence, int attempts, long lastNanos) {}
 
