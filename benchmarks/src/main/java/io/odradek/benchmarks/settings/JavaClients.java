@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
+import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -63,6 +64,8 @@ record JavaClients(String bootstrap) {
                 }
                 records.forEach(record -> digest.add(record.partition(), record.key(), record.value()));
             }
+            // At Apache Kafka, a close would wait for the last fetch, and that time would hide a slower read here.
+            consumer.close(CloseOptions.timeout(Duration.ZERO));
         }
         return digest;
     }
