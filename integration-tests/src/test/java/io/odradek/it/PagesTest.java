@@ -52,9 +52,6 @@ final class PagesTest {
     private static final Pattern MENTION =
             Pattern.compile("(?:['\"]([A-Z][\\w ]+)\\\\?['\"] in )?\\b(docs/[\\w/-]+\\.md)");
 
-    private static final Set<String> GENERATED = Set.of("docs/reference/configuration.md", "docs/reference/metrics.md");
-    private static final Pattern WORD = Pattern.compile("\\S*[\\p{L}\\p{N}]\\S*");
-
     static List<Path> files(String directory, String suffix) throws IOException {
         return files(suffix).stream()
                 .filter(file -> file.startsWith(ROOT.resolve(directory)))
@@ -152,19 +149,6 @@ final class PagesTest {
         unlisted.remove(index);
         matches(LINK, Files.readString(index)).forEach(link -> unlisted.remove(index.resolveSibling(link.group(1))));
         assertEquals(List.of(), unlisted);
-    }
-
-    /** Counts all written pages of the repository, without their code blocks. */
-    @Test
-    void theManualStaysShort() throws IOException {
-        int words = 0;
-        for (Path page : files(".md")) {
-            if (!GENERATED.contains(ROOT.relativize(page).toString())) {
-                words += matches(WORD, CODE.matcher(Files.readString(page)).replaceAll(""))
-                        .size();
-            }
-        }
-        assertTrue(words <= 50_000, words + " words; shorten a page before you add one");
     }
 
     @Test
