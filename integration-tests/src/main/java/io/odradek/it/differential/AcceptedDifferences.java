@@ -129,6 +129,7 @@ final class AcceptedDifferences {
                 rule(
                                 "Several batches for a partition",
                                 "Produce.*errorCode: INVALID_RECORD / .*",
+                                "Produce.closed: true / false",
                                 "Produce.*recordErrors: absent / present")
                         .when(DifferenceContext::producesSeveralBatches)
                         .diverging(),
@@ -154,6 +155,23 @@ final class AcceptedDifferences {
                                 .map(Exchange::response)
                                 .anyMatch(sent -> sent.number("pipelined") > 1
                                         && sent.values("closed").contains(true)))
+                        .diverging(),
+                rule("Size of a recompressed batch", "Fetch.waited: .*")
+                        .when(it -> it.hasConfig("compression.type")
+                                && it.request().number("minBytes") > 1
+                                && !it.response()
+                                        .all("responses.partitions.records")
+                                        .isEmpty()),
+                rule("Deletion inside an open transaction", "Fetch.*lastStableOffset: n / n")
+                        .when(it -> it.apache().number("lastStableOffset")
+                                        < it.apache().number("logStartOffset")
+                                && it.odradek().number("lastStableOffset")
+                                        == it.apache().number("logStartOffset")),
+                rule("Fetch sessions", "Fetch.responses(.partitions)?: absent / present")
+                        .when(it -> it.request().number("sessionEpoch") > 0
+                                && it.follows(ApiKeys.DELETE_TOPICS)
+                                && String.valueOf(it.difference().odradek())
+                                        .contains(Errors.NOT_LEADER_OR_FOLLOWER.name()))
                         .diverging(),
                 rule("Fetch above the last stable offset", "Fetch.waited: false / true")
                         .when(DifferenceContext::fetchesAboveStableOffset),
@@ -242,6 +260,9 @@ final class AcceptedDifferences {
                         .when(it -> it.difference().apache() instanceof Struct aborted
                                 && it.odradek().all("records").stream()
                                         .allMatch(batch -> batch.number("lastOffset") < aborted.number("firstOffset"))),
+                rule("Transactional offsets of a share group", "TxnOffsetCommit.*: NONE / GROUP_ID_NOT_FOUND")
+                        .when(it -> it.follows(ApiKeys.ALTER_SHARE_GROUP_OFFSETS, ApiKeys.SHARE_GROUP_HEARTBEAT))
+                        .diverging(),
                 rule("Completed transaction", "DescribeTransactions.*transactionStartTimeMs: server time / -1")
                         .when(it -> it.apache().text("transactionState").startsWith("Complete")),
                 rule("Superseded transactional offset", "OffsetFetch.*: UNSTABLE_OFFSET_COMMIT / NONE")
@@ -292,6 +313,11 @@ final class AcceptedDifferences {
                                 "JoinGroup.leader: id / id",
                                 "DescribeGroups.*memberAssignment.partitions: .*")
                         .when(it -> it.follows(ApiKeys.CONSUMER_GROUP_HEARTBEAT))
+                        .diverging(),
+                rule(
+                                "Conversion to a classic group",
+                                "ConsumerGroupHeartbeat.assignment.topicPartitions: absent / present")
+                        .when(DifferenceContext::convertsBackBeforeRebalance)
                         .diverging(),
                 rule("Offsets of a departed member", "OffsetDelete.*: GROUP_SUBSCRIBED_TO_TOPIC / NONE")
                         .when(it -> it.isLater(ApiKeys.LEAVE_GROUP, ApiKeys.JOIN_GROUP))
@@ -358,7 +384,7 @@ final class AcceptedDifferences {
                                                         .text("memberId")
                                                         .equals(it.request().text("memberId"))))
                         .diverging(),
-                rule("Regained task", "StreamsGroupHeartbeat.activeTasks: null / present")
+                rule("Regained task", "StreamsGroupHeartbeat.activeTasks(: null / present|.partitions: absent / n)")
                         .when(it -> it.request().get("activeTasks") != null
                                 && it.request().number("memberEpoch")
                                         < it.apache().number("memberEpoch"))

@@ -215,6 +215,11 @@ record DifferenceContext(Difference difference, List<Exchange> history) {
         return membershipEvents().matches("(.*J|.*j.*L)[^S]*C.*");
     }
 
+    /** Whether a consumer member joins a group that has just become a classic group again. */
+    boolean convertsBackBeforeRebalance() {
+        return membershipEvents().matches(".*S.*C.*L[^JjS]*C");
+    }
+
     /** Whether members left or topics changed since a mixed group was last assigned. */
     boolean awaitsAssignment() {
         return membershipEvents().matches(".*C.*[LlT][^JjCH]*");

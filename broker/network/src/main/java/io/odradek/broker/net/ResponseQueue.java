@@ -42,7 +42,6 @@ final class ResponseQueue {
 
     /**
      * @param encrypted whether the connection uses TLS
-     *
      */
     ResponseQueue(
             SocketServerContext port, boolean encrypted, ConnectionMemory.Account memory, ClientConnection connection) {
