@@ -46,8 +46,8 @@ final class ClientSettingsBenchmark implements Callable<Integer> {
             System.err.println("--rounds must be at least 1, and --only must match a case, such as 'Java consumer'.");
             return CommandLine.ExitCode.USAGE;
         }
-        try (var ours = new DisposableCluster(Contender.SYNC.start(3, SETTINGS), System.err::println);
-                var theirs = new DisposableCluster(Contender.APACHE.start(3, SETTINGS), System.err::println)) {
+        try (var ours = start(Contender.SYNC);
+                var theirs = start(Contender.APACHE)) {
             SweptCluster odradek = warmedUp(ours);
             SweptCluster apache = warmedUp(theirs);
             System.out.println("| case | Odradek, ms | Apache Kafka, ms | ratio | result |\n|---|---|---|---|---|");
@@ -58,6 +58,10 @@ final class ClientSettingsBenchmark implements Callable<Integer> {
             System.out.printf("%n%d cases, %d faults%n", cases.size(), faults);
             return faults == 0 ? 0 : 1;
         }
+    }
+
+    private static DisposableCluster start(Contender contender) {
+        return new DisposableCluster(contender.start(3, SETTINGS), System.err::println);
     }
 
     private static SweptCluster warmedUp(DisposableCluster started) throws Exception {

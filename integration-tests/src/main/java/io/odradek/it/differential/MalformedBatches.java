@@ -9,6 +9,7 @@ import org.apache.kafka.common.record.TimestampType;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.MemoryRecordsBuilder;
 import org.apache.kafka.common.record.internal.RecordBatch;
+import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.common.utils.internals.ByteBufferOutputStream;
 
 /** Generates batches with a correct checksum around faulty contents, in every codec. */
@@ -83,9 +84,10 @@ final class MalformedBatches {
     }
 
     private static ByteBuffer compress(ByteBuffer plain, Compression codec) {
-        ByteBuffer batch = ByteBuffer.allocate(512).put(plain.array(), 0, HEADER_BYTES);
+        byte[] bytes = Utils.toArray(plain);
+        ByteBuffer batch = ByteBuffer.allocate(512).put(bytes, 0, HEADER_BYTES);
         try (var records = codec.wrapForOutput(new ByteBufferOutputStream(batch), RecordBatch.MAGIC_VALUE_V2)) {
-            records.write(plain.array(), HEADER_BYTES, plain.limit() - HEADER_BYTES);
+            records.write(bytes, HEADER_BYTES, plain.limit() - HEADER_BYTES);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -19,7 +19,6 @@ import net.jpountz.lz4.LZ4Factory;
 import net.jpountz.lz4.LZ4FrameInputStream;
 import net.jpountz.lz4.LZ4FrameOutputStream;
 import net.jpountz.xxhash.XXHashFactory;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Compresses and decompresses the records of a batch. Memory use is bounded by the bytes actually decompressed, not by
@@ -45,7 +44,7 @@ public final class Codecs {
     }
 
     @FunctionalInterface
-    interface Reader<T extends @Nullable Object> {
+    interface Reader<T> {
         T read(Decoder decoder) throws IOException, DataFormatException;
     }
 
@@ -84,8 +83,7 @@ public final class Codecs {
     }
 
     /** Turns every failure into a {@link MalformedRecordException}. */
-    static <T extends @Nullable Object> T decode(
-            Compression codec, ByteBuffer compressed, Lz4Frames.Dialect dialect, Reader<T> reader) {
+    static <T> T decode(Compression codec, ByteBuffer compressed, Lz4Frames.Dialect dialect, Reader<T> reader) {
         try (Decoder decoder = switch (codec) {
             case NONE -> throw new IllegalArgumentException("the records are not compressed");
             case SNAPPY -> SnappyFrames.decoder(compressed);

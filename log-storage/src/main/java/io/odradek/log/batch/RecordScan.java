@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.zip.DataFormatException;
 import org.jspecify.annotations.Nullable;
 
@@ -67,11 +68,12 @@ final class RecordScan {
         end = 0;
         blockStart = 0;
         try {
-            return Codecs.<@Nullable String>decode(
-                    batch.compression(), Repacking.recordsOf(batch), Lz4Frames.Dialect.PRODUCED, decoder -> {
-                        blocks = new Blocks(decoder, buffer);
-                        return scanRecords(batch, rules, nowMs);
-                    });
+            return Codecs.decode(
+                            batch.compression(), Repacking.recordsOf(batch), Lz4Frames.Dialect.PRODUCED, decoder -> {
+                                blocks = new Blocks(decoder, buffer);
+                                return Optional.ofNullable(scanRecords(batch, rules, nowMs));
+                            })
+                    .orElse(null);
         } finally {
             in = NOTHING;
             blocks = null;
