@@ -24,7 +24,6 @@ public final class FailedFlushMarker {
 
     private FailedFlushMarker() {}
 
-    /** Creates the marker, just before the process exits. */
     public static void create(Disk disk, Path logDirectory) throws IOException {
         disk.open(logDirectory.resolve(NAME), Disk.Mode.CREATE).close();
     }

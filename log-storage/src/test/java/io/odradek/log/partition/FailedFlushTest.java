@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.odradek.log.batch.BatchBuilder;
 import io.odradek.log.io.Disk;
 import io.odradek.log.io.DiskFile;
 import io.odradek.log.io.SimDisk;
@@ -61,6 +62,20 @@ final class FailedFlushTest {
             disk.crash();
             assertTrue(isIntact(disk), "seed " + seed);
         }
+    }
+
+    @Test
+    void theMarkerExistsBeforeAnyoneLearnsThatAFlushHasFailed() throws IOException {
+        SimDisk disk = new SimDisk(new SplittableRandom(1));
+        PartitionLog log = PartitionLog.open(disk, PARTITION, LogConfig.DEFAULT, OpenInfo.UNKNOWN, 0);
+        log.appendAsLeader(new BatchBuilder().add(0, null, null).build(), 0, 0);
+        FlushTask flush = log.beginFlush();
+        disk.failNext(SimDisk.Operation.SYNC, 1);
+
+        flush.run();
+        disk.kill();
+
+        assertTrue(FailedFlushMarker.exists(disk, DIRECTORY));
     }
 
     @Test
