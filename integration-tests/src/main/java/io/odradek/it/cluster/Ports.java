@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.IntStream;
 
@@ -18,6 +19,13 @@ public final class Ports {
     /** The number of ten-port blocks that each parallel test JVM owns. */
     private static final int BLOCKS = (HIGHEST - LOWEST) / 10 / Fork.COUNT;
 
+    /**
+     * The blocks of the brokers in the releases' stored data. An early release announces those ports until its brokers have registered again,
+     * which would lead its clients into another test's cluster.
+     */
+    private static final Set<Integer> RECORDED_BLOCKS =
+            Set.of(2445, 2485, 2705, 1956, 1957, 1959, 1961, 1978, 1979, 1981, 1983, 2186, 2187, 2189, 2191);
+
     private static int nextBlock = ThreadLocalRandom.current().nextInt(BLOCKS);
 
     private Ports() {}
@@ -30,7 +38,8 @@ public final class Ports {
     public static synchronized int freeTen() {
         for (int attempt = 0; attempt < BLOCKS; attempt++) {
             int block = LOWEST / 10 + Fork.INDEX * BLOCKS + nextBlock++ % BLOCKS;
-            if (IntStream.range(0, 10).allMatch(digit -> isFree(block * 10 + digit))) {
+            if (!RECORDED_BLOCKS.contains(block)
+                    && IntStream.range(0, 10).allMatch(digit -> isFree(block * 10 + digit))) {
                 return block;
             }
         }
