@@ -8,11 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The state of one partition in a fetch session. Confined to the session's event loop. */
 final class FetchSessionPartition {
-    /** As the client identifies it; both are known once the metadata knows either. */
-    private final String topic;
-
-    private final UUID topicId;
-    private final int partition;
+    private final FetchSessionPartitions.ClientKey name;
 
     /** Null while the metadata has no such partition. */
     private final @Nullable FetchWatch watch;
@@ -46,25 +42,23 @@ final class FetchSessionPartition {
     boolean removed;
 
     FetchSessionPartition(
-            String topic, UUID topicId, int partition, @Nullable FetchWatch watch, int shard, ErrorCode unresolved) {
-        this.topic = topic;
-        this.topicId = topicId;
-        this.partition = partition;
+            FetchSessionPartitions.ClientKey name, @Nullable FetchWatch watch, int shard, ErrorCode unresolved) {
+        this.name = name;
         this.watch = watch;
         this.shard = shard;
         this.unresolved = unresolved;
     }
 
     String topic() {
-        return topic;
+        return name.topic();
     }
 
     UUID topicId() {
-        return topicId;
+        return name.topicId();
     }
 
     int partition() {
-        return partition;
+        return name.partition();
     }
 
     @Nullable

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class FetchSessionPartitions {
     /** A partition as the client identifies it: by topic name or by topic id. */
-    private record ClientKey(String topic, UUID topicId, int partition) {}
+    record ClientKey(String topic, UUID topicId, int partition) {}
 
     private final FetchSession session;
     private final FetchSessionCache sessions;
@@ -92,12 +92,10 @@ final class FetchSessionPartitions {
                 sessions.resolve(clientKey.topic, clientKey.topicId, clientKey.partition, byTopicId, supportsZstd);
         if (resolved.error() != ErrorCode.NONE) {
             markForResolve(clientKey);
-            return new FetchSessionPartition(
-                    clientKey.topic, clientKey.topicId, clientKey.partition, null, -1, resolved.error());
+            return new FetchSessionPartition(clientKey, null, -1, resolved.error());
         }
         FetchWatch watch = new FetchWatch(session, fetcher, resolved.topicId(), clientKey.partition, clientKey);
-        return new FetchSessionPartition(
-                clientKey.topic, clientKey.topicId, clientKey.partition, watch, resolved.shard(), ErrorCode.NONE);
+        return new FetchSessionPartition(clientKey, watch, resolved.shard(), ErrorCode.NONE);
     }
 
     /** Its topic name may refer to a different topic by the next request. */

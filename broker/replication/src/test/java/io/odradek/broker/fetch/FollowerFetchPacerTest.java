@@ -21,7 +21,8 @@ final class FollowerFetchPacerTest {
     private final FetchSessionPartition live = partition(1);
 
     private static FetchSessionPartition partition(int index) {
-        return new FetchSessionPartition("spool", new UUID(1, 1), index, null, 0, ErrorCode.NONE);
+        return new FetchSessionPartition(
+                new FetchSessionPartitions.ClientKey("spool", new UUID(1, 1), index), null, 0, ErrorCode.NONE);
     }
 
     private List<FetchSessionPartition> send(FetchSessionPartition partition, long until, boolean more, long nowNanos) {

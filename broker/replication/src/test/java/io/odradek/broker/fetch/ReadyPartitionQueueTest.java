@@ -16,7 +16,8 @@ final class ReadyPartitionQueueTest {
     private final FetchSessionPartition c = partition(2);
 
     private static FetchSessionPartition partition(int number) {
-        return new FetchSessionPartition("t", new UUID(1, 2), number, null, 0, ErrorCode.NONE);
+        return new FetchSessionPartition(
+                new FetchSessionPartitions.ClientKey("t", new UUID(1, 2), number), null, 0, ErrorCode.NONE);
     }
 
     @Test
