@@ -215,23 +215,11 @@ public final class FlushTask {
             if (journal != null && LogException.categoryOf(e) == LogException.Category.FAILED) {
                 journal.halt(e);
             }
-            if (syncing && LogException.categoryOf(e) == LogException.Category.FAILED) {
-                markFailure(e);
-            }
         } catch (RuntimeException | Error e) {
             failure = new LogException(LogException.Category.CLOSED, "Cannot flush the log " + directory + ": " + e, e);
             throw e;
         } finally {
             ran = true;
-        }
-    }
-
-    /** On this thread, because the process may be killed while the failure's report waits behind other work for a bad disk. */
-    private void markFailure(IOException cause) {
-        try {
-            FailedFlushMarker.create(disk, directory.resolveSibling(""));
-        } catch (IOException e) {
-            cause.addSuppressed(e);
         }
     }
 

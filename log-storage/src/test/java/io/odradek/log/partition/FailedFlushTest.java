@@ -7,11 +7,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.odradek.log.batch.BatchBuilder;
 import io.odradek.log.io.Disk;
 import io.odradek.log.io.DiskFile;
+import io.odradek.log.io.InterceptedDisk;
 import io.odradek.log.io.SimDisk;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.SplittableRandom;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -65,17 +68,43 @@ final class FailedFlushTest {
     }
 
     @Test
-    void theMarkerExistsBeforeAnyoneLearnsThatAFlushHasFailed() throws IOException {
-        SimDisk disk = new SimDisk(new SplittableRandom(1));
+    void theMarkerExistsBeforeAnyoneLearnsThatAnFsyncHasFailed() throws IOException {
+        for (int failing = 1; ; failing++) {
+            SimDisk disk = new SimDisk(new SplittableRandom(1));
+            disk.createDirectories(DIRECTORY);
+            var left = new AtomicInteger(failing);
+            var faulty = new InterceptedDisk(disk) {
+                @Override
+                protected void before(Call call, Path path) throws IOException {
+                    if ((call == Call.SYNC || call == Call.SYNC_DIRECTORY) && left.decrementAndGet() == 0) {
+                        throw new IOException("Input/output error");
+                    }
+                }
+            };
+            try {
+                flushTruncateAndClose(new FailureMarkingDisk(faulty, List.of(Path.of("/other"), DIRECTORY)));
+            } catch (IOException e) {
+                assertTrue(left.get() <= 0, e::toString);
+            }
+            disk.kill();
+
+            assertEquals(left.get() <= 0, FailedFlushMarker.exists(disk, DIRECTORY), "fsync " + failing);
+            if (left.get() > 0) {
+                assertTrue(failing > 3, "the log made only " + failing + " fsyncs");
+                return;
+            }
+        }
+    }
+
+    private static void flushTruncateAndClose(Disk disk) throws IOException {
         PartitionLog log = PartitionLog.open(disk, PARTITION, LogConfig.DEFAULT, OpenInfo.UNKNOWN, 0);
         log.appendAsLeader(new BatchBuilder().add(0, null, null).build(), 0, 0);
         FlushTask flush = log.beginFlush();
-        disk.failNext(SimDisk.Operation.SYNC, 1);
-
         flush.run();
-        disk.kill();
-
-        assertTrue(FailedFlushMarker.exists(disk, DIRECTORY));
+        log.completeFlush(flush);
+        log.truncateTo(0);
+        log.appendAsLeader(new BatchBuilder().add(0, null, null).build(), 1, 0);
+        log.close(true);
     }
 
     @Test

@@ -50,6 +50,7 @@ import io.odradek.controller.image.PartitionImage;
 import io.odradek.controller.image.config.TopicConfigs;
 import io.odradek.log.batch.BatchRules;
 import io.odradek.log.io.Disk;
+import io.odradek.log.partition.FailureMarkingDisk;
 import io.odradek.log.shard.Shard;
 import io.odradek.wire.api.ErrorCode;
 import java.io.IOException;
@@ -117,6 +118,7 @@ public final class ReplicaManager implements MetadataListener {
 
     private ReplicaManager(
             ReplicaContext context,
+            Disk device,
             ConfiguredLogDirs dirs,
             List<LogDirectory> found,
             ReplicaSettings settings,
@@ -136,7 +138,7 @@ public final class ReplicaManager implements MetadataListener {
                         path,
                         context.io().of(path),
                         settings.heapBytes() / TAIL_HEAP_DIVISOR / paths.size()));
-        Disk disk = new ReservedSpaceDisk(context.disk(), spaces);
+        Disk disk = new ReservedSpaceDisk(device, spaces);
         ControlTransport transport = context.transport();
         this.reports = new LogDirAssignmentReporter(
                 transport, control, settings.rules().brokerId(), () -> brokerEpoch);
@@ -206,9 +208,10 @@ public final class ReplicaManager implements MetadataListener {
             ReplicaContext context, ConfiguredLogDirs dirs, ReplicaSettings settings, TopicConfigs configs)
             throws IOException {
 
+        Disk device = new FailureMarkingDisk(context.disk(), dirs.usable().keySet());
         // The scan may rewrite records in place, which the reserve must not refuse.
-        List<LogDirectory> found = LogDirScanner.scan(context.disk(), dirs, context.io());
-        var service = new ReplicaManager(context, dirs, found, settings, new TopicSettings.Source(configs));
+        List<LogDirectory> found = LogDirScanner.scan(device, dirs, context.io());
+        var service = new ReplicaManager(context, device, dirs, found, settings, new TopicSettings.Source(configs));
         service.spaces.all().forEach(LogDirSpace::measure);
         service.schedulePeriodic(SPACE_REVIEW_NANOS, service::reviewFreeSpace);
         service.store.finishDeletions();
