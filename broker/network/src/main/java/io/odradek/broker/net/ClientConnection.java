@@ -508,15 +508,17 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
         if (closed) {
             return;
         }
-        long idleFor = System.nanoTime() - lastReadNanos;
+        long now = System.nanoTime();
+        long unreadFor = responses.nanosSinceProgress(context, now);
+        long idleFor = Math.min(now - lastReadNanos, unreadFor);
         boolean waiting = responses.size() > 0 || !context.channel().config().isAutoRead();
-        boolean stalled = idleFor >= TimeUnit.MILLISECONDS.toNanos(STALLED_FRAME_MS);
+        boolean stalled = now - lastReadNanos >= TimeUnit.MILLISECONDS.toNanos(STALLED_FRAME_MS);
         boolean partialFrame = frames != null && !frames.isEmpty();
         if (partialFrame && stalled && context.channel().config().isAutoRead()) {
             reject(context, "the client stalled in the middle of a request");
-        } else if (admission.isOverdue(System.nanoTime())) {
+        } else if (admission.isOverdue(now)) {
             reject(context, "the client took more than 30 s to send a large request");
-        } else if (idleNanos >= 0 && responses.stalledNanos(System.nanoTime()) > idleNanos) {
+        } else if (idleNanos >= 0 && responses.awaitsSocket() && unreadFor >= idleNanos) {
             reject(context, "the client has not read its responses within connections.max.idle.ms");
         } else if (idleNanos >= 0 && !waiting && idleFor >= idleNanos) {
             LOG.debug("Closing the connection from {}: idle for connections.max.idle.ms", peer);

@@ -28,15 +28,21 @@ final class ResponseQueue {
     private final ClientConnection connection;
     private final long unsentBytesMax;
 
-    // The memory of records in responses that wait here, and in those that are being sent.
+    /** The memory of records in responses that wait here. */
     private long queuedRecordBytes;
+
+    /** That of the largest response since the socket was drained. A response holds all of it until its last byte is sent. */
     private long writtenRecordBytes;
 
     /** There is more to write once the socket has taken what is written. */
     private boolean blocked;
 
     private boolean awaitsSocket;
-    private long awaitsSinceNanos;
+
+    // When the socket was last seen to lag behind and yet move, and how much it had left to take.
+    private long progressNanos = System.nanoTime();
+    private long backlog;
+
     private boolean writing;
     private boolean closed;
 
@@ -62,9 +68,28 @@ final class ResponseQueue {
         return inFlight.isEmpty() && writer.isEmpty() && unsentBytes(context) == 0;
     }
 
-    /** For how long the client has not taken what was written; 0 if it has. */
-    long stalledNanos(long nowNanos) {
-        return awaitsSocket ? nowNanos - awaitsSinceNanos : 0;
+    /** Whether the socket has yet to take something that is written. */
+    boolean awaitsSocket() {
+        return awaitsSocket;
+    }
+
+    /** The time since a client that reads slowly last took some bytes. Within a response, only these calls notice that. */
+    long nanosSinceProgress(ChannelHandlerContext context, long nowNanos) {
+        if (awaitsSocket && backlog(context) != backlog) {
+            noteProgress(context, nowNanos);
+        }
+        return nowNanos - progressNanos;
+    }
+
+    private void noteProgress(ChannelHandlerContext context, long nowNanos) {
+        progressNanos = nowNanos;
+        backlog = backlog(context);
+    }
+
+    /** A number that changes whenever the socket takes bytes, even those of a file region. */
+    private static long backlog(ChannelHandlerContext context) {
+        @Nullable ChannelOutboundBuffer pending = context.channel().unsafe().outboundBuffer();
+        return pending == null ? 0 : pending.totalPendingWriteBytes() - pending.currentProgress();
     }
 
     /** Called when a request has its response. */
@@ -137,7 +162,7 @@ final class ResponseQueue {
             throws ResponseWriteException {
         long recordBytes = queuedRecordBytes == 0 ? 0 : ResponseEncoder.heldBytes(response);
         queuedRecordBytes -= recordBytes;
-        writtenRecordBytes += recordBytes;
+        writtenRecordBytes = Math.max(writtenRecordBytes, recordBytes);
         try {
             port.metrics().sent(ResponseEncoder.write(context, writer, inFlightRequest, response, reserveMemory));
         } catch (Throwable e) {
@@ -176,10 +201,11 @@ final class ResponseQueue {
             }
         } else if (!awaitsSocket) {
             awaitsSocket = true;
-            awaitsSinceNanos = System.nanoTime();
+            noteProgress(context, System.nanoTime());
             var _ = context.writeAndFlush(Unpooled.EMPTY_BUFFER)
                     .addListener(_ -> connection.onLoopLater(() -> {
                         awaitsSocket = false;
+                        noteProgress(context, System.nanoTime());
                         flushed(context);
                     }));
         }

@@ -17,6 +17,7 @@ import io.odradek.wire.message.HeartbeatRequest;
 import io.odradek.wire.message.HeartbeatResponse;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -118,6 +119,40 @@ final class SlowClientsTest {
 
         await("its records are released", () -> released.get() == 2);
         assertEquals(0, countServed());
+    }
+
+    @Test
+    void aClientThatReadsOneResponseSlowlyIsNotIdle() throws Exception {
+        server = server(1_000);
+        try (Socket socket = withSmallBuffer(listen(serving(() -> new Records(0, () -> {}))))) {
+            fetch(new RawKafkaClient(socket, "test"));
+
+            int piece = BACKLOG.limit() / 32;
+            for (int i = 0; i < 32; i++) {
+                assertEquals(piece, socket.getInputStream().readNBytes(piece).length);
+                Thread.sleep(80); // The pace of a slow link.
+            }
+        }
+    }
+
+    @Test
+    void aClientThatAlwaysHasAnotherResponseComingIsChargedOnlyForUnsentOnes() throws Exception {
+        fetch(new RawKafkaClient(
+                withSmallBuffer(listen(serving(() -> new Records(BACKLOG.limit(), () -> {})))), "test"));
+
+        for (int i = 0; i < 10; i++) {
+            int before = handled.get();
+            clients.getFirst().send(FETCH, 11);
+            await("the request is handled", () -> handled.get() > before);
+            assertInstanceOf(FetchResponse.class, clients.getFirst().receive());
+        }
+    }
+
+    private static Socket withSmallBuffer(int port) throws IOException {
+        var socket = new Socket();
+        socket.setReceiveBufferSize(16 << 10);
+        socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
+        return socket;
     }
 
     @Test
