@@ -59,6 +59,13 @@ public final class RequestDeduplicator {
         return true;
     }
 
+    /** Whether an earlier attempt may have been executed. One that was lost or throttled was not. */
+    public boolean mayHaveExecuted(UUID id) {
+        return inFlight.containsKey(id)
+                || responseCache.find(id) != null
+                || responseCache.mayHaveEvicted(id, shard.nanoTime());
+    }
+
     /** Records the outcome of a first attempt, and passes it to a waiting retry. */
     public void complete(UUID id, CommandResult<ByteString> outcome) {
         if (outcome instanceof CommandResult.Done<ByteString>(ByteString response)) {

@@ -6,7 +6,7 @@ import java.util.Comparator;
 import java.util.PriorityQueue;
 
 /** An event loop whose clock advances only when the test advances it. */
-final class ManualShard implements Shard {
+public final class ManualShard implements Shard {
     private record Due(long nanos, long order, Runnable task) {}
 
     private final ArrayDeque<Runnable> tasks = new ArrayDeque<>();
@@ -42,7 +42,7 @@ final class ManualShard implements Shard {
         return true;
     }
 
-    void run() {
+    public void run() {
         for (Runnable task = tasks.poll(); task != null; task = tasks.poll()) {
             task.run();
         }

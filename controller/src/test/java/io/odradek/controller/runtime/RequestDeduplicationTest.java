@@ -1,6 +1,7 @@
 package io.odradek.controller.runtime;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -97,6 +98,15 @@ final class RequestDeduplicationTest {
         submit(loop, ID, false, count(false));
         submit(loop, ID, true, count(true));
         assertEquals(List.of(first(), first()), results);
+    }
+
+    @Test
+    void onlyARequestThatWasSubmittedCountsAsExecuted() {
+        assertFalse(loop.deduplicator().mayHaveExecuted(ID));
+        submit(loop, ID, false, count(true));
+        assertTrue(loop.deduplicator().mayHaveExecuted(ID));
+        raft.commitAll();
+        assertTrue(replayed().deduplicator().mayHaveExecuted(ID));
     }
 
     @Test

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /** A Raft stub that accepts, commits and rejects proposals under the test's control. */
-final class ScriptedRaft implements Raft {
+public final class ScriptedRaft implements Raft {
     @SuppressWarnings("ArrayRecordComponent") // Never compared.
     record Logged(int term, byte[] command) {}
 
@@ -21,11 +21,11 @@ final class ScriptedRaft implements Raft {
     private long base;
     boolean busy;
 
-    ScriptedRaft(StateMachine machine) {
+    public ScriptedRaft(StateMachine machine) {
         this.machine = machine;
     }
 
-    void gain(int newTerm) {
+    public void gain(int newTerm) {
         term = newTerm;
         leading = true;
         machine.leaderChanged(1, newTerm);
@@ -51,7 +51,7 @@ final class ScriptedRaft implements Raft {
         }
     }
 
-    void commitAll() {
+    public void commitAll() {
         while (committed < log.size()) {
             Logged entry = log.get(committed++);
             machine.apply(base + committed, entry.term(), entry.command());

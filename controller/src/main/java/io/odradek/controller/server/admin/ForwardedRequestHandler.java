@@ -335,7 +335,10 @@ public final class ForwardedRequestHandler {
     /** Runs a topic change, subject to the client's mutation quota. */
     private <R> void mutate(InFlightForward forward, MutationQuota.Mutation mutation, Call<R> call) {
         shard.execute(() -> {
-            if (!loop.active() || forward.isRetry()) {
+            if (!loop.active()
+                    || (forward.isRetry()
+                            && loop.deduplicator()
+                                    .mayHaveExecuted(forward.attempt().id()))) {
                 submit(forward, call);
                 return;
             }

@@ -13,9 +13,9 @@ import io.odradek.wire.control.ForwardRequest;
 import io.odradek.wire.plugin.Plugins;
 import io.odradek.wire.plugin.PolicyPlugin;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.HashMap;
 import java.util.List;
-import java.util.SequencedMap;
+import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -37,7 +37,7 @@ final class PolicyGate {
     /** Longer than a broker retries a forwarded request by default. */
     private static final long REVIEW_NANOS = TimeUnit.SECONDS.toNanos(60);
 
-    private final SequencedMap<UUID, Review> reviews = new LinkedHashMap<>();
+    private final Map<UUID, Review> reviews = new HashMap<>();
     private final Shard shard;
     private final ControllerLoop loop;
     private final @Nullable PolicyPlugin<PolicyPlugin.NewTopic> topicPolicy;
@@ -66,15 +66,23 @@ final class PolicyGate {
             proceed.accept(callWith.apply(PolicyVerdicts.withoutPolicies()));
             return;
         }
+        @Nullable
         Review review = request.hasRequestId() ? reviewOf(Uuids.fromProto(request.getRequestId())) : new Review();
+        if (review == null) {
+            shard.execute(() -> unavailable.accept(new CommandResult.Busy<>()));
+            return;
+        }
         Attempt<R> attempt = new Attempt<>(callWith.apply(review.verdicts), review, proceed, unavailable);
         shard.execute(() -> attempt.dryRun(DRY_RUNS_MAX));
     }
 
-    private Review reviewOf(UUID requestId) {
+    /** Null while there are too many unfinished ones. To evict one would make its next attempt call the policy again, without end. */
+    private @Nullable Review reviewOf(UUID requestId) {
         synchronized (reviews) {
-            if (reviews.size() >= REVIEWS_MAX && !reviews.containsKey(requestId)) {
-                reviews.pollFirstEntry();
+            if (reviews.size() >= REVIEWS_MAX
+                    && !reviews.containsKey(requestId)
+                    && !reviews.values().removeIf(review -> review.finished)) {
+                return null;
             }
             return reviews.computeIfAbsent(requestId, _ -> {
                 shard.execute(() -> shard.schedule(() -> forget(requestId), REVIEW_NANOS));
@@ -99,6 +107,9 @@ final class PolicyGate {
 
         /** Not empty while a plug-in is being called. */
         private final List<Runnable> waiting = new ArrayList<>();
+
+        /** Whether an attempt has ended. Also read by other threads. */
+        private volatile boolean finished;
 
         /** Whether any item lacked a verdict; then {@code next} runs once the plug-in has returned. */
         <T> boolean requestVerdicts(@Nullable PolicyPlugin<T> policy, PolicyVerdicts.Verdicts<T> known, Runnable next) {
@@ -136,6 +147,7 @@ final class PolicyGate {
 
         void dryRun(int runsLeft) {
             if (runsLeft == 0) {
+                review.finished = true;
                 proceed.accept(call);
                 return;
             }
@@ -143,12 +155,14 @@ final class PolicyGate {
                     Decision.reply(call.command().decide(state, now, next).reply());
             loop.submit(withoutRecords, result -> {
                 if (!(result instanceof CommandResult.Done)) {
+                    review.finished = true;
                     unavailable.accept(result.map(call.encode()));
                     return;
                 }
                 Runnable next = () -> dryRun(runsLeft - 1);
                 if (!review.requestVerdicts(configPolicy, review.verdicts.configs(), next)
                         && !review.requestVerdicts(topicPolicy, review.verdicts.topics(), next)) {
+                    review.finished = true;
                     proceed.accept(call);
                 }
             });
