@@ -6,10 +6,12 @@ import io.odradek.broker.net.handler.RequestContext;
 import io.odradek.wire.api.ApiKey;
 import io.odradek.wire.codec.Request;
 import java.util.EnumSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,10 +26,8 @@ public final class AuditLog {
     private static final long REPEAT_INTERVAL_NANOS = 60_000_000_000L;
     private static final int MAX_RECENT_DENIALS = 1000;
 
-    /** A denied request gets one line. An allowed change may get several, for up to {@link #ITEMS_MAX} items. */
+    /** A denied request gets one line. An allowed change gets as many as its items need. */
     private static final int ITEMS_PER_LINE = 50;
-
-    private static final int ITEMS_MAX = 10_000;
 
     private static final Set<ApiKey> CHANGES = EnumSet.of(
             ApiKey.CREATE_TOPICS,
@@ -130,23 +130,21 @@ public final class AuditLog {
         if (!CHANGES.contains(guard.key()) || !LOG.isInfoEnabled()) {
             return;
         }
-        List<String> items = Stream.concat(
+        Iterator<List<String>> lines = Stream.concat(
                         guard.requiredActions(request)
                                 .map(action -> permissions.granted(action).toString()),
                         AuditDetails.of(request))
-                .limit(ITEMS_MAX)
-                .toList();
-        int from = 0;
+                .gather(Gatherers.windowFixed(ITEMS_PER_LINE))
+                .iterator();
         do {
-            List<String> line = items.subList(from, Math.min(items.size(), from + ITEMS_PER_LINE));
+            List<String> line = lines.hasNext() ? lines.next() : List.of();
             LOG.info(
                     "{} by {}: allowed{}{}.",
                     guard.key().apiName(),
                     client(context),
                     line.isEmpty() ? " without an ACL" : " ",
                     String.join("; ", line));
-            from += ITEMS_PER_LINE;
-        } while (from < items.size());
+        } while (lines.hasNext());
     }
 
     private static String client(RequestContext context) {

@@ -32,7 +32,7 @@ public final class PluginAuthorizer {
     private final AuthorizerPlugin plugin;
     private final Map<String, String> protocols;
     private final @Nullable AuthorizationQueues queues;
-    private final ShareSessionTopics shareSessions = new ShareSessionTopics();
+    private final ShareSessionTopics shareSessions;
 
     /** An entry lasts while a group holds the permissions of a member's last heartbeat, so the limit on members bounds it. */
     private final Map<Client, WeakReference<RegexClient>> regexClients = new WeakHashMap<>();
@@ -42,7 +42,9 @@ public final class PluginAuthorizer {
      * @param ordered whether the requests of a connection must be handled in order; forwarded requests have no
      *     connection
      */
-    public PluginAuthorizer(AuthorizerPlugin plugin, Map<String, String> protocols, boolean ordered) {
+    public PluginAuthorizer(
+            AuthorizerPlugin plugin, Map<String, String> protocols, boolean ordered, int shareSessionsMax) {
+        this.shareSessions = new ShareSessionTopics(shareSessionsMax);
         this.queues = ordered ? new AuthorizationQueues() : null;
         this.plugin = plugin;
         this.protocols = Map.copyOf(protocols);

@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
  * all of them before the request is handled. Thread-safe.
  */
 final class ShareSessionTopics {
-    private static final int SESSIONS_MAX = 20_000;
+    /** Leaves room for sessions that the broker has rejected or expired. */
+    private static final long ENTRIES_PER_SESSION = 10;
 
     /** The limit of tracked topic ids that are not in this broker's metadata, such as that of a newly created topic. */
     private static final int UNKNOWN_TOPICS_MAX = 16;
@@ -26,7 +27,12 @@ final class ShareSessionTopics {
     private static final int OPEN = 0;
     private static final int CLOSE = -1;
 
-    private final LruMap<UUID, List<UUID>> sessions = new LruMap<>(SESSIONS_MAX);
+    private final LruMap<UUID, List<UUID>> sessions;
+
+    /** @param sessionsMax {@code group.share.max.share.sessions} */
+    ShareSessionTopics(int sessionsMax) {
+        this.sessions = new LruMap<>((int) Math.min(ENTRIES_PER_SESSION * sessionsMax, Integer.MAX_VALUE));
+    }
 
     /** Returns the actions that handling {@code request} may check; none for requests of other APIs. */
     List<AclAction> actionsFor(Request request, ClusterImage image) {
@@ -58,14 +64,12 @@ final class ShareSessionTopics {
             return false;
         }
         List<UUID> all = topics(fetch).toList();
-        sessions.put(
-                key,
-                Stream.concat(
-                                all.stream().filter(id -> image.topic(id).isPresent()),
-                                all.stream()
-                                        .filter(id -> image.topic(id).isEmpty())
-                                        .limit(UNKNOWN_TOPICS_MAX))
-                        .toList());
+        if (all.stream().filter(id -> image.topic(id).isEmpty()).count() > UNKNOWN_TOPICS_MAX) {
+            // The client names all its topics again when it reopens the session.
+            sessions.remove(key);
+        } else {
+            sessions.put(key, all);
+        }
         return true;
     }
 

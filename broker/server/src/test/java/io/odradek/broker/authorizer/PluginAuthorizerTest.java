@@ -91,7 +91,7 @@ final class PluginAuthorizerTest {
 
     private final Plugin plugin = new Plugin();
     private final AuthorizingTestNode node =
-            new AuthorizingTestNode(Authorizer.Mode.ENFORCE, new PluginAuthorizer(plugin, Map.of(), true));
+            new AuthorizingTestNode(Authorizer.Mode.ENFORCE, new PluginAuthorizer(plugin, Map.of(), true, 10));
 
     private void decideAll() {
         for (Runnable call = plugin.calls.poll(); call != null; call = plugin.calls.poll()) {

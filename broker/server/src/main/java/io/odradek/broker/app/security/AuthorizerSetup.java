@@ -9,6 +9,7 @@ import io.odradek.broker.metadata.MetadataView;
 import io.odradek.broker.net.handler.HandlerRegistry;
 import io.odradek.config.Listener;
 import io.odradek.config.ReplicationKeys;
+import io.odradek.config.ShareKeys;
 import io.odradek.config.key.ConfigException;
 import io.odradek.config.node.BrokerConfig;
 import io.odradek.config.node.NodePrincipals;
@@ -182,6 +183,10 @@ public final class AuthorizerSetup {
         if (config.get(AuthorizerKeys.CLASS_NAME).equals(AuthorizerKeys.STANDARD)) {
             return null;
         }
-        return new PluginAuthorizer(config.plugins().authorizer().orElseThrow(), plan.protocols(), ordered);
+        return new PluginAuthorizer(
+                config.plugins().authorizer().orElseThrow(),
+                plan.protocols(),
+                ordered,
+                config.get(ShareKeys.SESSIONS_MAX));
     }
 }

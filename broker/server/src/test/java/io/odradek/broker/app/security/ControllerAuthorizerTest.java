@@ -238,7 +238,10 @@ final class ControllerAuthorizerTest {
                 () -> image,
                 "CONTROLLER",
                 new Authorizer(
-                        policy, Authorizer.Mode.ENFORCE, () -> image, new PluginAuthorizer(plugin, Map.of(), false)));
+                        policy,
+                        Authorizer.Mode.ENFORCE,
+                        () -> image,
+                        new PluginAuthorizer(plugin, Map.of(), false, 10)));
         ForwardRequest request = byAnna(UnregisterBrokerRequest.builder().build(), (short) 0)
                 .setRequestId(Uuid.newBuilder())
                 .build();

@@ -201,7 +201,10 @@ class HttpAuthorizerTest {
     private Plugin usePlugin(Predicate<String> allowedNames) {
         var plugin = new Plugin(allowedNames);
         authorizer = new HttpAuthorizer(new Authorizer(
-                policy(false), Authorizer.Mode.ENFORCE, () -> image, new PluginAuthorizer(plugin, Map.of(), false)));
+                policy(false),
+                Authorizer.Mode.ENFORCE,
+                () -> image,
+                new PluginAuthorizer(plugin, Map.of(), false, 10)));
         return plugin;
     }
 
