@@ -16,7 +16,9 @@ import java.util.List;
  */
 final class ProducerSnapshotFiles {
 
-    private static final int MAX_BYTES = 256 << 20;
+    /** A producer takes about ten times as much in memory, so this covers any snapshot that this heap can have written. */
+    private static final int MAX_BYTES =
+            Math.clamp(Runtime.getRuntime().maxMemory() / 8, 256 << 20, Integer.MAX_VALUE - 64);
 
     private final LogDisk disk;
     private final Path directory;

@@ -98,11 +98,12 @@ public final class ClosedLogRepairer {
                 return;
             }
             @Nullable RemoteLogHead head = head(key);
-            if (head == null
-                    || offset < head.manifest().baseOffset()
-                    || offset >= head.endOffset()
-                    || fetched.limit() > BYTES_MAX) {
+            if (head == null || offset < head.manifest().baseOffset() || offset >= head.endOffset()) {
                 giveUp("the remote log does not have offset " + offset);
+                return;
+            }
+            if (fetched.limit() > BYTES_MAX) {
+                giveUp("more than " + (BYTES_MAX >> 20) + " MiB in a row are damaged");
                 return;
             }
             var _ = bucket.read(head, offset, CHUNK_BYTES)
