@@ -1,7 +1,6 @@
 package io.odradek.common.runtime;
 
 import java.util.LinkedHashMap;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** A bounded map that evicts the least recently used entry. Thread-safe: each operation holds the lock briefly. */
@@ -22,15 +21,6 @@ public final class LruMap<K, V> {
         if (entries.size() > sizeMax) {
             entries.pollFirstEntry();
         }
-    }
-
-    public synchronized V computeIfAbsent(K key, Supplier<V> create) {
-        @Nullable V value = entries.get(key);
-        if (value == null) {
-            value = create.get();
-            put(key, value);
-        }
-        return value;
     }
 
     public synchronized void remove(K key) {

@@ -99,10 +99,6 @@ public final class RetainedLogIndex {
         return new Partition(key.topicId().toString(), key.partition());
     }
 
-    boolean isBusy(UUID topicId) {
-        return openTurns.containsKey(topicId);
-    }
-
     /** The replica's current turn waits for disk space. */
     void stalled(PartitionKey key) {
         if (stalled.add(key) && isSettled(key.topicId())) {
