@@ -93,7 +93,7 @@ tools_class_path() {
   local LC_ALL=C jar path='' shipped=''
   for jar in "$ODRADEK_HOME"/libs/*.jar; do
     case ${jar##*/} in
-      odradek-tools-*|odradek-client-*|odradek-common-*|odradek-log-storage-*|odradek-wire-*|kafka-clients-*|picocli-*|re2j-*|HdrHistogram-*|slf4j-api-*|slf4j-simple-*|zstd-jni-*|lz4-java-*|snappy-java-*)
+      odradek-tools-*|odradek-client-*|odradek-common-*|odradek-log-storage-*|odradek-wire-*|kafka-clients-*|picocli-*|re2j-*|HdrHistogram-*|slf4j-api-*|slf4j-simple-*|zstd-jni-*|lz4-java-*|snappy-java-*|aircompressor-*)
         path=$path:$jar ;;
       jackson-*) if is_shipped "$jar"; then path=$path:$jar; fi ;;
     esac

@@ -1,7 +1,5 @@
 package io.odradek.log.batch;
 
-import com.github.luben.zstd.RecyclingBufferPool;
-import com.github.luben.zstd.ZstdInputStreamNoFinalizer;
 import com.github.luben.zstd.ZstdOutputStreamNoFinalizer;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayInputStream;
@@ -22,7 +20,7 @@ import net.jpountz.xxhash.XXHashFactory;
 
 /**
  * Compresses and decompresses the records of a batch. Memory use is bounded by the bytes actually decompressed, not by
- * declared sizes. Snappy and Zstandard need native libraries, which fail to load on some systems; the JVM then throws
+ * declared sizes. Snappy and Zstandard compress with native libraries, which fail to load on some systems; the JVM then throws
  * an {@code Error} on every use, which this class converts to a {@link MalformedRecordException}.
  */
 public final class Codecs {
@@ -32,7 +30,8 @@ public final class Codecs {
     /**
      * An upper limit regardless of the caller's: 1 MB can decompress to 1 GB, and a growing array briefly exists twice.
      */
-    static final long MAX_DECOMPRESSED_BYTES = Runtime.getRuntime().maxMemory() / 4;
+    public static final int MAX_DECOMPRESSED_BYTES =
+            (int) Math.min(Runtime.getRuntime().maxMemory() / 4, Integer.MAX_VALUE - 64);
 
     /** Decompresses a piece at a time. */
     interface Decoder extends Closeable {
@@ -44,8 +43,8 @@ public final class Codecs {
     }
 
     @FunctionalInterface
-    interface Reader<T> {
-        T read(Decoder decoder) throws IOException, DataFormatException;
+    interface Step<T> {
+        T run() throws IOException, DataFormatException;
     }
 
     private Codecs() {}
@@ -73,30 +72,35 @@ public final class Codecs {
             return compressed.slice();
         }
         var out = new BoundedByteArray(
-                Math.max(256, compressed.remaining() * 2), (int) Math.min(allowed, MAX_DECOMPRESSED_BYTES));
-        return decode(codec, compressed, dialect, decoder -> {
-            while (decoder.next(out)) {
-                // The pieces accumulate.
+                Math.max(256, compressed.remaining() * 2), Math.min(allowed, MAX_DECOMPRESSED_BYTES));
+        return guarded(codec, () -> {
+            try (Decoder decoder = decoder(codec, compressed, dialect)) {
+                while (decoder.next(out)) {
+                    // The pieces accumulate.
+                }
+                return out.view();
             }
-            return out.view();
         });
     }
 
-    /** Turns every failure into a {@link MalformedRecordException}. */
-    static <T> T decode(Compression codec, ByteBuffer compressed, Lz4Frames.Dialect dialect, Reader<T> reader) {
-        try (Decoder decoder = switch (codec) {
+    /** Create and use it within {@link #guarded}. */
+    static Decoder decoder(Compression codec, ByteBuffer compressed, Lz4Frames.Dialect dialect) throws IOException {
+        return switch (codec) {
             case NONE -> throw new IllegalArgumentException("the records are not compressed");
             case SNAPPY -> SnappyFrames.decoder(compressed);
-            case GZIP -> new GzipFrames(compressed);
+            case GZIP -> new GzipFrames(compressed, dialect == Lz4Frames.Dialect.PRODUCED);
             case LZ4 -> new Lz4Frames(compressed, dialect);
-            case ZSTD ->
-                new ZstdFrames(new ZstdInputStreamNoFinalizer(stream(compressed), RecyclingBufferPool.INSTANCE));
-        }) {
-            return reader.read(decoder);
+            case ZSTD -> new ZstdFrames(Decompressors.Zstd.open(stream(compressed)));
+        };
+    }
+
+    /** Turns every failure into a {@link MalformedRecordException}. */
+    static <T> T guarded(Compression codec, Step<T> step) {
+        try {
+            return step.run();
+        } catch (MalformedRecordException e) {
+            throw e;
         } catch (IOException | DataFormatException | RuntimeException e) {
-            if (e instanceof MalformedRecordException known) {
-                throw known;
-            }
             throw new MalformedRecordException(
                     "records compressed with " + codec.configName() + " cannot be decompressed: " + e, e);
         } catch (Error e) {
@@ -114,7 +118,7 @@ public final class Codecs {
             case GZIP -> new BufferedInputStream(new GZIPInputStream(compressed, STEP), STEP);
             case SNAPPY -> SnappyFrames.open(compressed, blockBytesMax);
             case LZ4 -> new LZ4FrameInputStream(compressed);
-            case ZSTD -> new BufferedInputStream(new ZstdInputStreamNoFinalizer(compressed), STEP);
+            case ZSTD -> new BufferedInputStream(Decompressors.Zstd.open(compressed), STEP);
         };
     }
 

@@ -18,7 +18,7 @@ public final class ContentValidator {
 
     /** @param bytesMax the limit for a decompressed batch; it is lower if the heap could not hold such a batch later */
     public ContentValidator(int bytesMax) {
-        this.block = new BoundedByteArray(0, (int) Math.min(bytesMax, Codecs.MAX_DECOMPRESSED_BYTES));
+        this.block = new BoundedByteArray(0, Math.min(bytesMax, Codecs.MAX_DECOMPRESSED_BYTES));
     }
 
     /**

@@ -16,7 +16,7 @@ public final class DeliveryHeader {
     /** The time of a record without the header. */
     public static final long NONE = 0;
 
-    private static final int TEXT_BYTES_MAX = 64;
+    static final int TEXT_BYTES_MAX = 64;
 
     private DeliveryHeader() {}
 
@@ -28,7 +28,7 @@ public final class DeliveryHeader {
         long time = NONE;
         if (!headers.isEmpty()) {
             for (LogRecord.Header header : headers) {
-                if (header.key().equalsIgnoreCase(NAME)) {
+                if (isName(header.key())) {
                     time = parse(header.value());
                 }
             }
@@ -36,10 +36,14 @@ public final class DeliveryHeader {
         return time;
     }
 
+    static boolean isName(String key) {
+        return key.equalsIgnoreCase(NAME);
+    }
+
     /**
      * Accepts milliseconds since the epoch, or an ISO 8601 time with a zone offset. Any other value causes no delay.
      */
-    private static long parse(@Nullable ByteBuffer value) {
+    static long parse(@Nullable ByteBuffer value) {
         if (value == null || value.remaining() > TEXT_BYTES_MAX) {
             return NONE;
         }

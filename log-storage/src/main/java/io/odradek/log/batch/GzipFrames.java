@@ -31,17 +31,22 @@ final class GzipFrames implements Codecs.Decoder {
     private final Inflater inflater = new Inflater(true);
     private final CRC32 crc = new CRC32();
     private final ByteBuffer in;
+    private final boolean produced;
     private boolean inMember;
 
-    GzipFrames(ByteBuffer compressed) {
+    /** @param produced false to ignore trailing bytes that are not a gzip member, which stop some consumers */
+    GzipFrames(ByteBuffer compressed, boolean produced) {
+        this.produced = produced;
         this.in = compressed.slice().order(ByteOrder.LITTLE_ENDIAN);
     }
 
-    /** Trailing bytes that are not a gzip member are ignored, as in the JDK's stream. */
     @Override
     public boolean next(BoundedByteArray out) throws DataFormatException {
         if (!inMember) {
             if (in.position() > 0 && (in.remaining() < MEMBER_BYTES_MIN || !atMagic())) {
+                if (produced && in.hasRemaining()) {
+                    throw new MalformedRecordException(in.remaining() + " bytes follow the gzip stream");
+                }
                 return false;
             }
             header();

@@ -1,6 +1,7 @@
 package io.odradek.log.clean;
 
 import io.odradek.log.batch.BatchRewrite;
+import io.odradek.log.batch.Codecs;
 import io.odradek.log.batch.MalformedRecordException;
 import io.odradek.log.batch.RawRecordCursor;
 import io.odradek.log.batch.RecordBatchView;
@@ -115,7 +116,7 @@ final class BatchCleaner {
             boolean due = batch.deleteHorizonMs() <= nowMs && !producers.mayBeLastBatch(batch, to);
             return due && isRemovable(batch.baseOffset()) ? null : batch.slice();
         }
-        RawRecordCursor records = new RawRecordCursor(batch, KeyScan.MAX_DECOMPRESSED_BYTES);
+        RawRecordCursor records = new RawRecordCursor(batch, Codecs.MAX_DECOMPRESSED_BYTES);
         retained.clear();
         retained.set(0, batch.recordCount());
         return BatchRewrite.retainRecords(batch, records, retained, horizonMs);
@@ -126,8 +127,9 @@ final class BatchCleaner {
             recordsRemoved += batch.recordCount();
             return emptyBatchIfNeeded(batch);
         }
-        RawRecordCursor records = new RawRecordCursor(batch, KeyScan.MAX_DECOMPRESSED_BYTES);
-        boolean tombstonesDue = batch.hasDeleteHorizon() && batch.deleteHorizonMs() <= nowMs;
+        RawRecordCursor records = new RawRecordCursor(batch, Codecs.MAX_DECOMPRESSED_BYTES);
+        // An unreadable batch may hold earlier values of their keys.
+        boolean tombstonesDue = unreadable == 0 && batch.hasDeleteHorizon() && batch.deleteHorizonMs() <= nowMs;
         boolean tombstones = false;
         int count = 0;
         retained.clear();

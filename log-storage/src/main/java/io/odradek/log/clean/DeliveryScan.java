@@ -1,9 +1,8 @@
 package io.odradek.log.clean;
 
 import io.odradek.log.batch.DeliveryHeader;
-import io.odradek.log.batch.MalformedRecordException;
-import io.odradek.log.batch.RawRecordCursor;
 import io.odradek.log.batch.RecordBatchView;
+import io.odradek.log.batch.RecordStream;
 import io.odradek.log.io.Disk;
 import io.odradek.log.io.DiskFile;
 import io.odradek.log.io.DiskFullException;
@@ -84,13 +83,8 @@ public final class DeliveryScan {
     }
 
     private void scanBatch(RecordBatchView batch) {
-        try {
-            var records = new RawRecordCursor(batch, KeyScan.MAX_DECOMPRESSED_BYTES);
-            while (records.next()) {
-                latestMs = Math.max(latestMs, records.deliveryTimeMs());
-            }
-        } catch (MalformedRecordException e) {
-            // Share groups do not delay a record that they cannot parse.
+        try (var records = new RecordStream(batch)) {
+            latestMs = Math.max(latestMs, records.readLatestDeliveryTimeMs());
         }
     }
 }

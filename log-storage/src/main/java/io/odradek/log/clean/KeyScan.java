@@ -1,5 +1,6 @@
 package io.odradek.log.clean;
 
+import io.odradek.log.batch.Codecs;
 import io.odradek.log.batch.DeliveryHeader;
 import io.odradek.log.batch.MalformedRecordException;
 import io.odradek.log.batch.RawRecordCursor;
@@ -13,9 +14,6 @@ import org.jspecify.annotations.Nullable;
  * map. If the range contains transactions, it is scanned twice, first to find the aborted ones. Not thread-safe.
  */
 public final class KeyScan {
-
-    /** The maximum decompressed size of a batch. A larger batch is left uncompacted. */
-    static final int MAX_DECOMPRESSED_BYTES = 256 << 20;
 
     private enum Pass {
         /** Assumes that there are no transactions. */
@@ -98,7 +96,7 @@ public final class KeyScan {
 
     private boolean addKeys(RecordBatchView batch) {
         try {
-            RawRecordCursor records = new RawRecordCursor(batch, MAX_DECOMPRESSED_BYTES);
+            RawRecordCursor records = new RawRecordCursor(batch, Codecs.MAX_DECOMPRESSED_BYTES);
             long headerMs = DeliveryHeader.NONE;
             // Parse the whole batch first: a malformed batch is left unchanged, and the earlier values of its keys must
             // be retained too.

@@ -1,18 +1,14 @@
 package io.odradek.log.partition;
 
 import io.odradek.log.batch.BatchFormat;
-import io.odradek.log.batch.LogRecord;
 import io.odradek.log.batch.MalformedRecordException;
 import io.odradek.log.batch.RecordBatchView;
-import io.odradek.log.batch.RecordIterator;
+import io.odradek.log.batch.RecordStream;
 import java.util.Optional;
 import java.util.function.LongToIntFunction;
 
 /** Searches the records of one batch by timestamp, for local and remote logs. May decompress the batch. Stateless. */
 public final class BatchTimeLookup {
-
-    /** The maximum decompressed size of a batch. For a larger one, the lookup returns the batch's first offset. */
-    private static final int MAX_DECOMPRESSED_BYTES = 64 << 20;
 
     private BatchTimeLookup() {}
 
@@ -23,12 +19,10 @@ public final class BatchTimeLookup {
      */
     public static Optional<TimestampedOffset> firstReaching(
             RecordBatchView batch, long timestamp, long startOffset, LongToIntFunction epochAt) {
-        try {
-            RecordIterator records = new RecordIterator(batch, MAX_DECOMPRESSED_BYTES);
-            while (records.hasNext()) {
-                LogRecord record = records.next();
-                if (record.timestamp() >= timestamp && record.offset() >= startOffset) {
-                    return Optional.of(result(record.offset(), record.timestamp(), batch, epochAt));
+        try (var records = new RecordStream(batch)) {
+            while (records.next()) {
+                if (records.timestamp() >= timestamp && records.offset() >= startOffset) {
+                    return Optional.of(result(records.offset(), records.timestamp(), batch, epochAt));
                 }
             }
             return Optional.empty();
@@ -42,12 +36,10 @@ public final class BatchTimeLookup {
     /** The largest timestamp from {@code startOffset} on, or -1. */
     public static long largestFrom(RecordBatchView batch, long startOffset) {
         long largest = BatchFormat.NO_TIMESTAMP;
-        try {
-            RecordIterator records = new RecordIterator(batch, MAX_DECOMPRESSED_BYTES);
-            while (records.hasNext()) {
-                LogRecord record = records.next();
-                if (record.offset() >= startOffset) {
-                    largest = Math.max(largest, record.timestamp());
+        try (var records = new RecordStream(batch)) {
+            while (records.next()) {
+                if (records.offset() >= startOffset) {
+                    largest = Math.max(largest, records.timestamp());
                 }
             }
             return largest;

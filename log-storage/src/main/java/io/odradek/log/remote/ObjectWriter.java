@@ -3,9 +3,8 @@ package io.odradek.log.remote;
 import io.odradek.log.batch.BatchCursor;
 import io.odradek.log.batch.BatchFormat;
 import io.odradek.log.batch.DeliveryHeader;
-import io.odradek.log.batch.MalformedRecordException;
-import io.odradek.log.batch.RawRecordCursor;
 import io.odradek.log.batch.RecordBatchView;
+import io.odradek.log.batch.RecordStream;
 import io.odradek.log.partition.EpochStart;
 import io.odradek.log.segment.AbortedTransaction;
 import java.nio.ByteBuffer;
@@ -33,10 +32,6 @@ public final class ObjectWriter {
 
     private static final int SAMPLE_BYTES = 1 << 20;
     private static final int SAMPLE_DECOMPRESSED_BYTES = 16 << 20;
-
-    /** At least the size up to which share groups parse a batch. */
-    private static final int MAX_DECOMPRESSED_BYTES =
-            (int) Math.min(64 << 20, Runtime.getRuntime().maxMemory() / 16);
 
     // An object's scan decompresses at most this much, plus this multiple of its size. A broker encodes one object at a
     // time, and a few KiB can expand to 64 MiB.
@@ -199,18 +194,10 @@ public final class ObjectWriter {
         if (deliveryTimestamp == Long.MAX_VALUE) {
             return;
         }
-        // A decompression that fails may have reached the limit.
-        int bytes = batch.compressionId() == 0 ? batch.sizeInBytes() : MAX_DECOMPRESSED_BYTES;
-        try {
-            var records = new RawRecordCursor(batch, MAX_DECOMPRESSED_BYTES);
-            bytes = records.recordBytes();
-            while (records.next()) {
-                deliveryTimestamp = Math.max(deliveryTimestamp, records.deliveryTimeMs());
-            }
-        } catch (MalformedRecordException _) {
-            // Share groups do not delay a record that they cannot parse.
+        try (var records = new RecordStream(batch)) {
+            deliveryTimestamp = Math.max(deliveryTimestamp, records.readLatestDeliveryTimeMs());
+            scannedBytes += records.decodedBytes();
         }
-        scannedBytes += bytes;
     }
 
     private List<EpochStart> epochsWithin(List<EpochStart> epochs, long endOffset) {

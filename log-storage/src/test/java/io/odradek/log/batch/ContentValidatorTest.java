@@ -1,6 +1,7 @@
 package io.odradek.log.batch;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -56,6 +57,25 @@ final class ContentValidatorTest {
                     refusal(check(sealed(compressed(plain(5)).limit(size)))).reason(),
                     size + " bytes");
         }
+    }
+
+    @Test
+    void theBeginningOfASecondStreamIsRefused() {
+        ByteBuffer whole = compressed(plain(5));
+        for (int bytes = 1; bytes < 16; bytes++) {
+            ByteBuffer longer = ByteBuffer.allocate(whole.limit() + bytes)
+                    .put(whole.duplicate())
+                    .put(whole.slice(BatchFormat.RECORDS, bytes));
+            assertNotNull(check(sealed(longer.flip())), bytes + " bytes");
+        }
+    }
+
+    @Test
+    void aKeyLengthBelowMinusOneIsRefused() {
+        ByteBuffer plain = new BatchBuilder().add(0, null, null).build().put(FIRST_OFFSET_DELTA + 1, (byte) 3);
+
+        assertEquals(
+                RejectReason.INVALID_RECORD, refusal(check(compressed(plain))).reason());
     }
 
     @Test
@@ -154,7 +174,7 @@ final class ContentValidatorTest {
                         codec.id()));
     }
 
-    private static ByteBuffer sealed(ByteBuffer batch) {
+    static ByteBuffer sealed(ByteBuffer batch) {
         batch.putInt(BatchFormat.LENGTH, batch.limit() - BatchFormat.PREFIX);
         return batch.putInt(
                 BatchFormat.CRC, new RecordBatchView().wrap(batch, 0).computeCrc());

@@ -7,17 +7,24 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.log.batch.BatchBuilder;
+import io.odradek.log.batch.BatchFormat;
 import io.odradek.log.batch.BatchRules;
 import io.odradek.log.batch.Compression;
 import io.odradek.log.clean.CleanPlan;
 import io.odradek.log.clean.CleanRules;
+import io.odradek.log.clean.CompactionLimits;
+import io.odradek.log.clean.DeliveryRules;
 import io.odradek.log.clean.OffsetMap;
+import io.odradek.log.clean.ProducerTail;
+import io.odradek.log.clean.RangeCleaner;
 import io.odradek.log.io.SimDisk;
 import io.odradek.testing.Seeds;
 import io.odradek.testing.VirtualTime;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.BeforeEach;
@@ -134,6 +141,39 @@ final class CleaningTest {
         assertEquals(List.of(), values("k7"));
         log.check();
         log.closeAndReopen(false);
+    }
+
+    @Test
+    void aTombstoneOutlivesABatchThatCannotBeRead() {
+        for (boolean readable : List.of(true, false)) {
+            ByteBuffer value = new BatchBuilder()
+                    .compression(Compression.GZIP)
+                    .add(0, Batches.utf8("k"), Batches.utf8("v"))
+                    .build();
+            if (!readable) {
+                value.put(BatchFormat.RECORDS, (byte) 0);
+            }
+            List<ByteBuffer> range = List.of(
+                    value,
+                    new BatchBuilder()
+                            .baseOffset(1)
+                            .add(0, Batches.utf8("k"), null)
+                            .build());
+            long removed = 0;
+            for (long nowMs : new long[] {1_000, 9_000}) {
+                var limits = new CompactionLimits(0, 2, Long.MAX_VALUE, DeliveryRules.IMMEDIATE, 0, nowMs);
+                var cleaner = new RangeCleaner(
+                        new CleanPlan.Clean(0, 2, 0),
+                        new OffsetMap(1000, 0.9, 100),
+                        limits,
+                        new ProducerTail(Map.of()),
+                        1);
+                assertTrue(cleaner.scan(range, List.of()));
+                range = List.of(cleaner.clean(range, List.of()).batches());
+                removed += cleaner.recordsRemoved();
+            }
+            assertEquals(readable ? 2 : 0, removed);
+        }
     }
 
     private List<String> values(String key) throws IOException {

@@ -17,7 +17,6 @@ import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.ConfigResource;
 import io.odradek.controller.image.TopicImage;
 import io.odradek.controller.image.Uuids;
-import io.odradek.log.batch.LogRecord;
 import io.odradek.log.io.NonBlockingReader;
 import io.odradek.log.io.PageCacheMissException;
 import io.odradek.log.partition.LogSlice;
@@ -30,7 +29,6 @@ import io.odradek.wire.message.ProduceRequest.TopicProduceData;
 import io.odradek.wire.message.ProduceResponse;
 import java.io.IOException;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -114,7 +112,10 @@ final class DeadLetterWriter {
                 context.replicas().prefetch(miss, this::onPrefetched);
             }
         } else {
-            send(DeadLetterBatch.of(origin, pending, Map.of(), context.shard().wallClockMs()), rules.deadLetterTopic());
+            send(
+                    DeadLetterBatch.withoutOriginals(
+                            origin, pending, context.shard().wallClockMs()),
+                    rules.deadLetterTopic());
         }
     }
 
@@ -164,19 +165,18 @@ final class DeadLetterWriter {
         long wallMs = context.shard().wallClockMs();
         context.runOnIoThread(
                 slice,
-                () -> originals(slice, inBatch).map(found -> DeadLetterBatch.of(origin, inBatch, found, wallMs)),
+                () -> build(origin, inBatch, slice, wallMs),
                 batchToSend -> batchToSend.ifPresentOrElse(
                         batch -> send(batch, target), () -> failed(target, "failed to read the original record")));
     }
 
     /** Empty if the batch is unreadable or corrupt. */
-    private static Optional<Map<Long, LogRecord>> originals(
-            @Nullable LogSlice slice, List<OffsetSpan<Integer>> wanted) {
+    private static Optional<DeadLetterBatch> build(
+            DeadLetterBatch.Origin origin, List<OffsetSpan<Integer>> pending, @Nullable LogSlice slice, long wallMs) {
         try {
             return slice == null
-                    ? Optional.of(Map.of())
-                    : DeadLetterBatch.originals(
-                            SharePartitionContext.bytes(slice), wanted, SharePartitionContext.DECOMPRESSED_BYTES_MAX);
+                    ? Optional.of(DeadLetterBatch.withoutOriginals(origin, pending, wallMs))
+                    : DeadLetterBatch.withOriginals(origin, pending, SharePartitionContext.bytes(slice), wallMs);
         } catch (IOException e) {
             return Optional.empty();
         }

@@ -145,11 +145,7 @@ final class ReadAheadScanner implements FetchWatch.Subscriber {
     private ReadAheadResult scan(LogSlice slice, List<AbortedTransaction> aborted, FetchWatch reader) {
         try {
             return ReadAheadResult.of(
-                    SharePartitionContext.bytes(slice),
-                    slice.firstOffset(),
-                    slice.nextOffset(),
-                    aborted,
-                    SharePartitionContext.DECOMPRESSED_BYTES_MAX);
+                    SharePartitionContext.bytes(slice), slice.firstOffset(), slice.nextOffset(), aborted);
         } catch (IOException e) {
             if (!slice.isInMemory()) {
                 context.shard().execute(() -> context.replicas().reportReadFailure(reader, e));

@@ -26,10 +26,6 @@ record SharePartitionContext(
         ShareStateClient states,
         SharePartitionStats stats) {
 
-    /** The maximum decompressed size of a batch whose records are inspected. */
-    static final int DECOMPRESSED_BYTES_MAX =
-            (int) Math.min(64 << 20, Runtime.getRuntime().maxMemory() / 32);
-
     /** A backoff in milliseconds. It starts short because a failover takes a fraction of a second. */
     static Backoff newBackoff() {
         return Backoff.proportional(5, 1_000);

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * changes of threads, unless that would keep the loop from its other work for long. Confined to its event loop.
  */
 final class BatchPreparer {
-    /** What the event loop may decompress before it attends to other work.  */
+    /** What the event loop may decompress before it attends to other work. */
     private static final int LOOP_BYTES_MAX = 4 << 20;
 
     private final Shard loop;
@@ -54,7 +54,7 @@ final class BatchPreparer {
         BatchProblem problem = validator.check(
                 records, settings.log().rules(), settings.decompressedRecordBytesMax(), loop.wallClockMs());
         charge(validator.decompressedBytes());
-        if (problem == null || mayStayUnchecked(problem, records, settings)) {
+        if (problem == null) {
             return new Repacking.Outcome.Packed(records);
         }
         // The topic's limit is higher than the event loop's.
@@ -102,7 +102,7 @@ final class BatchPreparer {
         @Nullable
         BatchProblem problem = new ContentValidator(packing.unpackedBytesMax())
                 .check(records, asSent, settings.decompressedRecordBytesMax(), nowMs);
-        if (problem != null && !mayStayUnchecked(problem, records, settings)) {
+        if (problem != null) {
             return new Repacking.Outcome.Refused(problem);
         }
         return changesCodec ? Repacking.of(records, rules, packing, nowMs) : new Repacking.Outcome.Packed(records);
@@ -110,12 +110,5 @@ final class BatchPreparer {
 
     private static boolean needsValidation(ByteBuffer records, TopicSettings settings) {
         return settings.validatesCompressed() && Repacking.hasCodec(records, codec -> codec != Compression.NONE);
-    }
-
-    /** A host that cannot load a codec's library still stores its batches, unless the topic depends on their contents. It warns at startup. */
-    private static boolean mayStayUnchecked(BatchProblem problem, ByteBuffer records, TopicSettings settings) {
-        return problem.reason() == RejectReason.UNUSABLE_CODEC
-                && !settings.limitsDecompressedRecords()
-                && !Repacking.isNeeded(records, settings.log().rules(), settings.compression());
     }
 }

@@ -3,6 +3,7 @@ package io.odradek.broker.replica;
 import io.odradek.broker.remote.TopicTierSettings;
 import io.odradek.broker.replica.throttle.ThrottledReplicas;
 import io.odradek.broker.validation.TopicValidation;
+import io.odradek.config.LogKeys;
 import io.odradek.config.ReplicationKeys;
 import io.odradek.config.TopicKeys;
 import io.odradek.config.key.ResourceKey;
@@ -45,8 +46,7 @@ record TopicSettings(
         TopicTierSettings tier,
         @Nullable TopicValidation validation) {
 
-    /** The default of {@code max.decompressed.message.bytes}. */
-    private static final int UNLIMITED_RECORD_BYTES = Integer.MAX_VALUE - 8;
+    private static final int UNLIMITED_RECORD_BYTES = LogKeys.DECOMPRESSED_BYTES.byDefault();
 
     boolean limitsDecompressedRecords() {
         return decompressedRecordBytesMax < UNLIMITED_RECORD_BYTES;

@@ -125,12 +125,15 @@ public final class RecordParsers {
 
     /** Any batch that a log accepts must be readable. */
     private static void readRecords(RecordBatchView batch, boolean accepted) {
-        try {
+        try (var stream = new RecordStream(batch)) {
             RecordIterator records = new RecordIterator(batch, DECOMPRESSED_BYTES_MAX);
             RawRecordCursor raw = new RawRecordCursor(batch, DECOMPRESSED_BYTES_MAX);
             while (records.hasNext()) {
                 LogRecord record = records.next();
-                if (!raw.next() || raw.offset() != record.offset()) {
+                if (!raw.next()
+                        || raw.offset() != record.offset()
+                        || !stream.next()
+                        || !stream.readRecord().equals(record)) {
                     throw new AssertionError("two readers differ at " + record);
                 }
                 FuzzInvariants.assertRoundTrip(key(record.key()), key(raw.key()));

@@ -6,17 +6,13 @@ import io.odradek.log.batch.BatchBuilder;
 import io.odradek.log.batch.BatchCursor;
 import io.odradek.log.batch.LogRecord;
 import io.odradek.log.batch.MalformedRecordException;
-import io.odradek.log.batch.RecordIterator;
+import io.odradek.log.batch.RecordStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.LongStream;
+import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,22 +29,40 @@ public record DeadLetterBatch(ByteBuffer batch, List<OffsetSpan<Integer>> record
     /** A small compressed record may have millions of headers, each of which would become an object. */
     private static final int HEADERS_MAX = 10_000;
 
+    /** A larger record is not copied. */
+    private static final long RECORD_BYTES_MAX =
+            Math.min(64 << 20, Runtime.getRuntime().maxMemory() / 32);
+
     /** The source of the records, and their delivery count limit. */
     public record Origin(String group, String topic, int partition, int deliveriesMax) {}
 
-    /**
-     * Builds a batch that covers at least the first record of {@code pending}.
-     *
-     * @param originals by offset; for a record that is missing here, the dead-letter record has only the context
-     *     headers
-     */
-    public static DeadLetterBatch of(
-            Origin origin, List<OffsetSpan<Integer>> pending, Map<Long, LogRecord> originals, long wallMs) {
+    /** Builds a batch that covers at least the first record of {@code pending}, with only the context headers. */
+    public static DeadLetterBatch withoutOriginals(Origin origin, List<OffsetSpan<Integer>> pending, long wallMs) {
+        return build(origin, pending, _ -> null, wallMs);
+    }
+
+    /** Also copies the records that {@code source}, one batch, has. Empty if that batch is corrupt. */
+    public static Optional<DeadLetterBatch> withOriginals(
+            Origin origin, List<OffsetSpan<Integer>> pending, ByteBuffer source, long wallMs) {
+        BatchCursor cursor = new BatchCursor(source);
+        if (!cursor.next() || !cursor.view().isCrcValid()) {
+            return Optional.empty();
+        }
+        try (var records = new RecordStream(cursor.view())) {
+            return Optional.of(build(origin, pending, new Originals(records)::at, wallMs));
+        }
+    }
+
+    private static DeadLetterBatch build(
+            Origin origin,
+            List<OffsetSpan<Integer>> pending,
+            LongFunction<@Nullable LogRecord> originals,
+            long wallMs) {
         BatchBuilder batch = new BatchBuilder();
         OffsetSpanMap<Integer> written = new OffsetSpanMap<>();
         for (OffsetSpan<Integer> span : pending) {
             for (long offset = span.first(); offset <= span.last() && batch.sizeInBytes() < BATCH_BYTES; offset++) {
-                @Nullable LogRecord original = originals.get(offset);
+                @Nullable LogRecord original = originals.apply(offset);
                 List<LogRecord.Header> headers = context(origin, offset, span.value());
                 if (original == null || original.headers().size() > HEADERS_MAX) {
                     batch.add(wallMs, null, null, headers);
@@ -65,31 +79,28 @@ public record DeadLetterBatch(ByteBuffer batch, List<OffsetSpan<Integer>> record
         return new DeadLetterBatch(batch.build(), written.all());
     }
 
-    /**
-     * The {@code wanted} records of one batch, by offset. An empty Optional if the batch is corrupt; an empty map if it
-     * cannot be decompressed.
-     */
-    public static Optional<Map<Long, LogRecord>> originals(
-            ByteBuffer batch, List<OffsetSpan<Integer>> wanted, int decompressedBytesMax) {
-        BatchCursor cursor = new BatchCursor(batch);
-        if (!cursor.next() || !cursor.view().isCrcValid()) {
-            return Optional.empty();
+    /** Finds records by ascending offsets. */
+    private static final class Originals {
+        private final RecordStream records;
+        private long reached = -1;
+
+        Originals(RecordStream records) {
+            this.records = records;
         }
-        Set<Long> offsets = wanted.stream()
-                .flatMap(span ->
-                        LongStream.rangeClosed(span.first(), span.last()).boxed())
-                .collect(Collectors.toSet());
-        Map<Long, LogRecord> found = new HashMap<>();
-        try {
-            new RecordIterator(cursor.view(), decompressedBytesMax).forEachRemaining(record -> {
-                if (offsets.contains(record.offset())) {
-                    found.put(record.offset(), record);
+
+        @Nullable
+        LogRecord at(long offset) {
+            try {
+                while (reached < offset) {
+                    reached = records.next() ? records.offset() : Long.MAX_VALUE;
                 }
-            });
-        } catch (MalformedRecordException e) {
-            // The batch was produced malformed, and perhaps rejected by the consumer for that reason.
+                return reached == offset && records.remaining() <= RECORD_BYTES_MAX ? records.readRecord() : null;
+            } catch (MalformedRecordException e) {
+                // The batch was produced malformed, and perhaps rejected by the consumer for that reason.
+                reached = Long.MAX_VALUE;
+                return null;
+            }
         }
-        return Optional.of(found);
     }
 
     private static List<LogRecord.Header> context(Origin origin, long offset, int deliveries) {

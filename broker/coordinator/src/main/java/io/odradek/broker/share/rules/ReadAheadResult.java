@@ -3,10 +3,9 @@ package io.odradek.broker.share.rules;
 import io.odradek.broker.coordinator.share.OffsetSpan;
 import io.odradek.log.batch.BatchCursor;
 import io.odradek.log.batch.DeliveryHeader;
-import io.odradek.log.batch.LogRecord;
 import io.odradek.log.batch.MalformedRecordException;
 import io.odradek.log.batch.RecordBatchView;
-import io.odradek.log.batch.RecordIterator;
+import io.odradek.log.batch.RecordStream;
 import io.odradek.log.segment.AbortedTransaction;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -36,10 +35,8 @@ public record ReadAheadResult(List<OffsetSpan<Long>> records, long next, boolean
      * @param from records below it are skipped
      * @param end the first offset after the batches
      * @param aborted the transactions whose records are skipped
-     * @param decompressedBytesMax the records of a batch that decompresses to more are delivered without delay
      */
-    public static ReadAheadResult of(
-            ByteBuffer batches, long from, long end, List<AbortedTransaction> aborted, int decompressedBytesMax) {
+    public static ReadAheadResult of(ByteBuffer batches, long from, long end, List<AbortedTransaction> aborted) {
         Map<Long, List<AbortedTransaction>> byProducer =
                 aborted.stream().collect(Collectors.groupingBy(AbortedTransaction::producerId));
         SpanCollector collector = new SpanCollector(from);
@@ -55,7 +52,7 @@ public record ReadAheadResult(List<OffsetSpan<Long>> records, long next, boolean
                 return new ReadAheadResult(collector.all(), next, true);
             }
             if (!batch.isControl() && !isAborted(batch, byProducer)) {
-                bytes += add(batch, decompressedBytesMax, collector);
+                bytes += add(batch, collector);
             }
             if (collector.isFull()) {
                 return new ReadAheadResult(collector.all(), collector.next, false);
@@ -74,21 +71,19 @@ public record ReadAheadResult(List<OffsetSpan<Long>> records, long next, boolean
     }
 
     /** Returns the number of decompressed bytes. */
-    private static int add(RecordBatchView batch, int decompressedBytesMax, SpanCollector collector) {
-        try {
-            RecordIterator records = new RecordIterator(batch, decompressedBytesMax);
-            while (records.hasNext() && !collector.isFull()) {
-                LogRecord record = records.next();
-                if (record.offset() <= batch.lastOffset()) {
-                    collector.add(record.offset(), record.offset(), DeliveryTime.of(record));
+    private static long add(RecordBatchView batch, SpanCollector collector) {
+        var records = new RecordStream(batch);
+        try (records) {
+            while (!collector.isFull() && records.next()) {
+                if (records.offset() >= collector.next && records.offset() <= batch.lastOffset()) {
+                    collector.add(records.offset(), records.offset(), records.readDeliveryTimeMs());
                 }
             }
-            return records.unpackedBytes();
         } catch (MalformedRecordException e) {
             // The batch was produced malformed; its consumers will reject it.
             collector.add(batch.baseOffset(), batch.lastOffset(), DeliveryTime.IMMEDIATE);
-            return decompressedBytesMax;
         }
+        return records.decodedBytes();
     }
 
     /** Merges adjacent records with the same delivery time. */
@@ -132,7 +127,7 @@ public record ReadAheadResult(List<OffsetSpan<Long>> records, long next, boolean
         }
     }
 
-    /** Reads the record header that specifies when a share group may receive the record. */
+    /** The record header that specifies when a share group may receive the record. */
     public static final class DeliveryTime {
         public static final String HEADER = DeliveryHeader.NAME;
 
@@ -140,10 +135,5 @@ public record ReadAheadResult(List<OffsetSpan<Long>> records, long next, boolean
         public static final long IMMEDIATE = DeliveryHeader.NONE;
 
         private DeliveryTime() {}
-
-        /** In epoch milliseconds. If the header occurs several times, the last one wins. */
-        static long of(LogRecord record) {
-            return DeliveryHeader.of(record.headers());
-        }
     }
 }

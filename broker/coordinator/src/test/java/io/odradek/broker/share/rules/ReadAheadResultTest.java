@@ -67,10 +67,10 @@ final class ReadAheadResultTest {
         String[] times =
                 IntStream.range(0, 30_000).mapToObj(i -> i % 2 == 0 ? "7" : "8").toArray(String[]::new);
         ByteBuffer batch = timed(0, times).compression(Compression.GZIP).build();
-        ReadAheadResult first = ReadAheadResult.of(batch.duplicate(), 0, times.length, List.of(), 1 << 20);
+        ReadAheadResult first = ReadAheadResult.of(batch.duplicate(), 0, times.length, List.of());
         assertTrue(first.next() < times.length);
         assertEquals(first.next(), first.records().size());
-        ReadAheadResult rest = ReadAheadResult.of(batch.duplicate(), first.next(), times.length, List.of(), 1 << 20);
+        ReadAheadResult rest = ReadAheadResult.of(batch.duplicate(), first.next(), times.length, List.of());
         assertEquals(times.length, rest.next());
         assertEquals(times.length - first.next(), rest.records().size());
     }
@@ -87,11 +87,22 @@ final class ReadAheadResultTest {
         }
         assertEquals(
                 new ReadAheadResult(List.of(atOnce(0, 1)), 2, false),
-                ReadAheadResult.of(bombs.flip(), 0, 3, List.of(), 16 << 20));
+                ReadAheadResult.of(bombs.flip(), 0, 3, List.of()));
+    }
+
+    @Test
+    void aRecordStaysDelayedHoweverFarItsBatchExpands() {
+        ByteBuffer batch = timed(0, "7")
+                .add(0, null, ByteBuffer.allocate(65 << 20))
+                .compression(Compression.ZSTD)
+                .build();
+        assertEquals(
+                List.of(new OffsetSpan<>(0, 0, 7L), atOnce(1, 1)),
+                ReadAheadResult.of(batch, 0, 2, List.of()).records());
     }
 
     private ReadAheadResult scan(long from, long end, List<AbortedTransaction> aborted) {
-        return ReadAheadResult.of(log.duplicate().flip(), from, end, aborted, 1 << 20);
+        return ReadAheadResult.of(log.duplicate().flip(), from, end, aborted);
     }
 
     private static BatchBuilder timed(long offset, String... times) {
