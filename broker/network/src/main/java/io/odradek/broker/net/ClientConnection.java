@@ -76,6 +76,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
     private boolean reading;
     private boolean dispatching;
     private boolean flushPending;
+    private boolean silenceCheckPending;
     private volatile boolean inputEnded; // Also read by other threads.
     private boolean lingering;
     private volatile boolean closed; // Also read by other threads.
@@ -244,6 +245,10 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
         }
         if (frames != null && !closed) {
             memory.setInput(admission.isReserved() ? 0 : frames.heldBytes());
+            if (admission.isReserved() && !silenceCheckPending) {
+                silenceCheckPending = true;
+                schedule(() -> checkSilence(context), RequestAdmission.SILENCE_NANOS);
+            }
             if (inputEnded && !lingering && !frames.hasFrame()) {
                 lingering = true;
                 schedule(() -> close(context), TimeUnit.MILLISECONDS.toNanos(LINGER_MS));
@@ -252,6 +257,14 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
                 flushLater(context);
             }
         }
+    }
+
+    private void checkSilence(ChannelHandlerContext context) {
+        silenceCheckPending = false;
+        if (frames != null && System.nanoTime() - lastReadNanos >= RequestAdmission.SILENCE_NANOS) {
+            admission.onSilence(frames.arrived());
+        }
+        dispatchFrames(context);
     }
 
     private void updateFrameLimits(FrameAssembler assembler) {

@@ -7,11 +7,15 @@ import org.jspecify.annotations.Nullable;
  * Reserves memory for the next request of a connection. Confined to the connection's event loop.
  *
  * <p>Once memory is reserved, the request is read to its end, whatever else the connection is waiting for, so that no
- * connection holds memory while it waits for others.
+ * connection holds memory while it waits for others. If its client falls silent while others wait, it gives up the reservation until more
+ * arrives. What has arrived is charged to {@link ConnectionMemory} meanwhile.
  */
 final class RequestAdmission {
     /** The time limit for receiving a request whose memory others may be waiting for. */
     private static final long ARRIVAL_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(30);
+
+    /** How long a silent client may keep others waiting. */
+    static final long SILENCE_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
     /** An entry in a budget's wait queue. */
     private final class Waiter implements Runnable {
@@ -36,6 +40,9 @@ final class RequestAdmission {
     private @Nullable MemoryBudget charged;
     private int bytes;
     private long sinceNanos;
+
+    /** The next request reserves memory once it is complete, or this many of its bytes have arrived. */
+    private int bytesToReserve = RequestMemory.MIN_BYTES_TO_RESERVE;
 
     RequestAdmission(ClientConnection connection, SocketServerContext port) {
         this.connection = connection;
@@ -69,7 +76,7 @@ final class RequestAdmission {
         if (!rejection.isEmpty()) {
             throw new BadFrameException(rejection);
         }
-        if (!complete && arrived < RequestMemory.MIN_BYTES_TO_RESERVE) {
+        if (!complete && arrived < bytesToReserve) {
             // A client that has sent little more than the size prefix reserves nothing, so it cannot block others.
             return true;
         }
@@ -113,12 +120,22 @@ final class RequestAdmission {
     MemoryBudget transfer() {
         MemoryBudget budget = charged;
         charged = null;
+        bytesToReserve = RequestMemory.MIN_BYTES_TO_RESERVE;
         return budget;
     }
 
     /** Whether the request has held memory that others may need for too long without arriving. */
     boolean isOverdue(long nowNanos) {
         return charged != null && memory.hasArrivalTimeout(charged) && nowNanos - sinceNanos >= ARRIVAL_TIMEOUT_NANOS;
+    }
+
+    /** The client has sent {@code arrived} bytes of its request, and then nothing for {@link #SILENCE_NANOS}. */
+    void onSilence(int arrived) {
+        if (charged != null && charged.hasWaiters()) {
+            charged.release(bytes);
+            charged = null;
+            bytesToReserve = arrived + 1;
+        }
     }
 
     void close() {

@@ -145,6 +145,7 @@ final class SlowClientsTest {
             clients.getFirst().send(FETCH, 11);
             await("the request is handled", () -> handled.get() > before);
             assertInstanceOf(FetchResponse.class, clients.getFirst().receive());
+            await("one response is charged", () -> server.connectionBytes() < 2L * BACKLOG.limit());
         }
     }
 

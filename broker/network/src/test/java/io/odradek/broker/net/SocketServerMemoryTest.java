@@ -24,7 +24,10 @@ import io.odradek.wire.message.SyncGroupRequest;
 import io.odradek.wire.message.SyncGroupResponse;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -218,6 +221,37 @@ final class SocketServerMemoryTest {
             stalled.close();
         }
         await("the expected memory use", () -> port.requestBytes() == 0);
+    }
+
+    @Test
+    void silentClientsLetLargeRequestsPassAndCanFinishLater() throws Exception {
+        int listenerPort = open(4 << 20, 64 << 20, parking(ApiKey.PRODUCE));
+        Map<RawKafkaClient, byte[]> unsent = new LinkedHashMap<>();
+        for (int i = 0; i < 8; i++) {
+            var silent = new RawKafkaClient(listenerPort);
+            byte[] frame = silent.frame(produce(1_000_000), 9);
+            silent.raw(Arrays.copyOf(frame, 20_000));
+            unsent.put(silent, Arrays.copyOfRange(frame, 20_000, frame.length));
+        }
+        await("the budget is used up", () -> port.requestBytes() > 2_000_000);
+
+        try (var client = new RawKafkaClient(listenerPort)) {
+            client.send(produce(400_000), 9);
+            assertServed(400_000);
+        }
+        for (var rest : unsent.entrySet()) {
+            try (RawKafkaClient silent = rest.getKey()) {
+                silent.raw(rest.getValue());
+                assertServed(1_000_000);
+            }
+        }
+        await("the memory is free", () -> port.requestBytes() + port.connectionBytes() == 0);
+    }
+
+    private void assertServed(int recordBytes) throws InterruptedException {
+        ParkedRequest served = next();
+        assertEquals(recordBytes, bytes(served.request()));
+        served.responder().noReply();
     }
 
     @Test
