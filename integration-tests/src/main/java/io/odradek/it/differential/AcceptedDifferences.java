@@ -152,6 +152,12 @@ final class AcceptedDifferences {
                                 "Failure with acks=0",
                                 "(Produce|Fetch|ShareFetch|ListOffsets|OffsetForLeaderEpoch|DeleteRecords)\\..*")
                         .when(it -> it.earlier(ApiKeys.PRODUCE)
+
+                                // The repeats can append only to partitions other than the one that failed.
+                                .filter(sent -> sent.request()
+                                                .all("topicData.partitionData")
+                                                .size()
+                                        > 1)
                                 .map(Exchange::response)
                                 .anyMatch(sent -> sent.number("pipelined") > 1
                                         && sent.values("closed").contains(true)))

@@ -54,7 +54,10 @@ record DifferenceContext(Difference difference, List<Exchange> history) {
     /** Whether Apache Kafka's consumer cannot read a produced batch, or the fault is one that it overlooks. */
     boolean producesFaultyContents() {
         return produced("records").contains(Batches.UNREADABLE)
-                || odradek().text("errorMessage").matches(".*(offset delta|follow the LZ4 frame|snappy).*");
+                || odradek()
+                        .text("errorMessage")
+                        .matches(
+                                ".*(offset delta|bytes follow the (LZ4|gzip)|snappy cannot be decompressed: .*(EOF|PARSING)).*");
     }
 
     /** Whether a share fetch with a limit of 0 was sent, and the partitions that only one server lists have no records. */

@@ -57,6 +57,11 @@ public final class Codecs {
         return decompress(codec, compressed, maxBytes, Lz4Frames.Dialect.STORED);
     }
 
+    /** Also refuses the framing that {@link ContentValidator} refuses. */
+    static ByteBuffer decompressProduced(Compression codec, ByteBuffer compressed, int maxBytes) {
+        return decompress(codec, compressed, maxBytes, Lz4Frames.Dialect.PRODUCED);
+    }
+
     /** Decompresses a message in format v0 or v1, with the same limits. */
     static ByteBuffer decompressLegacy(Compression codec, byte magic, ByteBuffer compressed, int maxBytes) {
         return decompress(

@@ -51,7 +51,8 @@ public final class RecordFieldCursor {
         ByteBuffer stored =
                 batch.buffer().slice(batch.position() + BatchFormat.RECORDS, batch.sizeInBytes() - BatchFormat.RECORDS);
         return batch.isCompressed()
-                ? Codecs.decompress(batch.compression(), stored, maxBytes).slice()
+                ? Codecs.decompressProduced(batch.compression(), stored, maxBytes)
+                        .slice()
                 : stored;
     }
 

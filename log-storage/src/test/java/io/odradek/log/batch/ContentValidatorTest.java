@@ -3,6 +3,7 @@ package io.odradek.log.batch;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.ByteBuffer;
@@ -67,6 +68,9 @@ final class ContentValidatorTest {
                     .put(whole.duplicate())
                     .put(whole.slice(BatchFormat.RECORDS, bytes));
             assertNotNull(check(sealed(longer.flip())), bytes + " bytes");
+            assertThrows(
+                    MalformedRecordException.class,
+                    () -> RecordFieldCursor.recordsOf(new RecordBatchView().wrap(longer, 0), BYTES_MAX));
         }
     }
 
