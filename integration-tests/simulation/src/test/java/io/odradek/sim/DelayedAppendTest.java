@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -162,6 +163,26 @@ final class DelayedAppendTest {
 
         assertEquals(ErrorCode.REQUEST_TIMED_OUT.code(), script.await(slow).errorCode(), "appended, but too late");
         assertEquals(2, events.produce(null, "next"));
+    }
+
+    @Test
+    void aNewProducersSecondBatchDoesNotOvertakeAFirstThatIsSplit() {
+        events.configure(Map.of("max.message.bytes", "8000"));
+        events.produce(null, "first");
+        script.run(8 * 60_000);
+        IntFunction<BatchBuilder> from = sequence -> batch(LARGE, new BatchBuilder().producer(77, (short) 0, sequence));
+
+        assertEquals(
+                ErrorCode.MESSAGE_TOO_LARGE.code(),
+                script.await(send(null, batch(LARGE, from.apply(0)), 2_000)).errorCode());
+        assertEquals(
+                ErrorCode.NOT_LEADER_OR_FOLLOWER.code(),
+                script.await(send(null, from.apply(2), 2_000)).errorCode());
+        for (int sequence = 0; sequence < 3; sequence++) {
+            assertEquals(
+                    1 + sequence,
+                    script.await(send(null, from.apply(sequence), 2_000)).baseOffset());
+        }
     }
 
     @Test

@@ -164,6 +164,8 @@ public final class LeaderAppender implements IdleReplicaSweeper.Part {
     private void noteIfRetriable(ShardAppendRequest.Item item, ErrorCode error) {
         if (error.retriable()) {
             shared.unknownProducers().onRejected(key, item.records(), log::lastSequence);
+        } else if (error == ErrorCode.MESSAGE_TOO_LARGE) {
+            shared.unknownProducers().onTooLarge(key, item.records(), log::lastSequence);
         }
     }
 

@@ -85,6 +85,14 @@ public final class UnknownProducerGuard {
         }
     }
 
+    /** Notes that {@code records} were too large. Only some clients split and resend them, so no later batch waits for that for long. */
+    public void onTooLarge(PartitionKey partition, ByteBuffer records, LongToIntFunction lastSequence) {
+        if (isUnknownProducer(records, lastSequence) && view.recordCount() > 1) {
+            // Whichever batch comes next has a lower sequence number, and gets the usual attempts.
+            recordAttempt(new ProducerKey(partition, view.producerId()), Integer.MAX_VALUE);
+        }
+    }
+
     private Attempts recordAttempt(ProducerKey producerKey, int sequence) {
         Attempts before = attemptsByProducer.get(producerKey);
         Attempts updated;

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.broker.replica.rules.PartitionKey;
 import io.odradek.log.batch.BatchBuilder;
+import io.odradek.log.batch.BatchFormat;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -98,6 +99,14 @@ final class UnknownProducerGuardTest {
 
         guard.onRejected(key, batch(39), _ -> -1);
         assertTrue(mustRetry(40));
+    }
+
+    @Test
+    void aBatchThatIsTooLargeDelaysTheNextOnlyBriefly() {
+        now = UnknownProducerGuard.RETRY_WINDOW_NANOS;
+        guard.onTooLarge(key, batch(0).putInt(BatchFormat.RECORD_COUNT, 2), _ -> -1);
+
+        assertEquals(UnknownProducerGuard.ATTEMPTS, rejectionsOf(2));
     }
 
     @Test
