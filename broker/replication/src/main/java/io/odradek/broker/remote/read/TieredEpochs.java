@@ -8,7 +8,9 @@ import io.odradek.controller.image.tiering.RemoteLogHead;
 import io.odradek.log.batch.BatchFormat;
 import io.odradek.log.partition.PartitionLog;
 import io.odradek.log.partition.TimestampedOffset;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.concurrent.CompletableFuture;
@@ -21,8 +23,18 @@ import org.jspecify.annotations.Nullable;
 public final class TieredEpochs {
     private static final int RESULTS_MAX = 16;
 
+    /** The time that woken fetches have to collect a lookup's result. */
+    private static final long COLLECT_NANOS = 1_000_000_000;
+
     private final PartitionTier tier;
     private final SequencedMap<Integer, CompletableFuture<EpochEnd>> ends = new LinkedHashMap<>(0);
+
+    /**
+     * The lookups that are running or have just ended; the cache limits how many run. They are never evicted, or their fetches would start
+     * them again each time they are woken.
+     */
+    private final Map<Integer, CompletableFuture<EpochEnd>> awaited = new HashMap<>(0);
+
     private @Nullable TimestampedOffset earliest;
 
     private TieredEpochs(PartitionTier tier) {
@@ -60,15 +72,19 @@ public final class TieredEpochs {
         if (head.endEpoch() <= epoch) {
             return completedFuture(new EpochEnd(head.endEpoch(), local.endOffset()));
         }
-        @Nullable CompletableFuture<EpochEnd> end = ends.remove(epoch);
+        @Nullable CompletableFuture<EpochEnd> end = known(epoch);
         if (end == null || end.isCompletedExceptionally()) {
             end = lookUpEnd(epoch, local);
         }
-        ends.put(epoch, end);
+        ends.putLast(epoch, end);
         if (ends.size() > RESULTS_MAX) {
             ends.pollFirstEntry();
         }
         return end.thenApply(this::withinLog);
+    }
+
+    private @Nullable CompletableFuture<EpochEnd> known(int epoch) {
+        return ends.containsKey(epoch) ? ends.get(epoch) : awaited.get(epoch);
     }
 
     private CompletableFuture<EpochEnd> lookUpEnd(int epoch, EpochEnd local) {
@@ -80,16 +96,21 @@ public final class TieredEpochs {
                 .thenApply(found -> found.map(at -> new EpochEnd(at.epoch(), at.endOffset()))
                         .orElse(local));
         if (!end.isDone()) {
-            var _ = end.whenComplete((_, _) -> tier.loop().execute(reader::wakeWaiters));
+            awaited.put(epoch, end);
+            var _ = end.whenComplete((_, _) -> {
+                tier.loop().execute(reader::wakeWaiters);
+                var _ = tier.loop().schedule(() -> awaited.remove(epoch, end), COLLECT_NANOS);
+            });
         }
         return end;
     }
 
     /** Like {@link #endOf}, for a fetch: if the result is not complete, {@code waiter} will be called. */
     public CompletableFuture<EpochEnd> pollEndOf(int epoch, RemoteWaiter waiter) {
-        @Nullable CompletableFuture<EpochEnd> known = ends.get(epoch);
+        @Nullable CompletableFuture<EpochEnd> known = known(epoch);
         if (known != null && known.isCompletedExceptionally()) {
             ends.remove(epoch);
+            awaited.remove(epoch);
             return known;
         }
         CompletableFuture<EpochEnd> end = known != null && !known.isDone() ? known : endOf(epoch);

@@ -75,10 +75,19 @@ final class RemotePartitionFixture {
     private final TopicTierSettings settings;
     private final int blocksPerObject;
     private final int valueBytes;
+    private final int epochStep;
     private RemoteLogHead head = RemoteLogHead.empty(DIRECTORY, 0, 0);
 
     RemotePartitionFixture(Map<String, String> brokerConfigs, int objectCount, int blocksPerObject, int valueBytes)
             throws LogException {
+        this(brokerConfigs, objectCount, blocksPerObject, valueBytes, 0);
+    }
+
+    /** @param epochStep how much the leader epoch grows from each object to the next */
+    RemotePartitionFixture(
+            Map<String, String> brokerConfigs, int objectCount, int blocksPerObject, int valueBytes, int epochStep)
+            throws LogException {
+        this.epochStep = epochStep;
         this.blocksPerObject = blocksPerObject;
         this.valueBytes = valueBytes;
         TopicConfigs configs = TopicConfigs.ofBroker(brokerConfigs, 1);
@@ -106,7 +115,20 @@ final class RemotePartitionFixture {
                 end);
         List<Integer> self = List.of(1);
         var _ = replica.apply(
-                new PartitionImage(0, self, self, List.of(), List.of(), List.of(), List.of(), 1, 0, 0, false), 1, 0);
+                new PartitionImage(
+                        0,
+                        self,
+                        self,
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        1,
+                        objectCount * epochStep,
+                        0,
+                        false),
+                1,
+                0);
         tier = new PartitionTier(services, loop, view::current, KEY, "t", replica, log, settings);
         KeyAllocator keys = keys();
         for (int i = 0; i < objectCount; i++) {
@@ -131,7 +153,7 @@ final class RemotePartitionFixture {
             if (keep.test(offset)) {
                 writer.add(new BatchBuilder()
                         .baseOffset(offset)
-                        .leaderEpoch(0)
+                        .leaderEpoch(index * epochStep)
                         .add(offset, null, ByteBuffer.allocate(valueBytes))
                         .build());
             }
@@ -139,7 +161,7 @@ final class RemotePartitionFixture {
         return await(writer.finish(
                         keys,
                         base + blocksPerObject,
-                        List.of(new EpochStart(0, base)),
+                        List.of(new EpochStart(index * epochStep, base)),
                         List.of(),
                         RemoteProducers.NONE,
                         0)
