@@ -87,6 +87,13 @@ final class CorruptionProbe {
 
     /** Returns the position of the next valid batch after {@code position}, or -1. */
     int validBatchAfter(int position) throws IOException {
+        if (fileSize - position <= BatchFormat.RECORDS) {
+            return -1;
+        }
+        // Record values that resemble headers can use up the budget, so the likeliest position is exempt from it.
+        long declaredEnd = (long) position
+                + BatchFormat.PREFIX
+                + read(position, BatchFormat.RECORDS).getInt(BatchFormat.LENGTH);
         long budget = SEARCH_BYTES_MAX;
         RecordBatchView view = new RecordBatchView();
         int from = position + 1;
@@ -104,7 +111,7 @@ final class CorruptionProbe {
                         || size > fileSize - from - i
                         || ahead < 0
                         || ahead > Integer.MAX_VALUE
-                        || size > budget) {
+                        || (size > budget && from + i != declaredEnd)) {
                     continue;
                 }
                 budget -= size;
