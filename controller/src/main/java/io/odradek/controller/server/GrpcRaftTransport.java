@@ -271,6 +271,7 @@ public final class GrpcRaftTransport implements RaftTransport {
     private void onStreamOpened(int peer, IncomingStream stream, Optional<RaftPeerInfo> info) {
         boolean known = voterAddresses.containsKey(peer) || incoming.containsKey(peer);
         if (!known && incoming.size() >= voterAddresses.size() + MAX_NON_VOTER_PEERS) {
+            stream.overLimit = true;
             return;
         }
         incoming.put(peer, stream);
@@ -310,6 +311,16 @@ public final class GrpcRaftTransport implements RaftTransport {
     /** A stream from another controller. Relies on gRPC making one callback at a time. */
     final class IncomingStream {
         private int peer = -1;
+        private volatile boolean overLimit;
+
+        /** Why the stream must be closed, so that its peer connects again later. Known only some time after {@link #identify}. */
+        Optional<String> rejection() {
+            return overLimit
+                    ? Optional.of(
+                            "Controller %d already serves %d controllers that are not voters: stop the unused ones."
+                                    .formatted(self.nodeId(), MAX_NON_VOTER_PEERS))
+                    : Optional.empty();
+        }
 
         void identify(int from, Optional<RaftPeerInfo> info) {
             if (peer == -1) {

@@ -56,7 +56,7 @@ final class RaftGrpcService extends RaftServiceGrpc.RaftServiceImplBase {
                 }
                 Optional<RaftPeerInfo> info =
                         envelope.hasSender() ? Optional.of(RaftPeerInfo.of(envelope.getSender())) : Optional.empty();
-                Optional<String> rejection = rejection(envelope, info);
+                Optional<String> rejection = rejection(envelope, info, stream);
                 if (rejection.isPresent()) {
                     rejected = true;
                     replies.onError(Status.FAILED_PRECONDITION
@@ -85,13 +85,16 @@ final class RaftGrpcService extends RaftServiceGrpc.RaftServiceImplBase {
         };
     }
 
-    private Optional<String> rejection(RaftEnvelope envelope, Optional<RaftPeerInfo> info) {
+    private Optional<String> rejection(
+            RaftEnvelope envelope, Optional<RaftPeerInfo> info, GrpcRaftTransport.IncomingStream stream) {
         boolean addressedToThisNode = envelope.getTo() < 0 || envelope.getTo() == nodeId;
         String rejection;
         if (!envelope.getClusterId().equals(clusterId) || !addressedToThisNode) {
             rejection =
                     "This is controller %d of cluster %s, not %d of %s: check controller.quorum.voters and controller.quorum.bootstrap.servers."
                             .formatted(nodeId, clusterId, envelope.getTo(), envelope.getClusterId());
+        } else if (stream.rejection().isPresent()) {
+            rejection = stream.rejection().orElseThrow();
         } else if (envelope.getFrom() != nodeId) {
             return Optional.empty();
         } else if (info.isPresent() && transport.isOwn(info.get())) {

@@ -28,11 +28,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -251,5 +254,32 @@ final class GrpcRaftTransportTest {
         assertEquals(2, awaitNext(one.connected));
         one.send(2);
         assertEquals(1, awaitNext(after.senders));
+    }
+
+    @Test
+    void aNonVoterBeyondTheLimitIsRejectedAndServedOnceThereIsRoom() throws Exception {
+        Node full = node(1, "c", FreePort.next());
+        var streams = Stream.generate(full.transport::stream).limit(2_560).toList();
+        for (int i = 0; i < streams.size(); i++) {
+            streams.get(i).identify(100 + i, Optional.empty());
+        }
+        Node late = node(2, "c", FreePort.next());
+        late.reach(full.voter());
+        awaitNext(late.connected);
+        late.send(1);
+        assertEquals(2, awaitNext(full.senders));
+        assertEquals(
+                Set.of(1),
+                CompletableFuture.supplyAsync(full.transport::connectedPeers, full.shard::execute)
+                        .join()
+                        .keySet());
+
+        streams.getFirst().ended();
+        late.send(1);
+        assertEquals(1, awaitNext(late.connected), "it reconnects after the rejection");
+        late.send(1);
+        assertEquals(2, awaitNext(full.connected));
+        full.send(2);
+        assertEquals(1, awaitNext(late.senders));
     }
 }
