@@ -130,4 +130,17 @@ final class NamesTest {
         wait(CompletableFuture.allOf(lookups.toArray(CompletableFuture[]::new)).handle((_, _) -> 0));
         assertEquals(List.of(A), wait(names.find("one-more").sure()));
     }
+
+    @Test
+    void aNameThatTooManyOthersHaveDisplacedWaitsForItsLookup() {
+        find(A);
+        for (int i = 0; i < 1_024; i++) {
+            server.answers.add(new InetAddress[] {A});
+            wait(names.find("other-" + i).sure());
+        }
+        var forgotten = names.find("kafka_1");
+        assertSame(forgotten.sure(), forgotten.soon());
+        server.answers.add(new InetAddress[] {B});
+        assertEquals(List.of(B), wait(forgotten.soon()));
+    }
 }
