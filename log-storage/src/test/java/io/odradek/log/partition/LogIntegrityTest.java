@@ -187,4 +187,16 @@ final class LogIntegrityTest {
         disk.crash();
         assertEquals(List.of(), open(new OpenInfo(false, END, 0)).integrity().findings());
     }
+
+    @Test
+    void findingsBeyondTheLimitLoseTheirTextButStillCount() throws IOException {
+        LogIntegrity integrity = open(CLEAN).integrity();
+        for (int i = 0; i < 200; i++) {
+            integrity.note(LogCondition.INCOMPLETE, "finding " + i);
+        }
+        integrity.hole(1, 4, "a hole");
+        assertEquals(20, integrity.findings().size());
+        assertEquals(LogCondition.CORRUPT, integrity.condition());
+        assertEquals(3, integrity.missingOffsets());
+    }
 }

@@ -166,6 +166,14 @@ final class ManifestTest {
         }
     }
 
+    @Test
+    void aReferenceToAnOversizedOrTooDeepPageIsRefused() {
+        RangeSummary none = RangeSummary.empty(0, -1);
+        assertEquals(64, new ManifestRef("", 8 << 20, 0, 64, none, none).height());
+        assertThrows(IllegalArgumentException.class, () -> new ManifestRef("", 80 << 20, 0, 64, none, none));
+        assertThrows(IllegalArgumentException.class, () -> new ManifestRef("", 8 << 20, 0, 640, none, none));
+    }
+
     private static String key(String directory, long offset, long generation, int epoch) {
         return new RemoteKey(directory, offset, generation, epoch, -1, RemoteKey.Kind.DATA).toString();
     }

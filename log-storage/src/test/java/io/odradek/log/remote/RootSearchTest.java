@@ -98,4 +98,13 @@ final class RootSearchTest {
         assertThrows(CompletionException.class, () -> all(search(head, 1, false)));
         assertEquals(List.of(intact), all(search(head, 1, true)));
     }
+
+    @Test
+    void onlyTheNewestOfTooManyRootsAreCandidates() {
+        List<ManifestRef> roots = new ArrayList<>(List.of(append(ManifestRef.empty(0, -1), 10, 1, 0)));
+        while (roots.size() <= 160) {
+            roots.add(append(roots.getLast(), 10, roots.size() + 1, 0));
+        }
+        assertEquals(roots.reversed().subList(0, 16), all(search(roots.getFirst(), 1, false)));
+    }
 }
