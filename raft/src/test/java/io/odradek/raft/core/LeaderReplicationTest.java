@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.raft.Entry;
 import io.odradek.raft.Raft.Proposal;
+import io.odradek.raft.RaftConfig;
 import io.odradek.raft.RaftMessage;
 import io.odradek.raft.RaftMessage.AppendRequest;
 import io.odradek.raft.RaftMessage.AppendResponse;
@@ -341,5 +342,43 @@ final class LeaderReplicationTest {
         assertTrue(leader.last.contains(new Output.TransferAbandoned()));
         propose(leader);
         assertInstanceOf(Proposal.Accepted.class, ((Output.Proposed) leader.last.getLast()).outcome());
+    }
+
+    @Test
+    void readsBeyondTheLimitAreRefusedUntilAMajorityResponds() {
+        CoreHarness leader = new CoreHarness(3, TERM);
+        leader.win(2);
+        for (int id = 0; id < 10_000; id++) {
+            leader.step(new Input.Read(id));
+        }
+        long round = lastRound(leader, 2);
+        assertTrue(leader.step(new Input.Read(10_000)).contains(new Output.ReadRefused(10_000)));
+        assertEquals(
+                10_000,
+                leader.receive(2, success(TERM + 1, 1, round)).stream()
+                        .filter(Output.ReadConfirmed.class::isInstance)
+                        .count());
+        leader.step(new Input.Read(10_001));
+        assertFalse(leader.emitted(Output.ReadRefused.class));
+    }
+
+    @Test
+    void observersBeyondTheLimitAreServedOnceOthersFallSilent() {
+        int bytes = 1 << 20;
+        int observers = 2;
+        var limits = new RaftConfig.Limits(bytes, 64, bytes, bytes, bytes, bytes, bytes, observers);
+        CoreHarness leader = new CoreHarness(CoreHarness.config(1, 1).withLimits(limits), TERM, 0);
+        leader.win();
+        var announcement = new AppendResponse(TERM + 1, false, 0, 0, 0, NO_DIRECTORY);
+        for (int i = 0; i < 10 * observers; i++) {
+            leader.receive(100 + i, announcement);
+            assertEquals(i >= observers, leader.sentTo(100 + i).isEmpty());
+        }
+        for (int i = 0; i < 120; i++) {
+            leader.sync();
+            leader.elapse(CoreHarness.TIMEOUT_MS / 10);
+        }
+        leader.receive(119, announcement);
+        assertFalse(leader.sentTo(119).isEmpty());
     }
 }

@@ -12,6 +12,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.UUID;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 final class VoterSetTest {
@@ -121,5 +122,14 @@ final class VoterSetTest {
             int both = Quorums.majority(size) + Quorums.majority(size + 1);
             assertTrue(both > size + 1, "sets of " + size + " and one more");
         }
+    }
+
+    @Test
+    void aSetTooLargeToBeReadIsNotWritten() {
+        VoterSet largest = new VoterSet(
+                IntStream.rangeClosed(1, 1_000).mapToObj(id -> voter(id, id)).toList());
+        assertEquals(largest, VoterSetFormat.decode(VoterSetFormat.encode(largest)));
+        VoterSet larger = largest.with(voter(1_001, 1));
+        assertThrows(IllegalArgumentException.class, () -> VoterSetFormat.encode(larger));
     }
 }
