@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.odradek.controller.image.AccessImage.Acl;
 import io.odradek.controller.image.BrokerImage;
 import io.odradek.controller.image.PartitionImage;
 import io.odradek.controller.record.MetadataRecords;
@@ -13,6 +14,7 @@ import io.odradek.controller.runtime.LivenessProbe.Verdict;
 import io.odradek.controller.state.ControllerState;
 import io.odradek.controller.state.ControllerState.Command;
 import io.odradek.controller.state.MetadataInvariants;
+import io.odradek.controller.state.access.CreateAcls;
 import io.odradek.controller.state.context.BrokerSessionTimeouts;
 import io.odradek.controller.state.context.ControllerSettings;
 import io.odradek.controller.state.replica.BrokerHeartbeat;
@@ -26,6 +28,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.UUID;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -383,5 +387,28 @@ final class ControllerLoopTest {
             throw new IllegalStateException("no such caller");
         });
         loop.onBrokerHeartbeat();
+    }
+
+    @Test
+    void subscribersBeyondTheLimitAreRefusedUntilOneLeaves() {
+        long offset = loop.committed().offset();
+        var admitted = Stream.generate(RecordingSubscriber::new).limit(4_096).toList();
+        admitted.forEach(subscriber -> assertTrue(loop.subscribe(subscriber, offset)));
+        var late = new RecordingSubscriber();
+        assertFalse(loop.subscribe(late, -1));
+        loop.unsubscribe(admitted.getFirst());
+        assertTrue(loop.subscribe(late, -1));
+        assertEquals(loop.committed(), late.image);
+    }
+
+    @Test
+    void aChangeLargerThanARaftEntryIsRefusedAndLeavesNoTrace() {
+        List<Acl> acls = IntStream.range(0, 300)
+                .mapToObj(i -> new Acl(2, "t" + i, 3, "User:" + "a".repeat(30_000), "*", 3, 3))
+                .toList();
+        String result = submit(ControllerState.createAcls(new CreateAcls(acls))).toString();
+        assertTrue(result.contains("split it into smaller requests"), result);
+        done(submit(ControllerState.createAcls(new CreateAcls(acls.subList(0, 1)))));
+        assertEquals(1, loop.committed().access().acls().size());
     }
 }

@@ -50,4 +50,15 @@ final class MetadataPropagationBarrierTest {
         propagateUpTo(6);
         assertEquals(2, responses.size());
     }
+
+    @Test
+    void responsesBeyondTheLimitAreNotDelayed() {
+        for (int i = 0; i < 100_000; i++) {
+            change(5);
+        }
+        assertEquals(90_000, responses.size());
+        propagateUpTo(5);
+        change(6);
+        assertEquals(100_000, responses.size(), "the last is delayed again");
+    }
 }

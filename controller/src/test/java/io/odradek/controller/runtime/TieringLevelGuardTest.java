@@ -85,4 +85,15 @@ final class TieringLevelGuardTest {
         assertTrue(restarted.needsSnapshot());
         assertEquals(List.of(), restarted.onSnapshot());
     }
+
+    @Test
+    void peersBeyondThoseThatAreRecordedAreStillChecked() {
+        guard.applied(ENABLED);
+        for (int peer = 2; peer <= 10_240; peer++) {
+            assertTrue(guard.admits(peer, 1));
+        }
+        assertFalse(guard.admits(10_240, 0));
+        var last = new RaftStatus.Voter(10_240, RaftStatus.Voter.NO_DIRECTORY, "h", 1);
+        assertEquals(Map.of(10_240, OptionalInt.empty()), guard.levelsOf(List.of(last), 1));
+    }
 }

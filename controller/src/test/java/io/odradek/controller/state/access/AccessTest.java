@@ -27,6 +27,7 @@ import io.odradek.controller.state.context.Decision;
 import io.odradek.wire.api.BrokerFeature;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.control.metadata.MetadataRecord;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.HexFormat;
@@ -37,6 +38,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -331,5 +333,20 @@ final class AccessTest {
         assertEquals(
                 credential,
                 ClusterImage.EMPTY.apply(0, 1, records).access().credentials().get(user));
+    }
+
+    @Test
+    void tooManyAclsForOneRequestAreRefusedAndCanBeChangedInParts() {
+        Acl[] acls = IntStream.rangeClosed(0, 10_000)
+                .mapToObj(i -> acl(2, "t" + i, 3, "User:anna"))
+                .toArray(Acl[]::new);
+        assertEquals(Set.of(ErrorCode.INVALID_REQUEST), Set.copyOf(create(acls)));
+        assertEquals(Set.of(ErrorCode.NONE), Set.copyOf(create(Arrays.copyOf(acls, 10_000))));
+        assertEquals(List.of(ErrorCode.NONE), create(acls[10_000]));
+
+        var all = harness.run(ControllerState.deleteAcls(new DeleteAcls(List.of(filter(null, 3)))));
+        assertTrue(all.getFirst().error().message().contains("narrower filter"));
+        assertEquals(Set.of(acls[0]), delete(filter("t0", 3)));
+        assertEquals(10_000, delete(filter(null, 3)).size());
     }
 }

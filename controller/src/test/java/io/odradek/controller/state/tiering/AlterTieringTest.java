@@ -41,6 +41,7 @@ import io.odradek.log.remote.ManifestRef;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.control.metadata.MetadataRecord;
 import io.odradek.wire.control.tiering.CommitManifest;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -315,5 +316,17 @@ final class AlterTieringTest {
         assertEquals(PartitionImage.NO_LEADER, controller.partition("t").leader());
         cluster.set("t", "unclean.leader.election.enable", "true");
         assertEquals(3, controller.partition("t").leader());
+    }
+
+    @Test
+    void aRequestWithTooManyOperationsIsRefusedAsAWhole() {
+        var operations = Collections.nCopies(
+                20_000, cluster.commit("t", 0, own("a", 10, 20), 0).build());
+        assertEquals(
+                ErrorCode.INVALID_REQUEST.code(),
+                cluster.send(cluster.request(1).addAllOperations(operations)).getErrorCode());
+        assertEquals(10, cluster.head("t").endOffset());
+        cluster.send(cluster.request(1).addAllOperations(operations.subList(0, 2_000)));
+        assertEquals(20, cluster.head("t").endOffset());
     }
 }

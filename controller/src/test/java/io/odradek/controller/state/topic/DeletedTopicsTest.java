@@ -11,6 +11,7 @@ import io.odradek.controller.image.AclFilter;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.ConfigResource;
 import io.odradek.controller.image.DeletedTopic;
+import io.odradek.controller.image.DeletedTopicRecords;
 import io.odradek.controller.image.DeletedTopics;
 import io.odradek.controller.image.ImageRecords;
 import io.odradek.controller.image.PartitionImage;
@@ -19,6 +20,7 @@ import io.odradek.controller.state.ControllerHarness;
 import io.odradek.controller.state.ControllerState;
 import io.odradek.controller.state.context.ApiError;
 import io.odradek.controller.state.context.ControllerSettings;
+import io.odradek.controller.state.context.Decision;
 import io.odradek.controller.state.replica.DeletedTopicReports;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.control.metadata.AclRecord;
@@ -34,6 +36,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.UUID;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -340,5 +343,23 @@ final class DeletedTopicsTest {
         assertTrue(grows(true, "+ anna t-old"));
         assertTrue(grows(false, "+ * t-*", "- otto t-old"));
         assertTrue(grows(false, "+ anna t-old", "+ * t-new"));
+    }
+
+    @Test
+    void aTopicWithTooManyOpenTransactionsIsPurgedSoThatTheyCanEnd() {
+        DeletedTopicAddress topic = createAndDelete("t");
+        Stream.of(1, 2, 3).forEach(harness::heartbeat);
+        var marker =
+                DeferredMarker.newBuilder().addPartitions(0).addLeaderEpochs(0).build();
+        UUID id = harness.image().deletedTopics().retained(topic).orElseThrow().id();
+        var markers = LongStream.range(0, 20_000)
+                .mapToObj(producer -> DeletedTopicRecords.markers(id, producer, List.of(marker)))
+                .toList();
+        harness.run((_, _, _) -> Decision.of(markers, true));
+        var oneMore = report(topic).setProducerId(20_000).setMarker(marker).build();
+        assertEquals(
+                ApiError.NONE,
+                harness.run(ControllerState.Command.of(context -> DeletedTopicReports.decide(context, oneMore))));
+        assertEquals(List.of(), retained());
     }
 }
