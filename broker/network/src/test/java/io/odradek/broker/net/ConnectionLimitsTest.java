@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.broker.net.handler.HandlerRegistry;
+import io.odradek.broker.net.limit.ConnectionLimits;
 import io.odradek.wire.api.ApiKey;
 import io.odradek.wire.codec.ByteRecords;
 import io.odradek.wire.codec.Request;
@@ -253,5 +254,16 @@ final class ConnectionLimitsTest {
         for (int i = 0; i < 90; i++) {
             client().call(API_VERSIONS, 3, ApiVersionsResponse.class);
         }
+    }
+
+    @Test
+    void connectionsLeaveFileDescriptorsForTheLogs() {
+        var slots = new ConnectionLimits(Integer.MAX_VALUE, Integer.MAX_VALUE);
+        slots.setOpenFiles(4_096);
+        for (int i = 0; i < 15_360; i++) {
+            assertEquals(i >= 1_536, slots.tryTakeSlot().contains("ulimit -n 4096"));
+        }
+        slots.releaseSlot();
+        assertEquals("", slots.tryTakeSlot());
     }
 }

@@ -32,4 +32,14 @@ final class RequestStatsTest {
         assertEquals(Math.sqrt(2) / 1e3, total.deviation(), 1e-9);
         assertEquals(1, total.counts().get(LatencyHistogram.bounds().indexOf(0.001)));
     }
+
+    @Test
+    void versionsWithoutACounterCountAsVersion0() {
+        var details = new RequestDetails();
+        for (short version = 0; version < 320; version++) {
+            details.add(version, 1, 1, 1);
+        }
+        assertEquals(1, details.versions().get(31));
+        assertEquals(320 - 31, details.versions().get(0));
+    }
 }
