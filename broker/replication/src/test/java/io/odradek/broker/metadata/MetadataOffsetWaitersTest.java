@@ -57,4 +57,16 @@ final class MetadataOffsetWaitersTest {
         reach(5);
         assertEquals(List.of("late"), done);
     }
+
+    @Test
+    void waitersBeyondTheLimitRunAtOnce() {
+        for (int i = 0; i < 100_000; i++) {
+            waits.awaitOffset(5, 1000, () -> done.add("many"));
+        }
+        shard.run();
+        assertEquals(90_000, done.size());
+        reach(5);
+        until(6, "waits again");
+        assertEquals(100_000, done.size());
+    }
 }

@@ -38,6 +38,7 @@ import io.odradek.wire.control.tiering.TieringOperation;
 import io.odradek.wire.control.tiering.TieringResult;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -312,5 +313,26 @@ final class PartitionTierTest {
                 problems.current().getLast());
         problems.resolve(TieringProblem.Kind.BACKUP_FAILED);
         assertEquals(TieringProblems.PARTITIONS_PER_KIND, problems.current().size());
+    }
+
+    @Test
+    void operationsBeyondThePendingLimitAreRefusedUntilTheControllerResponds() {
+        apply(1, 0, head(HEAD));
+        List<ErrorCode> results = new ArrayList<>();
+        Runnable submit = () -> {
+            var _ = services.commits()
+                    .submit(TieringOperation.getDefaultInstance(), loop, result -> results.add(result.error()));
+            loop.run();
+        };
+        for (int i = 0; i <= 100_000; i++) {
+            submit.run();
+        }
+        assertEquals(List.of(ErrorCode.THROTTLING_QUOTA_EXCEEDED), results);
+        respond(ErrorCode.NONE);
+        submit.run();
+        for (int call = 0; call < 100; call++) {
+            respond(ErrorCode.NONE);
+        }
+        assertEquals(100_001, Collections.frequency(results, ErrorCode.NONE));
     }
 }

@@ -33,6 +33,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.IntStream;
@@ -412,5 +413,26 @@ final class RemoteReaderTest {
         partition.loop.advanceMs(2_000);
         assertInstanceOf(TimeoutException.class, byTime.exceptionNow());
         assertEquals(TieredEpochs.at(0, -1), earliest.resultNow());
+    }
+
+    @Test
+    void aBlockThatStaysCorruptIsRequestedThreeTimes() throws LogException {
+        var partition = new RemotePartitionFixture(Map.of(), 1, 1, 1_000);
+        partition.store.bucket().flipBit(partition.objects.getFirst().key(), 500);
+        assertEquals(Unavailable.FAILED, partition.await(partition.fetch(0)));
+        assertEquals(2 + 3, partition.gets(), "after the root and the footer");
+    }
+
+    @Test
+    void tenTimesAsManySequentialReadersAsStreamsAllReadTheirRecords() throws LogException {
+        var partition = new RemotePartitionFixture(Map.of(), 320, 4, 100);
+        for (int block = 0; block < 4; block++) {
+            Map<Long, CompletableFuture<Long>> reads = new TreeMap<>();
+            for (long offset = block; offset < partition.endOffset(); offset += 4) {
+                reads.put(offset, partition.fetch(offset).thenApply(RemoteReaderTest::consume));
+            }
+            reads.forEach((offset, read) -> assertEquals(offset, partition.await(read)));
+        }
+        assertTrue(partition.gets() <= 3 + 320 * 5, "each page, footer and block at most once: " + partition.gets());
     }
 }

@@ -92,4 +92,18 @@ final class LogDirAssignmentsTest {
         assertEquals(one, assignments.of(at(1)));
         assertEquals(two, assignments.of(at(2)));
     }
+
+    @Test
+    void aReplicaWhosePreferenceWasEvictedIsPlacedAsUsual() throws Exception {
+        LogDirectory wanted = directory(1, "u-0", "u-1");
+        LogDirectory emptiest = directory(2);
+        LogDirAssignments assignments = new LogDirAssignments(List.of(wanted, emptiest), false);
+        for (int p = 0; p < 100_000; p++) {
+            assignments.prefer(at(p), wanted);
+        }
+        assertEquals(new Location.Online(emptiest), assignments.find(at(89_999), UNASSIGNED, true));
+        assertEquals(new Location.Online(wanted), assignments.find(at(90_000), UNASSIGNED, true));
+        assignments.prefer(at(0), wanted);
+        assertEquals(new Location.Online(wanted), assignments.find(at(0), UNASSIGNED, true));
+    }
 }
