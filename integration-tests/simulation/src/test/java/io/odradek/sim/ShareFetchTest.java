@@ -6,8 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.sim.ShareScript.Member;
 import io.odradek.testing.VirtualTime;
+import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.message.ShareFetchResponse;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 @VirtualTime
@@ -55,5 +57,18 @@ final class ShareFetchTest {
         assertEquals(List.of("0@0"), other.poll(1));
         assertFalse(fetch.isDone());
         assertEquals(List.of("0@1"), ShareScript.acquired(script.await(fetch)));
+    }
+
+    @Test
+    void aSessionWithTooManyPartitionsIsClosedAndReleasesItsRecords() {
+        Member member = script.idleMember();
+        script.produce(0, 1);
+        assertEquals(List.of("0@0"), member.poll(1));
+        var tooMany = IntStream.rangeClosed(0, 10_000).boxed().toList();
+        assertEquals(
+                ErrorCode.INVALID_REQUEST.code(),
+                script.await(member.fetch(tooMany, 1, 1)).errorCode());
+        member.moveTo(1);
+        assertEquals(List.of("0@0"), member.poll(1));
     }
 }

@@ -316,7 +316,11 @@ final class ShareScript {
 
         /** Waits for at most 2 s. */
         CompletableFuture<ShareFetchResponse> fetch(int recordsMax, int minBytes) {
-            var partitions = assigned.stream()
+            return fetch(assigned, recordsMax, minBytes);
+        }
+
+        CompletableFuture<ShareFetchResponse> fetch(List<Integer> indexes, int recordsMax, int minBytes) {
+            var partitions = indexes.stream()
                     .map(index -> new FetchPartition(index, 0, List.of()))
                     .toList();
             var request = ShareFetchRequest.builder()

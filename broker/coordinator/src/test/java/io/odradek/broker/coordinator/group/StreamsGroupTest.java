@@ -18,6 +18,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -280,6 +281,17 @@ final class StreamsGroupTest {
                 ErrorCode.STREAMS_TOPOLOGY_DESCRIPTION_UPDATE_FAILED,
                 describeAs(Collections.nCopies(2_000, "n".repeat(1_000)).toArray(String[]::new)));
         assertFalse(a.heartbeat().topologyDescriptionRequired());
+    }
+
+    @Test
+    void aMemberWithTooManyClientTagsIsRefused() {
+        var tags = IntStream.range(0, 1_000)
+                .mapToObj(i -> new StreamsGroupHeartbeatRequest.KeyValue("tag" + i, "value"))
+                .toList();
+        a.customizer = request -> request.clientTags(tags);
+        assertEquals(ErrorCode.INVALID_REQUEST, a.error());
+        a.customizer = request -> request.clientTags(tags.subList(0, 100));
+        assertEquals(ErrorCode.NONE, a.error());
     }
 
     private ErrorCode describeAs(String... nodes) {

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -280,5 +281,24 @@ final class TransactionCoordinatorTest {
         begin();
         assertEquals(
                 ErrorCode.PRODUCER_FENCED, coordinator.initProducerId(ID, first).error());
+    }
+
+    @Test
+    void requestsBeyondThoseThatMayWaitAreToldToRetry() {
+        TestTransactionCoordinator waiting = new TestTransactionCoordinator(500);
+        ProducerIdAndEpoch first =
+                waiting.initProducerId(ID, ProducerIdAndEpoch.NONE).producer();
+        waiting.add(ID, first, 2, "t", 1);
+        ProducerIdAndEpoch second = waiting.end(ID, first, true, 2).producer();
+        var adds = IntStream.range(0, 1_000)
+                .mapToObj(partition -> waiting.submitAdd(ID, second, 2, "t", partition))
+                .toList();
+        adds.subList(100, 1_000)
+                .forEach(add -> assertEquals(
+                        ErrorCode.CONCURRENT_TRANSACTIONS, add.get().error()));
+        waiting.writeMarkers();
+        adds.subList(0, 100)
+                .forEach(add -> assertEquals(ErrorCode.NONE, add.get().error()));
+        assertEquals(ErrorCode.NONE, waiting.add(ID, second, 2, "t", 999));
     }
 }
