@@ -289,4 +289,20 @@ final class MetadataHandlerTest {
                             .errorCode()));
         }
     }
+
+    @Test
+    void topicsBeyondThoseBeingCreatedGetARetriableErrorAndAreCreatedByTheRetry() {
+        String[] names = IntStream.range(0, 10_000).mapToObj(i -> "many-" + i).toArray(String[]::new);
+        HandlerCall many = HandlerCall.of(handler, 12, named(names));
+        assertEquals(
+                ErrorCode.LEADER_NOT_AVAILABLE,
+                error(send(12, named("new")).topics().getFirst()));
+        assertEquals(1, transport.forwarded.size());
+        createdAll(Map.of(), 0);
+        ((MetadataResponse) many.replies.getFirst())
+                .topics()
+                .forEach(topic -> assertEquals(ErrorCode.LEADER_NOT_AVAILABLE, error(topic)));
+        var _ = HandlerCall.of(handler, 12, named("new"));
+        assertEquals(2, transport.forwarded.size());
+    }
 }

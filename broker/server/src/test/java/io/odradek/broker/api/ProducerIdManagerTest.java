@@ -10,9 +10,11 @@ import io.odradek.broker.support.ManualShard;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.control.AllocateProducerIdsResponse;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.UUID;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 final class ProducerIdManagerTest {
@@ -82,5 +84,17 @@ final class ProducerIdManagerTest {
         assertEquals(List.of(ProducerIdManager.NONE), allocated);
         take(1);
         assertEquals(1, transport.idResponses.size());
+    }
+
+    @Test
+    void waitersBeyondTheLimitFailAtOnceAndTheOthersGetDistinctIds() {
+        take(100_000);
+        assertEquals(90_000, Collections.frequency(allocated, ProducerIdManager.NONE));
+        allocated.clear();
+        for (long first = 0; first <= 10_000; first += 1_000) {
+            block(first, 1_000);
+        }
+        take(1);
+        assertEquals(LongStream.rangeClosed(0, 10_000).boxed().toList(), allocated);
     }
 }

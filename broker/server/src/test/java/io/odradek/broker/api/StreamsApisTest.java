@@ -8,6 +8,7 @@ import io.odradek.broker.authorizer.ApiGuards;
 import io.odradek.broker.authorizer.Authorizer;
 import io.odradek.broker.authorizer.Authorizer.Mode;
 import io.odradek.broker.coordinator.group.streams.StreamsSamples;
+import io.odradek.broker.metadata.ControllerUnavailableException;
 import io.odradek.broker.metadata.FakeTransport;
 import io.odradek.broker.metadata.MetadataOffsetWaiters;
 import io.odradek.broker.metadata.MetadataView;
@@ -23,7 +24,9 @@ import io.odradek.controller.image.ImageRecords;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.codec.Request;
 import io.odradek.wire.codec.Response;
+import io.odradek.wire.codec.WireReader;
 import io.odradek.wire.control.metadata.MetadataRecord;
+import io.odradek.wire.message.CreateTopicsRequest;
 import io.odradek.wire.message.StreamsGroupDescribeRequest;
 import io.odradek.wire.message.StreamsGroupDescribeResponse;
 import io.odradek.wire.message.StreamsGroupHeartbeatResponse;
@@ -31,6 +34,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Tests the streams group handlers with authorization enabled. The source topic exists; the internal topics do not. */
@@ -95,6 +99,29 @@ final class StreamsApisTest {
         assertEquals(ErrorCode.UNSUPPORTED_VERSION.code(), join().errorCode());
         assertTrue(String.valueOf(join().errorMessage()).contains("--feature streams.version=1"));
         assertEquals(ErrorCode.UNSUPPORTED_VERSION.code(), describe());
+    }
+
+    @Test
+    void topicsBeyondThoseBeingCreatedAreLeftToLaterHeartbeats() {
+        var creator = new StreamsTopicCreator(forwarder);
+        var topics = IntStream.range(0, 10_000)
+                .mapToObj(i -> CreateTopicsRequest.CreatableTopic.builder()
+                        .name("t" + i)
+                        .build())
+                .toList();
+        for (int from = 0; from < topics.size(); from += 1_000) {
+            creator.create(HandlerCall.context(1), topics.subList(from, topics.size()));
+            shard.run();
+            var sent = CreateTopicsRequest.read(
+                    new WireReader(transport.forwarded.getLast().getBody().asReadOnlyByteBuffer()), (short) 7);
+            assertEquals(1_000, sent.topics().size());
+            assertEquals("t" + from, sent.topics().getFirst().name());
+            transport
+                    .forwardResponses
+                    .getLast()
+                    .completeExceptionally(new ControllerUnavailableException("response lost"));
+            shard.run();
+        }
     }
 
     private StreamsGroupHeartbeatResponse join() {

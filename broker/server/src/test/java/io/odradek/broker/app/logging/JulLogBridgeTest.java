@@ -62,4 +62,14 @@ final class JulLogBridgeTest {
         publish(java.util.logging.Level.WARNING, "[Channel<7>] Failed");
         assertEquals(line.formatted(7, "; 999 similar messages were suppressed"), lines.getLast());
     }
+
+    @Test
+    void aMessageThatTooManyOthersHaveDisplacedIsLoggedOnceMore() {
+        for (int i = 0; i <= 200; i++) {
+            publish(java.util.logging.Level.WARNING, "Failed" + "!".repeat(i));
+        }
+        publish(java.util.logging.Level.WARNING, "Failed");
+        publish(java.util.logging.Level.WARNING, "Failed");
+        assertEquals(202, lines.size());
+    }
 }

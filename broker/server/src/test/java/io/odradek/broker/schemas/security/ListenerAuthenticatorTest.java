@@ -60,6 +60,7 @@ class ListenerAuthenticatorTest {
     private final InstantSource clock = () -> Instant.ofEpochMilli(nowMs);
     private boolean caughtUp = true;
     private int pluginCalls;
+    private String bearerUser = "anna";
     private KafkaListener listener = listener(null);
     private ListenerAuthenticator authenticator = authenticator();
 
@@ -228,6 +229,37 @@ class ListenerAuthenticatorTest {
                 identities.of(caller(new Credentials.Bearer("three"))).key());
     }
 
+    @Test
+    void anEvictedBearerIdentityLastsAsLongAsItsTokenAndItsOwnerGetsANewOne() throws AuthenticationException {
+        ProxyIdentities identities = identities(Map.of());
+        bearerTokens.put("first", nowMs + 1_000);
+        Caller anna = caller(new Credentials.Bearer("first"));
+        ClientIdentity evicted = identities.of(anna);
+        for (int i = 0; i < 10_000; i++) {
+            bearerUser = "user" + i;
+            bearerTokens.put(bearerUser, Long.MAX_VALUE);
+            var _ = identities.of(caller(new Credentials.Bearer(bearerUser)));
+        }
+        bearerUser = "anna";
+        assertNotEquals(evicted.key(), identities.of(anna).key());
+        assertTrue(evicted.isValid());
+        nowMs += 1_000;
+        assertFalse(evicted.isValid());
+    }
+
+    @Test
+    void aLoginThatWasEvictedFromTheCacheIsVerifiedAgain() {
+        for (int i = 0; i <= 10_000; i++) {
+            bearerTokens.put("token" + i, Long.MAX_VALUE);
+            assertEquals("User:anna", login(HOME, new Credentials.Bearer("token" + i)));
+        }
+        pluginCalls = 0;
+        assertEquals("User:anna", login(HOME, new Credentials.Bearer("token10000")));
+        assertEquals(0, pluginCalls);
+        assertEquals("User:anna", login(HOME, new Credentials.Bearer("token0")));
+        assertEquals(1, pluginCalls);
+    }
+
     private String login(String address, String user, String password) {
         return login(address, new Credentials.Basic(user, password));
     }
@@ -291,6 +323,7 @@ class ListenerAuthenticatorTest {
         Long expiryMs = bearerTokens.get(new String(message, UTF_8).replaceAll(".*Bearer (\\w+).*", "$1"));
         return expiryMs == null
                 ? new Step.Refused("unknown token", "")
-                : new Step.Accepted(ByteBuffer.allocate(0), new SaslIdentity("OAUTHBEARER", "anna"), expiryMs, false);
+                : new Step.Accepted(
+                        ByteBuffer.allocate(0), new SaslIdentity("OAUTHBEARER", bearerUser), expiryMs, false);
     }
 }
