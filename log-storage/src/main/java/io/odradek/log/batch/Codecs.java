@@ -1,6 +1,7 @@
 package io.odradek.log.batch;
 
 import com.github.luben.zstd.ZstdOutputStreamNoFinalizer;
+import io.odradek.log.batch.codec.Decompressors;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayInputStream;
 import java.io.Closeable;

@@ -1,5 +1,6 @@
 package io.odradek.log.batch;
 
+import io.odradek.log.batch.codec.Checksums;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 

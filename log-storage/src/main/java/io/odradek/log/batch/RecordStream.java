@@ -78,7 +78,8 @@ public final class RecordStream implements AutoCloseable {
 
     /** Reads the rest of the record, and keeps only its {@link DeliveryHeader}. */
     public long readDeliveryTimeMs() {
-        require(in.skip(in.readInt(), recordEnd) && in.skip(in.readInt(), recordEnd));
+        require(in.skip(in.readInt(), recordEnd)); // The key.
+        require(in.skip(in.readInt(), recordEnd)); // The value.
         long timeMs = DeliveryHeader.NONE;
         for (int headers = in.readInt(); headers > 0; headers--) {
             @Nullable ByteBuffer key = readShortField();

@@ -1,5 +1,6 @@
 package io.odradek.log.batch;
 
+import io.odradek.log.batch.codec.Decompressors;
 import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;

@@ -1,14 +1,14 @@
-package io.odradek.log.batch;
+package io.odradek.log.batch.codec;
 
 import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
 /** Computes the CRC-32C of a buffer range without changing the buffer's position or limit. Not thread-safe. */
-final class Checksums {
+public final class Checksums {
 
     private final CRC32C crc = new CRC32C();
 
-    int of(ByteBuffer buffer, int from, int length) {
+    public int of(ByteBuffer buffer, int from, int length) {
         int position = buffer.position();
         int limit = buffer.limit();
         crc.reset();
