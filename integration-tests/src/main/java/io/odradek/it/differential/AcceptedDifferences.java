@@ -168,6 +168,15 @@ final class AcceptedDifferences {
                                 && !it.response()
                                         .all("responses.partitions.records")
                                         .isEmpty()),
+                rule(
+                                "Size of a recompressed batch",
+                                "Fetch.responses.partitions.records: (absent / present|present / absent)")
+                        .when(it -> it.hasConfig("compression.type")
+                                // The byte limit holds a few batches, so that one more or less may fit.
+                                && Stream.concat(
+                                                it.request().values("maxBytes").stream(),
+                                                it.request().values("topics.partitions.partitionMaxBytes").stream())
+                                        .anyMatch(limit -> (int) limit > 1 && (int) limit < 1_000)),
                 rule("Deletion inside an open transaction", "Fetch.*lastStableOffset: n / n")
                         .when(it -> it.apache().number("lastStableOffset")
                                         < it.apache().number("logStartOffset")
