@@ -128,6 +128,7 @@ final class ReadAheadScanner implements FetchWatch.Subscriber {
             inFlight.onLogStart(read.logStartOffset());
             pause(0);
         } else if (slice != null) {
+            read.countAsSent();
             busy = true;
             FetchWatch reader = watch;
             context.runOnIoThread(

@@ -340,7 +340,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
         if (muteCount > 0
                 || authenticator.isBusy()
                 || admission.isWaiting()
-                || responses.size() >= port.settings().inFlightMax()
+                || responses.isFull()
                 || !context.channel().isWritable()) {
             return false;
         }

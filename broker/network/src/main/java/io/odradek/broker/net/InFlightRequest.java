@@ -129,6 +129,10 @@ final class InFlightRequest implements Responder {
         fromFollower = true;
     }
 
+    boolean isWaitingConsumerFetch() {
+        return key == ApiKey.FETCH && !fromFollower && !complete;
+    }
+
     /** Records when the handler returned. */
     void handled(long nowNanos) {
         handledNanos = nowNanos;

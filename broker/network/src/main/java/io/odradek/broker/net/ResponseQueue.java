@@ -20,6 +20,9 @@ final class ResponseQueue {
     /** With TLS, records are read into memory to be sent, so no more are while this much waits for the socket. */
     private static final int UNSENT_TLS_BYTES_MAX = 64 << 10;
 
+    /** A consumer's fetch may wait long, and the responses behind it take heap meanwhile. Apache Kafka reads no request behind it. */
+    private static final int BEHIND_CONSUMER_FETCH_MAX = 5;
+
     private final SocketServerContext port;
     private final ResponseWriter writer;
     private final ArrayDeque<InFlightRequest> inFlight = new ArrayDeque<>(1);
@@ -99,6 +102,12 @@ final class ResponseQueue {
 
     int size() {
         return inFlight.size();
+    }
+
+    /** Whether no further request may be read. */
+    boolean isFull() {
+        return size() >= port.settings().inFlightMax()
+                || (size() > BEHIND_CONSUMER_FETCH_MAX && inFlight.element().isWaitingConsumerFetch());
     }
 
     /** Appends a request to the queue. */

@@ -22,6 +22,8 @@ import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.IntPredicate;
@@ -166,6 +168,30 @@ final class SlowClientsTest {
         client.raw(repeated(large, 3));
 
         await("the memory is charged", () -> server.connectionBytes() >= large.length);
+    }
+
+    @Test
+    void fewRequestsAreReadBehindAWaitingFetch() throws Exception {
+        var handledMeanwhile = new AtomicInteger();
+        FetchResponse empty = FetchResponse.builder().build();
+        var client = new RawKafkaClient(listen(new HandlerRegistry(List.of(new TestHandler<FetchRequest>(
+                ApiKey.FETCH, (_, responder) -> {
+                    if (handled.incrementAndGet() > 1) {
+                        responder.reply(empty);
+                        return;
+                    }
+                    CompletableFuture.delayedExecutor(300, TimeUnit.MILLISECONDS)
+                            .execute(() -> {
+                                handledMeanwhile.set(handled.get());
+                                responder.reply(empty);
+                            });
+                })))));
+        clients.add(client);
+        client.raw(repeated(client.frame(FetchRequest.builder().replicaId(-1).build(), 11), 60));
+        for (int i = 0; i < 60; i++) {
+            client.receiveFrame();
+        }
+        assertTrue(handledMeanwhile.get() <= 6, handledMeanwhile::toString);
     }
 
     @Test

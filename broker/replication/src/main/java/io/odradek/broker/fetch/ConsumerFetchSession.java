@@ -75,6 +75,7 @@ final class ConsumerFetchSession extends FetchSession {
 
     @Override
     void onSent(FetchSessionPartition partition, PartitionReadResult read) {
+        read.countAsSent();
         ready.add(partition);
         if (read.requiresImmediateResponse()) {
             partitions.markForResolve(partition);

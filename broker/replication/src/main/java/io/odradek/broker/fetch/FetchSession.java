@@ -222,6 +222,9 @@ abstract sealed class FetchSession implements FetchWatch.Subscriber permits Cons
                 respond(parked.remove(), null);
                 continue;
             }
+            if (head.expired) {
+                ready.recall();
+            }
             if (ready.isEmpty()) {
                 if (!head.expired && !offsetsDue) {
                     return;
@@ -334,7 +337,8 @@ abstract sealed class FetchSession implements FetchWatch.Subscriber permits Cons
     private boolean tryComplete(FetchRound round) {
         PendingFetch head = parked.element();
         int bytes = 0;
-        long available = 0;
+        long available = ready.setAsideBytes();
+        boolean partial = available > 0;
         int unknown = 0;
         boolean respondNow = false;
         boolean loading = false;
@@ -362,7 +366,7 @@ abstract sealed class FetchSession implements FetchWatch.Subscriber permits Cons
                 respondNow |= read.requiresImmediateResponse() || read.isRemote();
             }
             available += read.availableBytes(partition.bytesMax());
-            if (read.slice() != null && bytes > 0 && bytes + (long) read.sizeInBytes() > head.bytesMax()) {
+            if (read.slice() != null && bytes > 0 && read.sizeInBytes() > head.bytesLeft(bytes, partition)) {
                 round.drop(i);
                 skipped.add(partition);
             } else {
@@ -375,25 +379,42 @@ abstract sealed class FetchSession implements FetchWatch.Subscriber permits Cons
         ready.requeueSkipped(skipped);
         // As in Apache Kafka, the error of an unknown partition waits with the known ones.
         respondNow |= unknown > 0 && unknown == partitions.size();
-        boolean enough = respondNow || (bytes > 0 && available >= head.bytesMin()) || offsetsDue;
+        boolean enough = respondNow || ((bytes > 0 || partial) && available >= head.bytesMin()) || offsetsDue;
         // An empty response would only make the client repeat its request until the download is complete.
         boolean awaitsDownload = loading && bytes == 0 && !head.remoteExpired;
         if (enough || ((head.expired || head.bytesMin() <= 0) && !awaitsDownload)) {
-            respond(parked.remove(), round);
+            if (partial) {
+                putBack(round);
+                ready.recall();
+            } else {
+                respond(parked.remove(), round);
+            }
             return true;
         }
         if (remoteWaitMs != Integer.MAX_VALUE) {
             long waitNanos = TimeUnit.MILLISECONDS.toNanos(Math.min(remoteWaitMs, WAIT_MS_MAX));
             head.awaitRemote(shard(), waitNanos, this::completePending);
         }
-        for (int i = 0; i < round.size(); i++) {
-            @Nullable PartitionReadResult read = round.read(i);
-            if (read != null && (read.slice() != null || round.partition(i).isUnknown())) {
-                round.drop(i);
-                ready.add(round.partition(i));
-            }
-        }
+        putBack(round);
         return changedSinceRead || !arrived.isEmpty();
+    }
+
+    /** Discards a round's results, and has a later round read those again that the client must get. */
+    private void putBack(FetchRound round) {
+        for (int i = 0; i < round.size(); i++) {
+            FetchSessionPartition partition = round.partition(i);
+            @Nullable PartitionReadResult read = round.read(i);
+            if (read == null || (read.slice() == null && !read.requiresImmediateResponse())) {
+                continue;
+            }
+            // Only a consumer's results can all be read twice: a follower's log is checked for divergence once.
+            if (read.sizeInBytes() > 0 && !isFollower()) {
+                ready.setAside(partition, read.availableBytes(partition.bytesMax()));
+            } else {
+                ready.add(partition);
+            }
+            round.drop(i);
+        }
     }
 
     private void updateOffsets(FetchSessionPartition partition, int leaderEpoch, long highWatermark, long logStart) {
@@ -412,6 +433,7 @@ abstract sealed class FetchSession implements FetchWatch.Subscriber permits Cons
 
     private void respond(PendingFetch call, @Nullable FetchRound round) {
         call.stopTimer();
+        ready.recall();
         FetchResponseBuilder response = new FetchResponseBuilder(call, sessions);
         if (round != null) {
             for (int i = 0; i < round.size(); i++) {

@@ -158,16 +158,28 @@ public final class FetchSessionCache {
         if (request.sessionId() != 0) {
             closeSession(request.sessionId());
         }
+        boolean keep = request.sessionEpoch() == 0 && admits(request, follower >= 0);
+        if (keep || follower >= 0) {
+            open(keep ? newId() : 0, context, request, responder, follower);
+        } else {
+            limits.sessionless()
+                    .admit(
+                            request,
+                            countListed(request),
+                            responder,
+                            (admitted, charged) -> open(0, context, admitted, charged, follower));
+        }
+    }
+
+    private void open(int id, RequestContext context, FetchRequest request, Responder responder, int follower) {
         int limit = follower >= 0 ? request.maxBytes() : Math.min(request.maxBytes(), bytesMax);
         if (FetchDownConverter.needsDownConversion(context.apiVersion())) {
             limit = Math.min(limit, ConversionExecutor.MAX_RESPONSE_BYTES);
         }
-        boolean keep = request.sessionEpoch() == 0 && admits(request, follower >= 0);
-        int id = keep ? newId() : 0;
         PendingFetch call = new PendingFetch(context, request, responder, follower, limit, true, id);
         FetchSession session = FetchSession.open(id, this, call);
         session.submit(call);
-        if (keep) {
+        if (id != 0) {
             byId.put(id, session);
         }
     }

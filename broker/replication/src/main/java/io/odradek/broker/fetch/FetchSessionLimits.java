@@ -15,11 +15,17 @@ public final class FetchSessionLimits {
     private final long partitionsMax;
     private final AtomicInteger sessions = new AtomicInteger();
     private final AtomicLong partitions = new AtomicLong();
+    private final SessionlessFetches sessionless;
 
     /** @param sessionsMax {@code max.incremental.fetch.session.cache.slots} */
     public FetchSessionLimits(int sessionsMax, long heapBytes) {
         this.sessionsMax = sessionsMax;
         this.partitionsMax = heapBytes / HEAP_BYTES_PER_PARTITION;
+        this.sessionless = new SessionlessFetches(partitionsMax);
+    }
+
+    SessionlessFetches sessionless() {
+        return sessionless;
     }
 
     boolean tryTakeSlot() {

@@ -100,6 +100,16 @@ final class PendingFetch {
         return bytesMax;
     }
 
+    /**
+     * What a partition may add to a response that has {@code bytes} of records already. Each event loop may have read one oversized batch.
+     * That suits a follower, and an old client's sizes are known only after down-conversion.
+     */
+    int bytesLeft(int bytes, FetchSessionPartition partition) {
+        return follower >= 0 || needsDownConversion()
+                ? bytesMax - bytes
+                : Math.min(bytesMax - bytes, partition.bytesMax());
+    }
+
     int bytesMin() {
         return Math.min(request.minBytes(), bytesMax);
     }

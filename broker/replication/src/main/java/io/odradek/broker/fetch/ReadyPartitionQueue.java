@@ -2,7 +2,11 @@ package io.odradek.broker.fetch;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The partitions of a fetch session that have new data, in the order in which they are served. A partition that did not
@@ -12,6 +16,11 @@ import java.util.List;
 final class ReadyPartitionQueue {
     private final ArrayDeque<FetchSessionPartition> queue = new ArrayDeque<>(1);
     private boolean someSkipped;
+
+    /** The bytes of each partition that is set aside; 0 while it is being read again. Null if no fetch is short of its minimum. */
+    private @Nullable Map<FetchSessionPartition, Integer> setAside;
+
+    private long setAsideBytes;
 
     boolean isEmpty() {
         return queue.isEmpty();
@@ -45,6 +54,32 @@ final class ReadyPartitionQueue {
         return enters;
     }
 
+    /** Counts records that are too few for the waiting fetch, so that they are not read again whenever another partition grows. */
+    void setAside(FetchSessionPartition partition, int bytes) {
+        if (setAside == null) {
+            setAside = new LinkedHashMap<>();
+        }
+        setAsideBytes += bytes - Objects.requireNonNullElse(setAside.put(partition, bytes), 0);
+    }
+
+    /** Without the partitions of the last {@link #takeAll}. */
+    long setAsideBytes() {
+        return setAsideBytes;
+    }
+
+    /** Queues the partitions that are set aside. */
+    void recall() {
+        if (setAside != null) {
+            setAside.forEach((partition, bytes) -> {
+                if (bytes > 0) {
+                    add(partition);
+                }
+            });
+            setAside = null;
+            setAsideBytes = 0;
+        }
+    }
+
     /** Whether a queued partition did not fit into the previous response. */
     boolean hasSkipped() {
         return someSkipped;
@@ -55,6 +90,9 @@ final class ReadyPartitionQueue {
         List<FetchSessionPartition> all = new ArrayList<>(queue.size());
         for (FetchSessionPartition next : queue) {
             next.ready = false;
+            if (setAside != null && setAside.containsKey(next)) {
+                setAside(next, 0);
+            }
             if (!next.removed) {
                 all.add(next);
             }

@@ -4,6 +4,7 @@ import static io.odradek.broker.fetch.TwoShardBroker.FOLLOWER;
 import static io.odradek.broker.fetch.TwoShardBroker.LEADER_EPOCH;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.broker.net.handler.ClientSoftware;
@@ -24,6 +25,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -68,6 +70,13 @@ final class FetchSessionTest {
     private static final class CapturedResponse implements Responder {
         @Nullable
         FetchResponse response;
+
+        int pausedMs;
+
+        @Override
+        public void pause(int milliseconds) {
+            pausedMs += milliseconds;
+        }
 
         @Override
         public void reply(Response reply) {
@@ -235,6 +244,15 @@ final class FetchSessionTest {
             cache.fetch(call.context(), call.request(), pending, follower);
             broker.run();
             return Objects.requireNonNull(pending.response);
+        }
+
+        /** Does not run the event loops. */
+        CapturedResponse sendWithoutSession(FetchSessionCache cache) {
+            var pending = new CapturedResponse();
+            request.sessionEpoch(-1);
+            PendingFetch call = call(pending, true);
+            cache.fetch(call.context(), call.request(), pending, follower);
+            return pending;
         }
     }
 
@@ -429,6 +447,73 @@ final class FetchSessionTest {
                 ErrorCode.FETCH_SESSION_ID_NOT_FOUND.code(),
                 new FetchBuilder().from(at(remote, 0)).sendTo(cache, id, 3).errorCode());
         assertNotEquals(0, openSession(cache));
+    }
+
+    private FetchBuilder fromAllPartitions() {
+        return new FetchBuilder()
+                .from(IntStream.range(0, TwoShardBroker.PARTITIONS)
+                        .mapToObj(index -> at(index, 0))
+                        .toArray(FetchPartition[]::new));
+    }
+
+    /** Three fetches of all partitions may wait, and two more may read. */
+    private FetchSessionCache smallCache() {
+        return broker.caches(new FetchSessionLimits(0, 4L * TwoShardBroker.PARTITIONS * 4_096))
+                .getFirst();
+    }
+
+    @Test
+    void fetchesWithoutASessionPollOnceTooManyWait() {
+        FetchSessionCache cache = smallCache();
+        for (int round = 0; round < 2; round++) {
+            broker.advanceMs(LONG_MS);
+            for (int i = 0; i < 30; i++) {
+                CapturedResponse pending = fromAllPartitions().sendWithoutSession(cache);
+                broker.run();
+                assertEquals(i >= 3, pending.isComplete());
+                assertEquals(i >= 3 ? 500 : 0, pending.pausedMs);
+            }
+            assertTrue(
+                    !new FetchBuilder().from(at(a, 0)).sendWithoutSession(cache).isComplete(),
+                    "a narrow fetch still waits");
+        }
+    }
+
+    @Test
+    void aBurstOfFetchesWithoutASessionIsThrottledBeforeItTakesMemory() {
+        FetchSessionCache cache = smallCache();
+        broker.append(TOPIC, remote);
+        List<CapturedResponse> burst = IntStream.range(0, 50)
+                .mapToObj(_ -> fromAllPartitions().sendWithoutSession(cache))
+                .toList();
+        broker.run();
+        for (CapturedResponse served : burst.subList(0, 5)) {
+            assertEquals(List.of(0L), served.batches().get(remote));
+            assertEquals(0, served.pausedMs);
+        }
+        for (CapturedResponse throttled : burst.subList(5, 50)) {
+            assertEquals(Map.of(), throttled.batches());
+            assertTrue(throttled.pausedMs > 0);
+            assertEquals(
+                    throttled.pausedMs,
+                    Objects.requireNonNull(throttled.response).throttleTimeMs());
+        }
+    }
+
+    @Test
+    void aFetchIsRefusedOnlyIfItCanNeverFit() {
+        FetchSessionCache cache =
+                broker.caches(new FetchSessionLimits(0, 2 * 4_096)).getFirst();
+        assertEquals(
+                2,
+                new FetchBuilder()
+                        .from(at(a, 0), at(b, 0))
+                        .sendWithoutSession(cache)
+                        .partitions()
+                        .size());
+        var closed =
+                assertThrows(AssertionError.class, () -> fromAllPartitions().sendWithoutSession(cache));
+        assertTrue(String.valueOf(closed.getMessage()).contains("8 partitions"));
     }
 
     // ------------------------------------------------------------------ consumers at the log end
@@ -703,6 +788,19 @@ final class FetchSessionTest {
     }
 
     @Test
+    void onlyOnePartitionOfAllEventLoopsExceedsItsByteLimit() {
+        broker.append(TOPIC, a);
+        broker.append(TOPIC, remote);
+        assertEquals(
+                Map.of(remote, List.of(0L), a, List.of()),
+                new FetchBuilder()
+                        .from(partition(remote, 0, 1), partition(a, 0, 1))
+                        .send()
+                        .batches());
+        assertEquals(Map.of(a, List.of(0L)), new FetchBuilder().send().batches());
+    }
+
+    @Test
     void oneBatchIsSentEvenIfItExceedsTheByteLimit() {
         broker.append(TOPIC, a);
         broker.append(TOPIC, a);
@@ -733,6 +831,45 @@ final class FetchSessionTest {
         assertTrue(!pending.isComplete());
         broker.append(TOPIC, a);
         assertEquals(Map.of(a, List.of(0L, 1L)), pending.batches());
+    }
+
+    @Test
+    void waitingForMinBytesReadsOnlyThePartitionThatHasGrown() {
+        int bytes = broker.append(TOPIC, 0);
+        CapturedResponse pending = fromAllPartitions().minBytes(40 * bytes).send();
+        for (int i = 1; i < 39; i++) {
+            long reads = broker.fetchCount();
+            broker.append(TOPIC, i % TwoShardBroker.PARTITIONS);
+            assertEquals(reads + 1, broker.fetchCount());
+        }
+        assertTrue(!pending.isComplete());
+        broker.append(TOPIC, 7);
+        assertEquals(
+                Collections.nCopies(8, List.of(0L, 1L, 2L, 3L, 4L)),
+                List.copyOf(pending.batches().values()));
+    }
+
+    @Test
+    void recordsBelowTheMinimumAreSentWithAnErrorOrForTheNextRequest() {
+        broker.append(TOPIC, a);
+        broker.append(TOPIC, remote);
+        fromAllPartitions().minBytes(MAX_BYTES).send();
+        assertEquals(
+                Map.of(a, List.of(0L), remote, List.of(0L)),
+                new FetchBuilder().send().batches());
+
+        CapturedResponse pending = new FetchBuilder().minBytes(MAX_BYTES).send();
+        broker.deleteRecords(TOPIC, remote, 1);
+        assertEquals(Map.of(a, List.of(0L), remote, List.of()), pending.batches());
+    }
+
+    @Test
+    void onlyRecordsThatAreSentCountAsTraffic() {
+        int bytes = broker.append(TOPIC, a);
+        fromAllPartitions().minBytes(3 * bytes).send();
+        broker.append(TOPIC, remote);
+        broker.append(TOPIC, remote);
+        assertEquals(3L * bytes, broker.traffic().bytesOut());
     }
 
     @Test

@@ -16,6 +16,7 @@ import io.odradek.broker.replica.request.DeleteRecordsSink;
 import io.odradek.broker.replica.request.PartitionAppendResult;
 import io.odradek.broker.replica.request.ShardAppendRequest;
 import io.odradek.broker.replica.rules.PartitionKey;
+import io.odradek.broker.replica.stats.TopicTraffic;
 import io.odradek.broker.support.ManualShard;
 import io.odradek.common.history.HistorySink;
 import io.odradek.config.node.BrokerConfig;
@@ -114,11 +115,14 @@ final class TwoShardBroker {
 
     /** The number of partition reads for fetches. */
     long fetchCount() {
+        return traffic().fetches();
+    }
+
+    TopicTraffic.Totals traffic() {
         return service.replicas(0)
                 .traffic()
                 .totals()
-                .plus(service.replicas(1).traffic().totals())
-                .fetches();
+                .plus(service.replicas(1).traffic().totals());
     }
 
     /** Advances time and empties the page cache. */

@@ -419,7 +419,9 @@ final class PartitionReader implements IdleReplicaSweeper.Part {
             FetchWatch.ReadRequest request, LogRead logRead, long limit, boolean isThrottledRead) {
         return switch (logRead.outcome) {
             case LogSlice slice -> {
-                traffic.read(request.watch().isFollower(), slice.sizeInBytes());
+                if (request.watch().isFollower()) {
+                    traffic.replicatedOut(slice.sizeInBytes());
+                }
                 if (isThrottledRead) {
                     throttle.consume(slice.sizeInBytes());
                 }
@@ -496,7 +498,11 @@ final class PartitionReader implements IdleReplicaSweeper.Part {
                 request.watch().isFollower()
                         ? new PartitionReadResult.ForFollower(cleanedByAll(replica, log))
                         : new PartitionReadResult.ForConsumer(
-                                lastStable(), logRead.aborted, preferredReplica, more && isSegmentsBehind(request)),
+                                lastStable(),
+                                logRead.aborted,
+                                preferredReplica,
+                                more && isSegmentsBehind(request),
+                                traffic),
                 0);
     }
 

@@ -1,6 +1,7 @@
 package io.odradek.broker.replica.request;
 
 import io.odradek.broker.replica.rules.EpochEnd;
+import io.odradek.broker.replica.stats.TopicTraffic;
 import io.odradek.log.partition.LogSlice;
 import io.odradek.log.segment.AbortedTransaction;
 import io.odradek.wire.api.ErrorCode;
@@ -38,11 +39,16 @@ public record PartitionReadResult(
      * @param aborted the aborted transactions with records in the slice, for read_committed
      * @param preferredReplica the replica to read from instead (KIP-392); -1 for this one
      * @param segmentsBehind whether a later segment has records that it may read
+     * @param traffic the topic's counters, for {@link #countAsSent}
      */
     public record ForConsumer(
-            long lastStableOffset, List<AbortedTransaction> aborted, int preferredReplica, boolean segmentsBehind)
+            long lastStableOffset,
+            List<AbortedTransaction> aborted,
+            int preferredReplica,
+            boolean segmentsBehind,
+            @Nullable TopicTraffic traffic)
             implements Details {
-        public static final ForConsumer UNKNOWN = new ForConsumer(-1, List.of(), -1, false);
+        public static final ForConsumer UNKNOWN = new ForConsumer(-1, List.of(), -1, false, null);
     }
 
     /** @param compactedOffset all replicas have compacted up to it; -1 if unknown */
@@ -91,6 +97,14 @@ public record PartitionReadResult(
 
     public int sizeInBytes() {
         return slice == null ? 0 : slice.sizeInBytes();
+    }
+
+    /** Adds a consumer's records to their topic's outgoing bytes. */
+    public void countAsSent() {
+        @Nullable TopicTraffic traffic = forConsumer().traffic;
+        if (traffic != null) {
+            traffic.sentToConsumer(sizeInBytes());
+        }
     }
 
     /**

@@ -1,10 +1,14 @@
 package io.odradek.broker.replica.stats;
 
 import io.odradek.wire.api.ErrorCode;
+import java.util.concurrent.atomic.AtomicLongFieldUpdater;
 import org.jspecify.annotations.Nullable;
 
-/** The produce and fetch counters of one topic, or of all topics, on one event loop. Confined to that event loop. */
+/** The produce and fetch counters of one topic, or of all topics, on one event loop. Confined to that event loop, except for {@link #sentToConsumer}. */
 public final class TopicTraffic {
+    private static final AtomicLongFieldUpdater<TopicTraffic> BYTES_OUT =
+            AtomicLongFieldUpdater.newUpdater(TopicTraffic.class, "bytesOut");
+
     /**
      * A snapshot of the counters.
      *
@@ -54,7 +58,7 @@ public final class TopicTraffic {
     private final @Nullable TopicTraffic all;
     private long messagesIn;
     private long bytesIn;
-    private long bytesOut;
+    private volatile long bytesOut;
     private long replicationBytesIn;
     private long replicationBytesOut;
     private long writes;
@@ -114,14 +118,18 @@ public final class TopicTraffic {
         }
     }
 
-    public void read(boolean byFollower, int bytes) {
-        if (byFollower) {
-            replicationBytesOut += bytes;
-        } else {
-            bytesOut += bytes;
-        }
+    /** Called on the fetch session's event loop, because only the session knows which of its reads it sends. */
+    public void sentToConsumer(int bytes) {
+        BYTES_OUT.addAndGet(this, bytes);
         if (all != null) {
-            all.read(byFollower, bytes);
+            all.sentToConsumer(bytes);
+        }
+    }
+
+    public void replicatedOut(int bytes) {
+        replicationBytesOut += bytes;
+        if (all != null) {
+            all.replicatedOut(bytes);
         }
     }
 

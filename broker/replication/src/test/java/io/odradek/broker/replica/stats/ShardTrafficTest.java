@@ -22,8 +22,8 @@ final class ShardTrafficTest {
         silk.fetched();
         silk.fetched();
         silk.fetchFailed();
-        wool.read(false, 70);
-        silk.read(true, 20);
+        wool.sentToConsumer(70);
+        silk.replicatedOut(20);
         silk.replicatedIn(10);
 
         var ofWool = new Totals(3, 100, 70, 0, 0, 4, 3, 1, 900, 0, 0);
