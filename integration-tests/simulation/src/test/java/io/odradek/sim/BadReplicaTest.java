@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.controller.image.PartitionImage;
+import io.odradek.log.batch.BatchFormat;
 import io.odradek.log.io.Disk;
 import io.odradek.log.io.DiskFile;
 import io.odradek.sim.DamageCase.Target;
@@ -293,6 +294,32 @@ final class BadReplicaTest {
         transactions.auditGroups();
         cluster.run(3_000);
         transactions.check();
+    }
+
+    @Test
+    void oneScrubRepairsEverySegmentOfAPartition() throws IOException {
+        var cluster = filled(3, Map.of("log.scrub.bytes.per.second", "10000000000"), BugHooks.NONE);
+        SimHost follower = cluster.replicas(AT).getLast();
+        follower.stop();
+        cluster.await("it has stopped", 30_000, () -> !follower.isUp());
+        for (Target target : List.of(Target.OLDEST_SEGMENT, Target.MIDDLE_SEGMENT)) {
+            follower.flipBit(target.find(follower.disk(), AT).orElseThrow(), 0, BatchFormat.RECORDS * Byte.SIZE);
+        }
+        follower.start();
+        cluster.run(59_000);
+        // The pass begins after a minute, and its first repair waits for these.
+        cluster.hosts.stream().filter(host -> host != follower).forEach(host -> {
+            host.disk().dropCaches();
+            host.delayIo(300_000_000);
+        });
+        cluster.run(15_000);
+        assertEquals(
+                2,
+                requireNonNull(follower.broker())
+                        .replicas()
+                        .integrityStats()
+                        .repaired()
+                        .sum());
     }
 
     private static ScriptedCluster filled(int replicas, Map<String, String> settings, BugHooks bugs) {

@@ -184,10 +184,11 @@ public final class LogScrubber {
         });
     }
 
-    /** Starts a repair, which also verifies the rest of that segment. */
+    /** Starts a repair, which also verifies the rest of that segment. If another is running, the same chunk is read again. */
     private void onCorruption(PartitionAccess partition, long offset) {
-        repairs.onCorruption(partition, offset);
-        nextOffset = partition.log().segmentEnd(offset);
+        if (repairs.tryRepair(partition, offset)) {
+            nextOffset = partition.log().segmentEnd(offset);
+        }
         schedule(settings.nanosFor(STEP_BYTES), this::step);
     }
 

@@ -83,15 +83,21 @@ public final class SegmentRepairer {
 
     /** Reports a corrupt batch at the offset. May be called each time the batch is encountered. */
     public void onCorruption(PartitionAccess partition, long offset) {
+        @Nullable Long retryAtNanos = notBefore.get(partition.key());
+        if (retryAtNanos == null || context.now() - retryAtNanos >= 0) {
+            var _ = tryRepair(partition, offset);
+        }
+    }
+
+    /** Starts a repair regardless of the backoff, which may be due to another segment. Returns false while the partition has one. */
+    boolean tryRepair(PartitionAccess partition, long offset) {
         PartitionKey key = partition.key();
-        @Nullable Long retryAtNanos = notBefore.get(key);
-        if (running.containsKey(key)
-                || prefetching.contains(key)
-                || (retryAtNanos != null && context.now() - retryAtNanos < 0)) {
-            return;
+        if (running.containsKey(key) || prefetching.contains(key)) {
+            return false;
         }
         notBefore.remove(key);
         begin(partition, offset, new NonBlockingReader());
+        return true;
     }
 
     private void begin(PartitionAccess partition, long offset, NonBlockingReader reader) {
