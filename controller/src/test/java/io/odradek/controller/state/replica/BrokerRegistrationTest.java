@@ -5,9 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.controller.image.BrokerImage;
+import io.odradek.controller.image.ConfigResource;
 import io.odradek.controller.image.PartitionImage;
+import io.odradek.controller.state.AlterConfigs;
 import io.odradek.controller.state.ControllerHarness;
 import io.odradek.controller.state.ControllerState;
+import io.odradek.controller.state.context.ApiError;
 import io.odradek.controller.state.context.BrokerSessionTimeouts;
 import io.odradek.wire.api.ErrorCode;
 import java.util.List;
@@ -297,5 +300,16 @@ final class BrokerRegistrationTest {
                         .code());
         harness.join(1, "");
         assertFalse(harness.broker(1).fenced());
+    }
+
+    @Test
+    void theNextBrokerWithAnUnregisteredIdIsNotCordoned() {
+        harness.join(1, "");
+        ConfigResource broker = ConfigResource.broker(1);
+        assertEquals(ApiError.NONE, harness.alterConfig(broker, "cordoned.log.dirs", AlterConfigs.Kind.SET, "*"));
+        harness.alterConfig(broker, "max.connections", AlterConfigs.Kind.SET, "100");
+        harness.die(1);
+        harness.run(ControllerState.unregisterBroker(new UnregisterBroker(1)));
+        assertEquals(Map.of("max.connections", "100"), harness.image().configsOf(broker));
     }
 }
