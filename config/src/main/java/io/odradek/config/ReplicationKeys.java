@@ -39,8 +39,8 @@ public final class ReplicationKeys {
             "leader.imbalance.check.interval.seconds",
             300,
             1,
-            "How long a broker must be unfenced before it is elected preferred leader again, capped at 5"
-                    + " s; there is no periodic check.");
+            "How long a broker must be unfenced before it is elected preferred leader again; 5 s unless this is set."
+                    + " There is no periodic check.");
     public static final ConfigKey<Integer> IMBALANCE_PERCENT = ofInt(
             "leader.imbalance.per.broker.percentage",
             10,

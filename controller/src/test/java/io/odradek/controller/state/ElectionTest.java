@@ -173,6 +173,19 @@ final class ElectionTest {
         assertEquals(List.of(2, 3, 1), harness.partition("t").isr());
     }
 
+    @Test
+    void aConfiguredIntervalDelaysThePreferredLeader() {
+        var patient = new ControllerHarness(Map.of("leader.imbalance.check.interval.seconds", "60"));
+        patient.join(1, "");
+        patient.join(2, "");
+        patient.create("t", 1, 2);
+        patient.die(1);
+        patient.join(1, "");
+        patient.alterIsr("t", 2, 1);
+        assertFalse(patient.state.preferredElectionDue(patient.nowMs + 59_000));
+        assertTrue(patient.state.preferredElectionDue(patient.nowMs + 60_000));
+    }
+
     private int balance(int maxElections) {
         return harness.state.preferredElectionDue(harness.nowMs)
                 ? harness.run(ControllerState.rebalanceLeaders(maxElections))

@@ -104,14 +104,12 @@ public record ControllerSettings(
 
     /**
      * How long a broker must be unfenced before preferred leader election considers it: 5 s, or
-     * {@code leader.imbalance.check.interval.seconds} if that is shorter. There is no periodic check.
+     * {@code leader.imbalance.check.interval.seconds} if that is set. There is no periodic check.
      */
     public long preferredElectionDelayMs() {
-        return Math.min(PREFERRED_ELECTION_DELAY_MS, leaderImbalanceCheckMs());
-    }
-
-    private long leaderImbalanceCheckMs() {
-        return TimeUnit.SECONDS.toMillis(ReplicationKeys.IMBALANCE_CHECK_SECONDS.in(staticConfigs));
+        return staticConfigs.containsKey(ReplicationKeys.IMBALANCE_CHECK_SECONDS.name())
+                ? TimeUnit.SECONDS.toMillis(ReplicationKeys.IMBALANCE_CHECK_SECONDS.in(staticConfigs))
+                : PREFERRED_ELECTION_DELAY_MS;
     }
 
     public int leaderImbalancePercent() {
