@@ -40,6 +40,8 @@ public final class PartitionIndex {
     private final Map<Integer, Integer> ledByOthers = new HashMap<>();
     private final Map<Integer, Set<TopicPartition>> preferredElectable = new HashMap<>();
 
+    private final Map<Integer, Map<Integer, Integer>> successors = new HashMap<>();
+
     private PartitionIndex() {}
 
     public static PartitionIndex of(ClusterImage image) {
@@ -105,6 +107,17 @@ public final class PartitionIndex {
         }
         partition.directories().forEach(id -> byDirectory.merge(id, 1, Integer::sum));
         preferredCount.merge(partition.replicas().getFirst(), 1, Integer::sum);
+        countSuccessor(partition.replicas(), 1);
+    }
+
+    private void countSuccessor(List<Integer> replicas, int change) {
+        if (replicas.size() > 1) {
+            Map<Integer, Integer> counts = successors.computeIfAbsent(replicas.getFirst(), _ -> new HashMap<>());
+            counts.merge(replicas.get(1), change, (a, b) -> a + b == 0 ? null : a + b);
+            if (counts.isEmpty()) {
+                successors.remove(replicas.getFirst());
+            }
+        }
     }
 
     private void addLeadership(TopicPartition tp, PartitionImage partition) {
@@ -134,6 +147,7 @@ public final class PartitionIndex {
     }
 
     private void removePlacement(TopicPartition tp, PartitionImage partition) {
+        countSuccessor(partition.replicas(), -1);
         preferredCount.computeIfPresent(partition.replicas().getFirst(), (_, n) -> n == 1 ? null : n - 1);
         for (int replica : partition.replicas()) {
             remove(byReplica, replica, tp);
@@ -174,6 +188,11 @@ public final class PartitionIndex {
     /** How many partitions have {@code brokerId} as their preferred leader. */
     public int preferredCount(int brokerId) {
         return preferredCount.getOrDefault(brokerId, 0);
+    }
+
+    /** How many of its preferred partitions have each broker as their second replica. */
+    public Map<Integer, Integer> successors(int brokerId) {
+        return Collections.unmodifiableMap(successors.getOrDefault(brokerId, Map.of()));
     }
 
     /** How many of its preferred partitions another broker leads. */

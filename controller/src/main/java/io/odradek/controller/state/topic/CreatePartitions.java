@@ -37,6 +37,7 @@ public record CreatePartitions(List<Item> topics, boolean validateOnly) {
     public Decision<List<Result>> decide(CommandContext context, boolean byMirror) {
         DraftBatch draftBatch = new DraftBatch(context.image());
         LogDirPlacement logDirPlacement = new LogDirPlacement(context);
+        ReplicaPlacement placement = new ReplicaPlacement(context);
         PartitionLimit limit = new PartitionLimit(context);
         Set<String> seen = new HashSet<>();
         List<Result> results = new ArrayList<>();
@@ -50,7 +51,7 @@ public record CreatePartitions(List<Item> topics, boolean validateOnly) {
                 if (!byMirror) {
                     ReadOnlyTopics.requireWritable(context.image(), item.topic(), "add partitions at its source");
                 }
-                partitionsLeft -= add(context, draftBatch, logDirPlacement, limit, item, partitionsLeft);
+                partitionsLeft -= add(context, draftBatch, logDirPlacement, placement, limit, item, partitionsLeft);
                 results.add(new Result(item.topic(), ApiError.NONE));
             } catch (ItemRejectedException rejection) {
                 results.add(new Result(item.topic(), rejection.error()));
@@ -63,6 +64,7 @@ public record CreatePartitions(List<Item> topics, boolean validateOnly) {
             CommandContext context,
             DraftBatch draftBatch,
             LogDirPlacement logDirPlacement,
+            ReplicaPlacement placement,
             PartitionLimit limit,
             Item item,
             int partitionsLeft)
@@ -83,7 +85,8 @@ public record CreatePartitions(List<Item> topics, boolean validateOnly) {
         CreateTopics.checkRequestLimit(added, partitionsLeft);
         int factor = Reassignments.target(topic.partitions().get(0)).size();
         List<List<Integer>> replicas = item.assignments().isEmpty()
-                ? ReplicaPlacement.of(context).place(existing, added, factor)
+                ? placement.place(
+                        topic.partitions(), added, factor, context.configs().minInsyncReplicas(topic.name()))
                 : manual(context, item, existing, added, factor);
         limit.reserve(replicas);
         List<MetadataRecord> records = new ArrayList<>();

@@ -75,6 +75,7 @@ public record CreateTopics(List<NewTopic> topics, boolean validateOnly, long wal
     public Decision<List<Result>> decide(CommandContext context, PolicyVerdicts policies) {
         DraftBatch draftBatch = new DraftBatch(context.image());
         LogDirPlacement logDirPlacement = new LogDirPlacement(context);
+        ReplicaPlacement placement = new ReplicaPlacement(context);
         PartitionLimit limit = new PartitionLimit(context);
         TopicNameValidator names = new TopicNameValidator(context.image());
         CreatedTopicConfigs topicConfigs = new CreatedTopicConfigs(context.settings());
@@ -99,6 +100,7 @@ public record CreateTopics(List<NewTopic> topics, boolean validateOnly, long wal
                         context,
                         draftBatch,
                         logDirPlacement,
+                        placement,
                         limit,
                         names,
                         topicConfigs,
@@ -122,6 +124,7 @@ public record CreateTopics(List<NewTopic> topics, boolean validateOnly, long wal
             CommandContext context,
             DraftBatch draftBatch,
             LogDirPlacement logDirPlacement,
+            ReplicaPlacement placement,
             PartitionLimit limit,
             TopicNameValidator names,
             CreatedTopicConfigs topicConfigs,
@@ -158,7 +161,7 @@ public record CreateTopics(List<NewTopic> topics, boolean validateOnly, long wal
         }
         List<MetadataRecord> records =
                 new ArrayList<>(ConfigRules.validateTopic(context, draftBatch.image(), topic.name(), configs));
-        List<List<Integer>> replicas = replicas(context, topic, partitionsLeft);
+        List<List<Integer>> replicas = replicas(context, placement, topic, configs, partitionsLeft);
         if (!configs.isEmpty()) {
             // As in Apache Kafka, AlterConfigPolicy also covers the configs that a topic is created with.
             policies.check(resource, configs);
@@ -200,7 +203,12 @@ public record CreateTopics(List<NewTopic> topics, boolean validateOnly, long wal
         return new PolicyPlugin.NewTopic(topic.name(), null, null, Map.copyOf(assignments), Map.copyOf(configs));
     }
 
-    private static List<List<Integer>> replicas(CommandContext context, NewTopic topic, int partitionsLeft)
+    private static List<List<Integer>> replicas(
+            CommandContext context,
+            ReplicaPlacement placement,
+            NewTopic topic,
+            Map<String, String> configs,
+            int partitionsLeft)
             throws ItemRejectedException {
         if (!topic.assignments().isEmpty()) {
             if (topic.partitions() != -1 || topic.replicationFactor() != -1) {
@@ -222,7 +230,10 @@ public record CreateTopics(List<NewTopic> topics, boolean validateOnly, long wal
         checkRequestLimit(partitions, partitionsLeft);
         int factor =
                 topic.replicationFactor() == -1 ? context.settings().replicationFactor() : topic.replicationFactor();
-        return ReplicaPlacement.of(context).place(0, partitions, factor);
+        int minIsr = configs.containsKey(TopicKeys.MIN_INSYNC.name())
+                ? TopicKeys.MIN_INSYNC.key().in(configs)
+                : context.configs().minInsyncReplicas(topic.name());
+        return placement.place(List.of(), partitions, factor, minIsr);
     }
 
     static void checkRequestLimit(int partitions, int partitionsLeft) throws ItemRejectedException {

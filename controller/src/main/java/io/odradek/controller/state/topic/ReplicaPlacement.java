@@ -1,7 +1,7 @@
 package io.odradek.controller.state.topic;
 
 import io.odradek.controller.image.BrokerImage;
-import io.odradek.controller.image.ClusterImage;
+import io.odradek.controller.image.PartitionImage;
 import io.odradek.controller.state.context.CommandContext;
 import io.odradek.controller.state.context.ItemRejectedException;
 import io.odradek.wire.api.ErrorCode;
@@ -12,48 +12,75 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.IntPredicate;
-import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
-import java.util.stream.Collectors;
 
 /**
- * Places the replicas of new partitions, rack-aware. Leaders go round-robin over the active brokers, alternating racks.
- * Followers go to the racks that the partition uses least, shifted in each round so that one leader's followers are
- * spread too. Inactive brokers get replicas only if there are too few active ones, and catch up when they return.
- * Cordoned brokers get none.
+ * Places the replicas of new partitions: racks first, then load. Load is what a broker has of the topic, and then of all topics, so that a
+ * new broker is preferred but does not get a whole topic. The second replica takes over from the leader, so it varies for each leader.
+ *
+ * <p>An inactive broker gets a replica if its rack needs one, or if too few are active; it catches up when it returns. Cordoned brokers
+ * get none. Confined to one decision.
  */
 final class ReplicaPlacement {
-    private final List<BrokerImage> ring;
-    private final List<BrokerImage> down;
-    private final int start;
-    private final long cordoned;
+    private static final Comparator<Candidate> FOR_LEADER = Comparator.<Candidate>comparingInt(one -> one.topicLeaders)
+            .thenComparingInt(one -> one.leaders)
+            .thenComparingInt(one -> one.topicReplicas)
+            .thenComparingInt(one -> one.replicas);
 
-    /**
-     * @param isCordoned whether a broker accepts no new replicas
-     */
-    ReplicaPlacement(ClusterImage image, RandomGenerator random, Predicate<BrokerImage> isCordoned) {
-        this(image, random, isCordoned, id -> CommandContext.isActive(image, id));
+    /** A broker without a rack is no other failure domain, so it is not worth waiting for. */
+    private static final Comparator<Candidate> BY_RACK = Comparator.<Candidate, Boolean>comparing(
+                    one -> !one.active && one.rack.isEmpty())
+            .thenComparingInt(one -> one.replicasInRack)
+            .thenComparing(one -> !one.active);
+
+    private static final Comparator<Candidate> FOR_FOLLOWER = BY_RACK.thenComparingInt(one -> one.topicReplicas);
+
+    /** A broker, with its load including this decision's partitions. */
+    private static final class Candidate {
+        final int id;
+        final String rack;
+        final boolean active;
+
+        /** How many of the partitions that it should lead have each broker as their second replica. */
+        final Map<Integer, Integer> successors;
+
+        /** The same, of the topic's new partitions. */
+        final Map<Integer, Integer> topicSuccessors = new HashMap<>();
+
+        int leaders;
+        int replicas;
+        int topicLeaders;
+        int topicReplicas;
+
+        /** Of the partition that is being placed. */
+        int replicasInRack;
+
+        Candidate(CommandContext context, BrokerImage broker) {
+            id = broker.id();
+            rack = broker.rack();
+            active = context.isActive(id);
+            successors = new HashMap<>(context.index().successors(id));
+            leaders = context.index().preferredCount(id);
+            replicas = context.index().of(id).size();
+        }
     }
 
-    private ReplicaPlacement(
-            ClusterImage image, RandomGenerator random, Predicate<BrokerImage> isCordoned, IntPredicate isActive) {
-        this.cordoned = image.brokers().values().stream().filter(isCordoned).count();
-        Map<Boolean, List<BrokerImage>> byActivity = image.brokers().values().stream()
-                .filter(isCordoned.negate())
+    private final RandomGenerator random;
+    private final List<Candidate> brokers;
+    private final long active;
+    private final int cordoned;
+
+    ReplicaPlacement(CommandContext context) {
+        List<BrokerImage> accepting = context.image().brokers().values().stream()
+                .filter(broker -> !LogDirPlacement.isCordoned(context, broker))
                 .sorted(Comparator.comparingInt(BrokerImage::id))
-                .collect(Collectors.partitioningBy(b -> isActive.test(b.id())));
-        this.ring = interleave(byActivity.getOrDefault(true, List.of()));
-        this.down = interleave(byActivity.getOrDefault(false, List.of()));
-        this.start = ring.isEmpty() ? 0 : random.nextInt(ring.size());
-    }
-
-    static ReplicaPlacement of(CommandContext context) {
-        return new ReplicaPlacement(
-                context.image(),
-                context.random(),
-                broker -> LogDirPlacement.isCordoned(context, broker),
-                context::isActive);
+                .toList();
+        this.random = context.random();
+        this.brokers = interleave(accepting).stream()
+                .map(broker -> new Candidate(context, broker))
+                .toList();
+        this.active = brokers.stream().filter(one -> one.active).count();
+        this.cordoned = context.image().brokers().size() - accepting.size();
     }
 
     /** Orders the brokers so that racks alternate. */
@@ -72,8 +99,42 @@ final class ReplicaPlacement {
         return ring;
     }
 
-    /** Replicas for partitions {@code first} to {@code first + count - 1}, leader first. */
-    List<List<Integer>> place(int first, int count, int replicationFactor) throws ItemRejectedException {
+    /**
+     * Replicas for {@code count} more partitions of a topic, leader first.
+     *
+     * @param minIsr this many replicas are active if possible, even in one rack, so that the topic accepts writes
+     */
+    List<List<Integer>> place(List<PartitionImage> existing, int count, int replicationFactor, int minIsr)
+            throws ItemRejectedException {
+        validate(replicationFactor);
+        for (Candidate broker : brokers) {
+            broker.topicSuccessors.clear();
+            broker.topicLeaders = 0;
+            broker.topicReplicas = 0;
+            for (PartitionImage partition : existing) {
+                broker.topicLeaders += partition.replicas().getFirst() == broker.id ? 1 : 0;
+                broker.topicReplicas += partition.isReplica(broker.id) ? 1 : 0;
+            }
+        }
+        List<Candidate> ring = new ArrayList<>(brokers);
+        Collections.rotate(ring, -random.nextInt(ring.size()));
+        // All leaders come first, or the last of them would look idle and get more followers.
+        List<Candidate> leaders = new ArrayList<>(count);
+        for (int i = 0; i < count; i++) {
+            Candidate leader = take(ring, true, FOR_LEADER);
+            leader.leaders++;
+            leader.topicLeaders++;
+            leaders.add(leader);
+        }
+        List<List<Integer>> placed = new ArrayList<>(count);
+        for (Candidate leader : leaders) {
+            placed.add(withFollowers(leader, new ArrayList<>(ring), replicationFactor, (int) Math.min(minIsr, active)));
+            Collections.rotate(ring, -1);
+        }
+        return placed;
+    }
+
+    private void validate(int replicationFactor) throws ItemRejectedException {
         if (replicationFactor < 1) {
             throw new ItemRejectedException(
                     ErrorCode.INVALID_REPLICATION_FACTOR,
@@ -81,7 +142,7 @@ final class ReplicaPlacement {
                             + replicationFactor
                             + ".");
         }
-        int registered = ring.size() + down.size();
+        int registered = brokers.size();
         if (replicationFactor > registered) {
             throw placementError(
                     replicationFactor,
@@ -91,14 +152,9 @@ final class ReplicaPlacement {
                                             + " are in cordoned.log.dirs.")
                                     .formatted(registered, cordoned));
         }
-        if (ring.isEmpty()) {
+        if (active == 0) {
             throw placementError(replicationFactor, "all brokers are fenced or shutting down.");
         }
-        List<List<Integer>> placed = new ArrayList<>(count);
-        for (int p = first; p < first + count; p++) {
-            placed.add(place(p, replicationFactor));
-        }
-        return placed;
     }
 
     private static ItemRejectedException placementError(int replicationFactor, String reason) {
@@ -107,43 +163,48 @@ final class ReplicaPlacement {
                 "Unable to replicate the partition %d time(s): %s".formatted(replicationFactor, reason));
     }
 
-    private List<Integer> place(int partition, int replicationFactor) {
-        int n = ring.size();
-        int leader = Math.floorMod(start + partition, n);
-        int shift = n > 1 ? (partition / n) % (n - 1) : 0;
-        List<Integer> replicas = new ArrayList<>(replicationFactor);
-        Map<String, Integer> perRack = new HashMap<>();
-        addReplica(ring.get(leader), replicas, perRack);
-        List<BrokerImage> others = rotated(rotated(ring, leader).subList(1, n), shift);
-        fill(others, Math.min(replicationFactor, n), replicas, perRack);
-        fill(rotated(down, partition), replicationFactor, replicas, perRack);
+    /** @param unused among equals, the first is taken */
+    private static List<Integer> withFollowers(
+            Candidate leader, List<Candidate> unused, int replicationFactor, int activeMin) {
+        unused.forEach(one -> one.replicasInRack = 0);
+        use(leader, unused);
+
+        Comparator<Candidate> forSecond = BY_RACK.thenComparingInt(
+                        one -> leader.topicSuccessors.getOrDefault(one.id, 0))
+                .thenComparingInt(one -> one.topicReplicas)
+                .thenComparingInt(one -> leader.successors.getOrDefault(one.id, 0));
+        List<Integer> replicas = new ArrayList<>(List.of(leader.id));
+        int activeMissing = activeMin - 1;
+        while (replicas.size() < replicationFactor) {
+            Comparator<Candidate> order = replicas.size() == 1 ? forSecond : FOR_FOLLOWER;
+            Candidate follower = take(
+                    unused,
+                    activeMissing >= replicationFactor - replicas.size(),
+                    order.thenComparingInt(one -> one.replicas));
+            use(follower, unused);
+            activeMissing -= follower.active ? 1 : 0;
+            replicas.add(follower.id);
+        }
+        if (replicas.size() > 1) {
+            leader.successors.merge(replicas.get(1), 1, Integer::sum);
+            leader.topicSuccessors.merge(replicas.get(1), 1, Integer::sum);
+        }
         return List.copyOf(replicas);
     }
 
-    /** Adds candidates, from the least used racks first, until there are {@code count} replicas. */
-    private static void fill(
-            List<BrokerImage> candidates, int count, List<Integer> replicas, Map<String, Integer> perRack) {
-        while (replicas.size() < count) {
-            addReplica(next(candidates, replicas, perRack), replicas, perRack);
-        }
-    }
-
-    private static List<BrokerImage> rotated(List<BrokerImage> brokers, int by) {
-        List<BrokerImage> rotated = new ArrayList<>(brokers);
-        Collections.rotate(rotated, -by);
-        return rotated;
-    }
-
-    /** The first unused candidate in the rack with the fewest replicas. */
-    private static BrokerImage next(List<BrokerImage> candidates, List<Integer> taken, Map<String, Integer> perRack) {
-        return candidates.stream()
-                .filter(b -> !taken.contains(b.id()))
-                .min(Comparator.comparingInt(b -> perRack.getOrDefault(b.rack(), 0)))
+    /** Chooses the broker of one replica, and adds that to its load. */
+    private static Candidate take(List<Candidate> candidates, boolean onlyActive, Comparator<Candidate> order) {
+        Candidate best = candidates.stream()
+                .filter(one -> one.active || !onlyActive)
+                .min(order)
                 .orElseThrow();
+        best.replicas++;
+        best.topicReplicas++;
+        return best;
     }
 
-    private static void addReplica(BrokerImage broker, List<Integer> replicas, Map<String, Integer> perRack) {
-        replicas.add(broker.id());
-        perRack.merge(broker.rack(), 1, Integer::sum);
+    private static void use(Candidate replica, List<Candidate> unused) {
+        unused.remove(replica);
+        unused.forEach(one -> one.replicasInRack += one.rack.equals(replica.rack) ? 1 : 0);
     }
 }

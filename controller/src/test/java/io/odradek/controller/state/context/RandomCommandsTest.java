@@ -426,6 +426,7 @@ final class RandomCommandsTest {
             for (int id = 0; id < brokers; id++) {
                 assertEquals(fresh.preferredElectable(id), kept.preferredElectable(id));
                 assertEquals(fresh.preferredCount(id), kept.preferredCount(id));
+                assertEquals(fresh.successors(id), kept.successors(id));
                 assertEquals(fresh.ledByOthers(id), kept.ledByOthers(id));
             }
         }

@@ -4,7 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.odradek.controller.image.PartitionImage;
 import io.odradek.controller.state.ControllerHarness;
+import io.odradek.controller.state.ControllerState;
+import io.odradek.controller.state.context.ApiError;
 import io.odradek.controller.state.context.ItemRejectedException;
 import io.odradek.testing.Seeds;
 import io.odradek.wire.api.ErrorCode;
@@ -15,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 final class ReplicaPlacementTest {
@@ -43,8 +47,7 @@ final class ReplicaPlacementTest {
             rackOf.put(id, "rack" + id % racks);
             harness.join(id, "rack" + id % racks);
         }
-        List<List<Integer>> placed =
-                new ReplicaPlacement(harness.image(), random, _ -> false).place(0, partitions, factor);
+        List<List<Integer>> placed = place(harness, partitions, factor);
         Map<Integer, Integer> leaders = new HashMap<>();
         Map<Integer, Integer> replicas = new HashMap<>();
         for (List<Integer> partition : placed) {
@@ -79,8 +82,7 @@ final class ReplicaPlacementTest {
             harness.join(id, "");
         }
         Set<List<Integer>> ofZero = new HashSet<>();
-        new ReplicaPlacement(harness.image(), new SplittableRandom(3), _ -> false)
-                .place(0, 12, 2).stream().filter(r -> r.getFirst() == 0).forEach(ofZero::add);
+        place(harness, 2).stream().filter(r -> r.getFirst() == 0).forEach(ofZero::add);
         assertEquals(Set.of(List.of(0, 1), List.of(0, 2), List.of(0, 3)), ofZero);
     }
 
@@ -106,14 +108,13 @@ final class ReplicaPlacementTest {
     void cordonedBrokersGetNothing() throws ItemRejectedException {
         ControllerHarness harness = new ControllerHarness(Map.of(), new SplittableRandom(3));
         for (int id = 0; id < 4; id++) {
-            harness.join(id, "");
+            harness.join(id, List.of(new UUID(7, id)));
         }
-        ReplicaPlacement placement =
-                new ReplicaPlacement(harness.image(), new SplittableRandom(5), broker -> broker.id() == 2);
-        for (List<Integer> partition : placement.place(0, 12, 3)) {
+        harness.cordon(2, new UUID(7, 2));
+        for (List<Integer> partition : place(harness, 3)) {
             assertEquals(Set.of(0, 1, 3), new HashSet<>(partition));
         }
-        ItemRejectedException tooMany = assertThrows(ItemRejectedException.class, () -> placement.place(0, 1, 4));
+        ItemRejectedException tooMany = assertThrows(ItemRejectedException.class, () -> place(harness, 4));
         assertEquals(
                 "Unable to replicate the partition 4 time(s): only 3 broker(s) accept new partitions; all"
                         + " directories of 1 more are in cordoned.log.dirs.",
@@ -121,6 +122,20 @@ final class ReplicaPlacementTest {
     }
 
     private static List<List<Integer>> place(ControllerHarness harness, int factor) throws ItemRejectedException {
-        return new ReplicaPlacement(harness.image(), new SplittableRandom(5), _ -> false).place(0, 12, factor);
+        return place(harness, 12, factor);
+    }
+
+    private static List<List<Integer>> place(ControllerHarness harness, int partitions, int factor)
+            throws ItemRejectedException {
+        var topic = new CreateTopics.NewTopic("t" + factor, partitions, factor, List.of(), Map.of());
+        ApiError error = harness.run(ControllerState.createTopics(new CreateTopics(List.of(topic), false)))
+                .getFirst()
+                .error();
+        if (error.isError()) {
+            throw new ItemRejectedException(error.code(), error.message());
+        }
+        return harness.topic(topic.name()).partitions().stream()
+                .map(PartitionImage::replicas)
+                .toList();
     }
 }
