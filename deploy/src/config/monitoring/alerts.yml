@@ -51,6 +51,14 @@ groups:
           summary: "{{ $value }} partitions have been under-replicated for 10 minutes."
           action: "A broker is down, or slower than the others: compare their disks and networks."
 
+      - alert: KafkaPartitionsDependOnOneRack
+        expr: sum(odradek_rack_dependent_partitions) > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "The loss of one rack would stop or lose {{ $value }} partitions."
+          action: "kafka-explain.sh names them, and kafka-balance.sh spreads their replicas."
+
       - alert: KafkaLogDirectoryFailed
         expr: kafka_log_logmanager_offlinelogdirectorycount > 0
         labels: {severity: warning}

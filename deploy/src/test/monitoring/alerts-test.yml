@@ -222,3 +222,13 @@ tests:
           - {labels: '{alertname="KafkaMirrorBehind", mirror="broken"}', value: 1}
           - {labels: '{alertname="KafkaMirrorFailed", mirror="broken"}', value: 1}
           - {labels: '{alertname="KafkaMirrorFailed", mirror="acls"}', value: 1}
+
+  - name: a partition's replicas share a rack
+    interval: 15s
+    input_series:
+      - {series: 'odradek_rack_dependent_partitions{instance="a"}', values: '0x80 2x80'}
+    promql_expr_test:
+      - {eval_time: 34m, expr: 'sum by (severity) (ALERTS{alertname="KafkaPartitionsDependOnOneRack", alertstate="firing"})'}
+      - eval_time: 37m
+        expr: 'sum by (severity) (ALERTS{alertname="KafkaPartitionsDependOnOneRack", alertstate="firing"})'
+        exp_samples: [{labels: '{severity="warning"}', value: 1}]

@@ -1,21 +1,27 @@
 package io.odradek.broker.metrics;
 
+import io.odradek.common.rack.RackLayout;
+import io.odradek.controller.image.BrokerImage;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.PartitionImage;
 import io.odradek.controller.image.TopicImage;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.ToIntFunction;
+import java.util.stream.Collectors;
 
 /**
  * Counts of partitions by state, computed from the metadata.
  *
  * @param local partitions with a replica on this broker
- * @param led partitions led by this broker; the next four counts are subsets of these
+ * @param led partitions led by this broker; the next five counts are subsets of these
  * @param underReplicated with fewer in-sync replicas than the replication factor
  * @param underMinIsr with fewer in-sync replicas than min.insync.replicas, so that acks=all is rejected
  * @param atMinIsr with exactly min.insync.replicas in sync
  * @param reassigning being reassigned
+ * @param rackDependent that the loss of one rack would stop or lose
  * @param offlineLocal partitions whose local replica is in a failed log directory
  * @param total partitions in the cluster
  * @param offline partitions in the cluster without a leader
@@ -28,6 +34,7 @@ record PartitionCounts(
         int underMinIsr,
         int atMinIsr,
         int reassigning,
+        int rackDependent,
         int offlineLocal,
         int total,
         int offline,
@@ -38,12 +45,15 @@ record PartitionCounts(
      * @param failed that broker's failed log directories
      */
     static PartitionCounts of(ClusterImage image, int broker, ToIntFunction<String> minInSync, Set<UUID> failed) {
+        var racks = new RackLayout(
+                image.brokers().values().stream().collect(Collectors.toMap(BrokerImage::id, BrokerImage::rack)));
         int local = 0;
         int led = 0;
         int underReplicated = 0;
         int underMinIsr = 0;
         int atMinIsr = 0;
         int reassigning = 0;
+        int rackDependent = 0;
         int offlineLocal = 0;
         int total = 0;
         int offline = 0;
@@ -71,6 +81,9 @@ record PartitionCounts(
                         inSync < replicationFactor - partition.addingReplicas().size() ? 1 : 0;
                 underMinIsr += inSync < effectiveMinIsr ? 1 : 0;
                 atMinIsr += inSync == effectiveMinIsr ? 1 : 0;
+                List<Integer> established = new ArrayList<>(partition.replicas());
+                established.removeAll(partition.addingReplicas());
+                rackDependent += racks.dependence(established, minIsr).isPresent() ? 1 : 0;
                 reassigning += partition.addingReplicas().isEmpty()
                                 && partition.removingReplicas().isEmpty()
                         ? 0
@@ -84,6 +97,7 @@ record PartitionCounts(
                 underMinIsr,
                 atMinIsr,
                 reassigning,
+                rackDependent,
                 offlineLocal,
                 total,
                 offline,

@@ -75,6 +75,10 @@ public final class PartitionMetrics implements MultiCollector {
                 "Partitions led by this broker that are being reassigned",
                 now.reassigning());
         metrics.gauge(
+                "odradek_rack_dependent_partitions",
+                "Partitions led by this broker that the loss of one rack would stop or lose",
+                now.rackDependent());
+        metrics.gauge(
                 "kafka_server_replicamanager_offlinereplicacount",
                 "Replicas in offline log directories of this broker",
                 now.offlineLocal());

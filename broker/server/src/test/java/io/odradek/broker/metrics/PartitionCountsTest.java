@@ -2,6 +2,7 @@ package io.odradek.broker.metrics;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.odradek.controller.image.BrokerImage;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.ImageRecords;
 import io.odradek.controller.image.PartitionImage;
@@ -11,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.pcollections.TreePVector;
 
@@ -56,8 +58,24 @@ final class PartitionCountsTest {
         partition(-1, List.of(3, 2), List.of(), List.of(), GOOD); // No leader.
 
         PartitionCounts here = PartitionCounts.of(image(), 1, _ -> 2, Set.of(FAILED));
-        assertEquals(new PartitionCounts(6, 5, 2, 1, 2, 1, 1, 7, 1, 2), here);
+        assertEquals(new PartitionCounts(6, 5, 2, 1, 2, 1, 0, 1, 7, 1, 2), here);
         PartitionCounts elsewhere = PartitionCounts.of(image(), 4, _ -> 2, Set.of());
-        assertEquals(new PartitionCounts(1, 0, 0, 0, 0, 0, 0, 7, 1, 2), elsewhere);
+        assertEquals(new PartitionCounts(1, 0, 0, 0, 0, 0, 0, 0, 7, 1, 2), elsewhere);
+    }
+
+    @Test
+    void aPartitionDependsOnARackUntilItsNewReplicaIsInSync() {
+        partition(1, List.of(1, 3), List.of(1, 3), List.of(), GOOD);
+        partition(1, List.of(1, 2), List.of(1, 2), List.of(), GOOD);
+        partition(1, List.of(1, 2, 3), List.of(1, 2), List.of(3), GOOD);
+        partition(2, List.of(2, 1), List.of(2, 1), List.of(), GOOD);
+        ClusterImage image = image().apply(
+                        2,
+                        1,
+                        Stream.of(1, 2, 3)
+                                .map(id -> ImageRecords.broker(new BrokerImage(
+                                        id, id, GOOD, List.of(), id < 3 ? "east" : "west", false, false, List.of())))
+                                .toList());
+        assertEquals(2, PartitionCounts.of(image, 1, _ -> 1, Set.of()).rackDependent());
     }
 }

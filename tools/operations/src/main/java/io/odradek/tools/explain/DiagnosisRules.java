@@ -115,7 +115,8 @@ record DiagnosisRules(ClusterFacts facts, SuggestedCommands commands) {
                         new BrokerStatusRules(facts, commands).findings(clusterWide),
                         new DataRules(facts, commands).findings(clusterWide),
                         new PartitionLeaderRules(facts, commands).findings(),
-                        new FollowerRules(facts, commands).findings())
+                        new FollowerRules(facts, commands).findings(),
+                        new RackRules(facts, commands).findings())
                 .flatMap(List::stream)
                 .toList();
     }

@@ -30,6 +30,20 @@ final class ClusterRulesTest {
     }
 
     @Test
+    void partitionsThatDependOnOneRackAreReported() {
+        ALL.forEach(
+                id -> fixture.broker(id, false, Reachability.ANSWERS, Map.of("broker.rack", id < 3 ? "east" : "west")));
+        fixture.partition("spread", 1, List.of(1, 3), 1, 3);
+        assertEquals("", alarms());
+        fixture.partition("crowded", 2, ALL, 1, 2, 3);
+        fixture.partition("local", 1, List.of(1, 2), 1, 2);
+        assertEquals("single-rack rack-loss-blocks-writes", alarms());
+        assertEquals(
+                "All replicas of local-0 are in rack east, so its loss would lose their records.",
+                fixture.rules().topic("topic local").getFirst().text());
+    }
+
+    @Test
     void tenThousandBrokenPartitionsFitOnAScreen() {
         fixture.broker(3, true, Reachability.REFUSED, Map.of());
         for (int i = 0; i < 5_000; i++) {

@@ -52,7 +52,12 @@ final class FactsFixture {
         brokers.put(
                 id,
                 new BrokerFacts(
-                        id, new NodeAddress("b" + id, 9092), fenced, reach, new ConfigView(settings, Set.of())));
+                        id,
+                        new NodeAddress("b" + id, 9092),
+                        fenced,
+                        reach,
+                        new ConfigView(settings, Set.of()),
+                        settings.getOrDefault("broker.rack", "")));
     }
 
     TopicPartition partition(String topic, int minIsr, List<Integer> replicas, Integer... isr) {

@@ -10,8 +10,10 @@ import java.util.TreeMap;
  * What a diagnosis knows about one registered broker.
  *
  * @param address the address that it advertises on the listener that the tool connected to
+ * @param rack empty if it has none
  */
-public record BrokerFacts(int id, NodeAddress address, boolean fenced, Reachability reach, ConfigView settings) {
+public record BrokerFacts(
+        int id, NodeAddress address, boolean fenced, Reachability reach, ConfigView settings, String rack) {
 
     public boolean responds() {
         return !fenced && reach == Reachability.ANSWERS;

@@ -106,7 +106,8 @@ record NodeFactSource(Admin admin, HedgedAdminCalls calls) {
                             address(node),
                             node.isFenced(),
                             reach,
-                            config == null ? ConfigView.UNKNOWN : ConfigView.ofBroker(config)));
+                            config == null ? ConfigView.UNKNOWN : ConfigView.ofBroker(config),
+                            node.hasRack() ? node.rack() : ""));
         }
         return brokers;
     }

@@ -80,7 +80,8 @@ final class GatherPartsTest {
                         new NodeAddress("b1", 9092),
                         false,
                         Reachability.ANSWERS,
-                        new ConfigView(Map.of("metrics.listener", listener), Set.of()))
+                        new ConfigView(Map.of("metrics.listener", listener), Set.of()),
+                        "")
                 .metrics();
     }
 }
