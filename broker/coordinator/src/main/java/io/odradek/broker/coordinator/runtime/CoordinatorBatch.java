@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The records of whole steps that are appended as one batch, and the responses that wait for its commit. Used once. */
+/** The records that are appended as one batch, and the responses that wait for its commit. Used once. */
 final class CoordinatorBatch {
     private final BatchBuilder batch;
     private final List<StepEffects.PendingReply<?>> responses = new ArrayList<>();
@@ -37,10 +37,8 @@ final class CoordinatorBatch {
         return result;
     }
 
-    void add(List<CoordinatorRecord> step, long wallMs) {
-        for (CoordinatorRecord record : step) {
-            batch.add(wallMs, record.keyBytes(), record.valueBytes());
-        }
+    void add(CoordinatorRecord record, long wallMs) {
+        batch.add(wallMs, record.keyBytes(), record.valueBytes());
     }
 
     void respondAfterCommit(List<StepEffects.PendingReply<?>> step) {
@@ -53,6 +51,10 @@ final class CoordinatorBatch {
 
     boolean isEmpty() {
         return batch.count() == 0;
+    }
+
+    int uncompressedBytes() {
+        return batch.sizeInBytes();
     }
 
     /** Whether further steps must go into a new batch. */

@@ -6,6 +6,9 @@ import io.odradek.wire.coordinator.CoordinatorRecord;
  * Collects the records and responses of one state machine step. The records are written in order as one atomic batch.
  * The responses are sent once everything up to and including this step is committed, so no client sees state that a new
  * leader might lack.
+ *
+ * <p>Only a step that no request has caused, and that has tens of megabytes of records, takes several batches. A new
+ * leader may then have just the first of them.
  */
 public interface CoordinatorEffects {
     void append(CoordinatorRecord record);

@@ -11,6 +11,7 @@ import io.odradek.log.partition.LogException;
 import io.odradek.log.partition.ReadOutcome;
 import io.odradek.log.shard.Shard;
 import io.odradek.wire.api.ErrorCode;
+import io.odradek.wire.coordinator.CoordinatorRecord;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -231,7 +232,7 @@ final class CoordinatorPartition<S extends CoordinatorStateMachine> {
                     return;
                 }
                 ReplyTo<R> tracked = replies.open(to);
-                step(machine, out -> step.run(machine, tracked, now(), out));
+                step(machine, out -> step.run(machine, tracked, now(), out), Integer.MAX_VALUE);
             }
         }
     }
@@ -268,7 +269,8 @@ final class CoordinatorPartition<S extends CoordinatorStateMachine> {
         }
         effects.records().forEach(record -> machine.replayTransactional(writer.producerId(), record));
         batch = CoordinatorBatch.transactional(writer, partition.producer(writer.producerId()), settings.compression());
-        batch.add(effects.records(), shard.wallClockMs());
+        long wallMs = shard.wallClockMs();
+        effects.records().forEach(record -> batch.add(record, wallMs));
         batch.respondAfterCommit(effects.responses());
         appendBatch();
     }
@@ -317,13 +319,19 @@ final class CoordinatorPartition<S extends CoordinatorStateMachine> {
         void run(CoordinatorEffects out);
     }
 
+    /** Runs a step that no request has caused. A huge one is split: if it were refused, every reload would repeat it. */
     private void step(S machine, Body body) {
+        step(machine, body, settings.stepBytesMax() / 2);
+    }
+
+    /** @param splitBytes the batch size at which the step's records continue in another batch */
+    private void step(S machine, Body body, int splitBytes) {
         StepEffects effects = new StepEffects(events);
         if (!run(machine, body, effects)) {
             return;
         }
         if (!effects.records().isEmpty()) {
-            addToBatch(effects);
+            addToBatch(effects, splitBytes);
         } else if (!effects.responses().isEmpty()) {
             respond(effects);
         }
@@ -363,14 +371,17 @@ final class CoordinatorPartition<S extends CoordinatorStateMachine> {
         return true;
     }
 
-    private void addToBatch(StepEffects effects) {
-        if (batch.isFull()) {
-            appendBatch();
-            if (!(phase instanceof Phase.Active<S>)) {
+    private void addToBatch(StepEffects effects, int splitBytes) {
+        if (batch.isFull() && !tryAppend()) {
+            return;
+        }
+        long wallMs = shard.wallClockMs();
+        for (CoordinatorRecord record : effects.records()) {
+            if (batch.uncompressedBytes() >= splitBytes && !tryAppend()) {
                 return;
             }
+            batch.add(record, wallMs);
         }
-        batch.add(effects.records(), shard.wallClockMs());
         batch.respondAfterCommit(effects.responses());
         if (!appendScheduled) {
             appendScheduled = true;
@@ -392,14 +403,27 @@ final class CoordinatorPartition<S extends CoordinatorStateMachine> {
     }
 
     private void appendBatch() {
-        if (batch.isEmpty()) {
-            return;
+        if (!batch.isEmpty() && tryAppend()) {
+            replies.release(partition.highWatermark());
+        }
+    }
+
+    /**
+     * Returns false if the state machine was discarded. Releases no response, which could start a step whose records
+     * overtake those of the current one.
+     */
+    private boolean tryAppend() {
+        // The log checks only the compressed size, and would accept a batch that is too large to load.
+        if (batch.uncompressedBytes() > settings.stepBytesMax()) {
+            reload("its records take %d bytes, and a batch may have %d."
+                    .formatted(batch.uncompressedBytes(), settings.stepBytesMax()));
+            return false;
         }
         CoordinatorBatch due = batch;
         batch = new CoordinatorBatch(settings.compression());
         appending = true;
         try {
-            switch (partition.append(due.build(), CoordinatorRuntimeSettings.STEP_BYTES_MAX)) {
+            switch (partition.append(due.build(), settings.stepBytesMax())) {
                 case AppendOutcome.Appended done -> {
                     appendedEnd = done.lastOffset() + 1;
                     reloadedSinceAppend = false;
@@ -415,6 +439,6 @@ final class CoordinatorPartition<S extends CoordinatorStateMachine> {
         } finally {
             appending = false;
         }
-        replies.release(partition.highWatermark());
+        return phase instanceof Phase.Active<S>;
     }
 }

@@ -36,7 +36,7 @@ final class CoordinatorRuntimeTest {
     private final ScriptedPartition partition;
     private final List<Counters> machines = new ArrayList<>();
     private final List<String> events = new ArrayList<>();
-    private final ShardCoordinators<Counters> coordinators;
+    private ShardCoordinators<Counters> coordinators;
 
     private final class EventKinds implements HistorySink {
         @Override
@@ -57,6 +57,10 @@ final class CoordinatorRuntimeTest {
     }
 
     private ShardCoordinators<Counters> coordinators(Compression compression, int loadBytes) {
+        return coordinators(new CoordinatorRuntimeSettings(loadBytes, REPLY_TIMEOUT_MS, compression));
+    }
+
+    private ShardCoordinators<Counters> coordinators(CoordinatorRuntimeSettings settings) {
         return new ShardCoordinators<>(
                 shard,
                 disk::execute,
@@ -69,7 +73,7 @@ final class CoordinatorRuntimeTest {
                         CoordinatorRecord::readGroup,
                         false,
                         new EventKinds()),
-                new CoordinatorRuntimeSettings(loadBytes, REPLY_TIMEOUT_MS, compression),
+                settings,
                 _ -> null);
     }
 
@@ -625,5 +629,37 @@ final class CoordinatorRuntimeTest {
     void idsGoToThePartitionClientsExpect() {
         assertEquals(0, CoordinatorTopics.partitionOf("polygenelubricants", 50), "MIN_VALUE");
         assertEquals(47, CoordinatorTopics.partitionOf("group", 50));
+    }
+
+    @Test
+    void aRequestBeyondTheStepLimitWritesNothingHoweverWellItCompresses() {
+        coordinators = coordinators(new CoordinatorRuntimeSettings(1 << 20, REPLY_TIMEOUT_MS, Compression.GZIP, 1_000));
+        lead();
+        String name = "a".repeat(500);
+        Reply refused = add(name, 20);
+        settle();
+        assertEquals("COORDINATOR_NOT_AVAILABLE", refused.toString());
+        assertEquals("0", get(name).toString());
+    }
+
+    @Test
+    void aSnapshotBeyondTheStepLimitTakesSeveralBatchesAndCountsOnceAllAreCommitted() {
+        coordinators = coordinators(new CoordinatorRuntimeSettings(1 << 20, REPLY_TIMEOUT_MS, Compression.NONE, 1_000));
+        lead();
+        for (int i = 1; i <= 250; i++) {
+            machines.getLast().snapshotDue = i == 250;
+            add("n" + i);
+            shard.run();
+        }
+        assertEquals(1, machines.size(), "no reload");
+        partition.highWatermark = partition.logEndOffset() - 1;
+        coordinators.onHighWatermark(partition);
+        assertEquals(0, partition.logStartOffset());
+        commitAll();
+        assertEquals(250, partition.logStartOffset());
+        coordinators.onResign(partition);
+        partition.newEpoch();
+        lead();
+        assertEquals(250, machines.getLast().replayed);
     }
 }
