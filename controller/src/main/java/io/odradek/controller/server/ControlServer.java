@@ -25,8 +25,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The controller listener: one gRPC server for the Raft transport and the control service. */
 public final class ControlServer {
-    /** The largest Raft entry plus its envelope. */
-    private static final int MESSAGE_BYTES_MAX = RaftConfig.ENTRY_BYTES_MAX + (1 << 20);
+    /** The largest Raft entry or forwarded request, plus its envelope. */
+    private static final int MESSAGE_BYTES_MAX =
+            Math.max(RaftConfig.ENTRY_BYTES_MAX, ControlTarget.REQUEST_BYTES_MAX) + (1 << 20);
 
     private final @Nullable Server server;
     private final HistoryGrpcService history;

@@ -34,6 +34,9 @@ public final class ControlTarget {
      */
     public static final int ANSWER_BYTES_MAX = 32 << 20;
 
+    /** The largest body of a request that a broker forwards to a controller. */
+    public static final int REQUEST_BYTES_MAX = 8 << 20;
+
     /** Further calls on a connection to a controller wait in the caller's queue. */
     public static final int CALLS_PER_CONNECTION_MAX = 1_000;
 

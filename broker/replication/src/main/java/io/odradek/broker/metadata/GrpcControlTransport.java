@@ -8,6 +8,7 @@ import io.grpc.stub.StreamObserver;
 import io.odradek.config.HostPort;
 import io.odradek.log.shard.Shard;
 import io.odradek.wire.api.ApiKey;
+import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.control.AllocateProducerIdsRequest;
 import io.odradek.wire.control.AllocateProducerIdsResponse;
 import io.odradek.wire.control.AlterPartitionRequest;
@@ -138,6 +139,10 @@ public final class GrpcControlTransport implements ControlTransport {
 
     @Override
     public CompletableFuture<ForwardResponse> forward(ForwardRequest request, long timeoutMs) {
+        if (request.getBody().size() > ControlTarget.REQUEST_BYTES_MAX) {
+            // gRPC's own refusal would count as an unreachable controller, and be retried until the timeout.
+            return CompletableFuture.supplyAsync(() -> tooLarge(request), shard::execute);
+        }
         return call(
                 ControlServiceGrpc.getForwardMethod(),
                 request,
@@ -145,6 +150,14 @@ public final class GrpcControlTransport implements ControlTransport {
                 NotControllerErrors::from,
                 timeoutMs,
                 isVoterChange(request) ? timeoutMs : attemptTimeoutMs);
+    }
+
+    private static ForwardResponse tooLarge(ForwardRequest request) {
+        return ForwardResponse.newBuilder()
+                .setErrorCode(ErrorCode.INVALID_REQUEST.code())
+                .setErrorMessage("The request has %d bytes, and the controller accepts %d: send smaller requests."
+                        .formatted(request.getBody().size(), ControlTarget.REQUEST_BYTES_MAX))
+                .build();
     }
 
     /** Sends the request once to every known controller. The futures complete on a network thread. */

@@ -1,18 +1,28 @@
 package io.odradek.broker.metadata;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
+import io.grpc.CallOptions;
+import io.grpc.ClientCall;
+import io.grpc.ConnectivityState;
 import io.grpc.InsecureChannelCredentials;
+import io.grpc.ManagedChannel;
+import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
 import io.grpc.Server;
+import io.grpc.Status;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.StreamObserver;
 import io.odradek.broker.net.Shards;
+import io.odradek.broker.support.ManualShard;
 import io.odradek.config.HostPort;
 import io.odradek.config.TopicKeys;
 import io.odradek.config.key.ResourceKey;
 import io.odradek.wire.api.ApiKey;
+import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.codec.WireWriter;
 import io.odradek.wire.control.AlterPartitionRequest;
 import io.odradek.wire.control.AlterPartitionResponse;
@@ -32,6 +42,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -102,6 +114,133 @@ final class GrpcControlTransportTest {
         });
 
         assertEquals(AlterPartitionResponse.getDefaultInstance(), received);
+    }
+
+    @Test
+    void aRequestThatNoControllerWouldAcceptIsRefusedWithoutRetries() throws Exception {
+        ForwardRequest huge = REQUEST.toBuilder()
+                .setBody(ByteString.copyFrom(new byte[ControlTarget.REQUEST_BYTES_MAX + 1]))
+                .build();
+        ForwardResponse response =
+                call(new ControlServiceGrpc.ControlServiceImplBase() {}, transport -> transport.forward(huge, 5_000));
+        assertEquals(ErrorCode.INVALID_REQUEST.code(), response.getErrorCode());
+        assertTrue(response.getErrorMessage().endsWith("send smaller requests."), response::toString);
+    }
+
+    @Test
+    void callsBeyondTheLimitFailAtOnceUntilOthersHaveEnded() {
+        var shard = new ManualShard();
+        try (var transport =
+                new GrpcControlTransport(shard, List.of(controller(0)), 0, 1_000, 2_000, _ -> new FailingChannel())) {
+            for (int round = 0; round < 2; round++) {
+                var calls = Stream.generate(() -> transport.alterPartition(AlterPartitionRequest.getDefaultInstance()))
+                        .limit(5_000)
+                        .toList();
+                shard.run();
+                assertEquals(
+                        4_096, calls.stream().filter(call -> !call.isDone()).count());
+                assertInstanceOf(
+                        ControllerUnavailableException.class, calls.getLast().exceptionNow());
+                shard.advanceMs(2_000);
+            }
+        }
+    }
+
+    @Test
+    void retriesSlowDownAndEndAtTheDeadline() {
+        var shard = new ManualShard();
+        var channel = new FailingChannel();
+        try (var transport = new GrpcControlTransport(shard, List.of(controller(0)), 0, 1_000, 1, _ -> channel)) {
+            var response = transport.forward(REQUEST, 25 + 225 * 5);
+            for (int ms = 0; ms < 2_000; ms++) {
+                shard.advanceMs(1);
+            }
+            assertEquals(250, channel.calls);
+            assertInstanceOf(ControllerUnavailableException.class, response.exceptionNow());
+        }
+    }
+
+    @Test
+    void onlyChannelsToFormerControllersAreClosedWhenThereAreTooMany() {
+        try (var transport = new GrpcControlTransport(
+                new ManualShard(), List.of(controller(0)), 0, 1_000, 20, _ -> new FailingChannel())) {
+            var channels = IntStream.range(0, 160)
+                    .mapToObj(id -> transport.channel(controller(id)))
+                    .toList();
+            var _ = transport.forward(REQUEST, 1_000);
+            assertEquals(
+                    List.of(channels.getFirst()),
+                    channels.stream().filter(channel -> !channel.isShutdown()).toList());
+        }
+    }
+
+    private static HostPort controller(int id) {
+        return new HostPort("controller-" + id + ".invalid", 9093);
+    }
+
+    /** Fails every call at once, without a network. */
+    private static final class FailingChannel extends ManagedChannel {
+        int calls;
+        private boolean shutdown;
+
+        @Override
+        public <Q, R> ClientCall<Q, R> newCall(MethodDescriptor<Q, R> method, CallOptions options) {
+            calls++;
+            return new ClientCall<>() {
+                @Override
+                public void start(ClientCall.Listener<R> listener, Metadata headers) {
+                    listener.onClose(Status.UNAVAILABLE, new Metadata());
+                }
+
+                @Override
+                public void request(int messages) {}
+
+                @Override
+                public void cancel(@Nullable String message, @Nullable Throwable cause) {}
+
+                @Override
+                public void halfClose() {}
+
+                @Override
+                public void sendMessage(Q message) {}
+            };
+        }
+
+        @Override
+        public ConnectivityState getState(boolean connect) {
+            return ConnectivityState.READY;
+        }
+
+        @Override
+        public String authority() {
+            return "controller";
+        }
+
+        @Override
+        public ManagedChannel shutdown() {
+            shutdown = true;
+            return this;
+        }
+
+        @Override
+        public ManagedChannel shutdownNow() {
+            return shutdown();
+        }
+
+        @Override
+        public boolean isShutdown() {
+            return shutdown;
+        }
+
+        @Override
+        public boolean isTerminated() {
+            return shutdown;
+        }
+
+        @Override
+        public boolean awaitTermination(long timeout, TimeUnit unit) {
+            return shutdown;
+        }
     }
 
     private static <R> R call(
