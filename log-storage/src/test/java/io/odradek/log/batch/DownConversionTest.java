@@ -9,6 +9,7 @@ import io.odradek.log.batch.LegacyMessageSets.TestRecord;
 import io.odradek.testing.Seeds;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
@@ -154,6 +155,22 @@ final class DownConversionTest {
                 ByteBuffer truncated = good.slice(0, i);
                 DownConversion.convert(truncated, 0, (byte) 1, 1 << 20, 1 << 20);
             }
+        }
+    }
+
+    @Test
+    void aBatchBeyondTheDecompressedLimitIsReportedAfterTheEarlierMessages() {
+        List<TestRecord> earlier = LegacyMessageSets.random(random, 3, 0);
+        for (Compression codec : EnumSet.complementOf(EnumSet.of(Compression.NONE))) {
+            ByteBuffer large = new BatchBuilder()
+                    .baseOffset(3)
+                    .compression(codec)
+                    .add(0, null, ByteBuffer.allocate(100_000))
+                    .build();
+            ByteBuffer all = LegacyMessageSets.concat(List.of(batch(Compression.NONE, earlier), large));
+            var converted = DownConversion.convert(all, 0, (byte) 1, 1 << 20, 10_000);
+            assertNotNull(converted.problem(), codec.name());
+            assertEquals(earlier, LegacyMessageSets.readByApache(converted.messages()));
         }
     }
 }

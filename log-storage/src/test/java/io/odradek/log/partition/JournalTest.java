@@ -536,4 +536,24 @@ final class JournalTest {
             log.close(true);
         }
     }
+
+    @Test
+    void aLogHasOnlyAFewFlushesInFlight() throws IOException {
+        startWritten(1, LARGE);
+        PartitionLog log = logs.getFirst();
+        List<FlushTask> inFlight = new ArrayList<>(List.of(append(log, 10)));
+        for (int i = 0; i < 40; i++) {
+            log.appendAsLeader(Batches.of(1, value(log.logEndOffset(), 10)), 1, 0);
+            if (inFlight.getLast().mayBeOverlapped()) {
+                inFlight.add(log.beginFlush());
+            }
+        }
+        assertEquals(4, inFlight.size());
+        for (FlushTask task : inFlight) {
+            task.run();
+            log.completeFlush(task);
+        }
+        appendToAll(10);
+        assertAllSurvivesAPowerCut();
+    }
 }

@@ -12,7 +12,9 @@ import io.odradek.log.io.WholeFile;
 import io.odradek.log.segment.SegmentFiles;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
@@ -216,5 +218,36 @@ final class RecoveryMarkTest {
         reopen(CRASHED);
         assertEquals(0, log.unverifiedBytes());
         assertEquals(12, log.logEndOffset());
+    }
+
+    @Test
+    void aFullFileOfMarksIsReplacedByACheckpoint() throws IOException {
+        for (int producer = 100; producer < 5_100; producer++) {
+            log.appendAsLeader(Batches.from(producer, 0, 0, "v"), 1, 0);
+        }
+        Set<Path> files = new HashSet<>();
+        for (int i = 0; i < 25; i++) {
+            append(1);
+            mark();
+            files.addAll(markFiles());
+        }
+        assertEquals(2, files.size(), "each mark has 230 kB of producers");
+        assertEquals(1, markFiles().size());
+        disk.crash();
+        reopen(CRASHED);
+        assertEquals(0, log.unverifiedBytes());
+        assertEquals(24, log.lastSequence(7));
+    }
+
+    @Test
+    void anOversizedFileOfMarksOnlyMakesRecoveryReadMore() throws IOException {
+        long bytes = append(10);
+        mark();
+        disk.crash();
+        log = PartitionLog.open(
+                new OversizedFiles(disk, SegmentFiles.RECOVERY_MARKS), DIRECTORY, LogConfig.DEFAULT, CRASHED, 0);
+        assertEquals(bytes, log.unverifiedBytes());
+        assertEquals(9, log.lastSequence(7));
+        assertEquals(List.of(), markFiles());
     }
 }

@@ -5,8 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.odradek.log.dir.TransferFiles;
+import io.odradek.log.io.Disk;
 import io.odradek.log.io.SimDisk;
 import io.odradek.log.io.WholeFile;
+import io.odradek.log.segment.SegmentFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -18,6 +21,7 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
 
 /** Checks that the checkpoint and metadata files have Apache Kafka's formats. */
 final class SmallFilesTest {
@@ -92,5 +96,44 @@ final class SmallFilesTest {
         assertTrue(CleanShutdownMarker.take(disk, ROOT));
         disk.crash();
         assertFalse(CleanShutdownMarker.take(disk, ROOT));
+    }
+
+    @Test
+    void anOversizedFileBlocksItsLogAndLosesNothing() throws IOException {
+        Path directory = ROOT.resolve("t-0");
+        PartitionLog log = PartitionLog.open(disk, directory, LogConformance.CONFIG, OpenInfo.UNKNOWN, 0);
+        log.appendAsLeader(Batches.from(7, 0, 0, "v"), 3, 0);
+        log.close(true);
+        for (String suffix : List.of("leader-epoch-checkpoint", SegmentFiles.PRODUCER_SNAPSHOT)) {
+            assertTooLarge(
+                    suffix,
+                    () -> PartitionLog.open(
+                                    new OversizedFiles(disk, suffix),
+                                    directory,
+                                    LogConformance.CONFIG,
+                                    new OpenInfo(true, 1, 0, 0, 0, true),
+                                    0)
+                            .lastSequence(7));
+        }
+        log = PartitionLog.open(disk, directory, LogConformance.CONFIG, OpenInfo.UNKNOWN, 0);
+        assertEquals(List.of("0@3:v"), Batches.readAll(log, 0));
+        assertEquals(0, log.lastSequence(7));
+    }
+
+    @Test
+    void anOversizedFileIsNeitherTakenForMissingNorDeleted() throws IOException {
+        String name = RestartIntent.FILE;
+        put(name, "kept");
+        Disk oversized = new OversizedFiles(disk, name);
+        assertTooLarge(name, () -> RestartIntent.read(oversized, ROOT));
+        assertTooLarge(name, () -> new CheckpointFile(oversized, ROOT, name).read());
+        assertTooLarge(name, () -> TransferFiles.read(oversized, ROOT.resolve(name)));
+        assertEquals("kept", text(name));
+    }
+
+    private static void assertTooLarge(String name, Executable read) {
+        IOException e = assertThrows(IOException.class, read, name);
+        assertEquals(LogException.Category.BLOCKED, LogException.categoryOf(e), "the log directory has not failed");
+        assertTrue(e.toString().contains(name) && e.toString().contains("exceeds the limit"), e::toString);
     }
 }

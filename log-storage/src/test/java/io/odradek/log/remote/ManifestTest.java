@@ -10,6 +10,8 @@ import io.odradek.log.clean.DeliveryRules;
 import io.odradek.log.io.SimObjectStore;
 import io.odradek.log.io.SimObjectStore.Operation;
 import io.odradek.log.partition.Retention;
+import io.odradek.log.remote.rewrite.MergeRules;
+import io.odradek.log.remote.rewrite.MergeSearch;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -172,6 +174,32 @@ final class ManifestTest {
         assertEquals(64, new ManifestRef("", 8 << 20, 0, 64, none, none).height());
         assertThrows(IllegalArgumentException.class, () -> new ManifestRef("", 80 << 20, 0, 64, none, none));
         assertThrows(IllegalArgumentException.class, () -> new ManifestRef("", 8 << 20, 0, 640, none, none));
+    }
+
+    @Test
+    void anEntryWithAnOversizedSectionIsRefused() {
+        ObjectEntry valid = objects(0, 1, 1).getFirst();
+        int tooLarge = 640 << 20;
+        assertThrows(
+                IllegalArgumentException.class, () -> new ObjectEntry(valid.key(), valid.summary(), tooLarge, 200, 0));
+        assertThrows(
+                IllegalArgumentException.class, () -> new ObjectEntry(valid.key(), valid.summary(), 14, tooLarge, 0));
+    }
+
+    @Test
+    void aLongRunOfSmallObjectsIsMergedInRounds() {
+        List<ObjectEntry> small = objects(0, 2_560, 1);
+        RemoteLog log = log(new ManifestEditor(store, source, keys)
+                .append(ManifestRef.empty(0, -1), small, 0)
+                .join());
+        var rules = new MergeRules(1 << 20, Long.MAX_VALUE, DeliveryRules.IMMEDIATE);
+        for (int from = 0; from < small.size(); from += 256) {
+            assertEquals(
+                    small.subList(from, from + 256),
+                    MergeSearch.find(log, rules, from, Long.MAX_VALUE, _ -> true)
+                            .join()
+                            .objects());
+        }
     }
 
     private static String key(String directory, long offset, long generation, int epoch) {

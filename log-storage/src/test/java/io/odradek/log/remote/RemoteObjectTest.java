@@ -321,6 +321,18 @@ final class RemoteObjectTest {
         assertEquals(4_999, kept.getLast().producerId());
     }
 
+    @Test
+    void moreSegmentsThanARangeMayHoldOpenTakeSeveralObjects() throws IOException {
+        PartitionLog local = PartitionLog.open(disk, Path.of("/t-3"), LogConfig.DEFAULT, OpenInfo.UNKNOWN, 0);
+        for (int i = 0; i < 300; i++) {
+            // An offset that a segment's index cannot hold starts a new one.
+            var _ = local.appendAsFollower(batch((long) i << 32, 1, 100).build(), 0);
+        }
+        RemoteLog remote = upload(local, 0, 1 << 20, SMALL_BLOCKS);
+        assertEquals(3, remote.manifest().objectCount());
+        assertEquals(local.sizeInBytes(), remote.manifest().bytes());
+    }
+
     private List<ProducerState> uploadedProducers(PartitionLog local) throws IOException {
         try (LogRange range =
                 LogRange.collect(local, 0, local.logEndOffset(), 1 << 20).orElseThrow()) {
