@@ -1,10 +1,18 @@
 package io.odradek.controller.server;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.grpc.CallOptions;
+import io.grpc.ClientCall;
 import io.grpc.InsecureServerCredentials;
+import io.grpc.ManagedChannel;
+import io.grpc.Metadata;
+import io.grpc.Status;
+import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.shaded.io.netty.channel.EventLoopGroup;
 import io.grpc.netty.shaded.io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.grpc.netty.shaded.io.netty.channel.nio.NioIoHandler;
@@ -14,12 +22,17 @@ import io.odradek.controller.runtime.ControllerLoop;
 import io.odradek.controller.runtime.ControllerThreads;
 import io.odradek.controller.runtime.LivenessProbe;
 import io.odradek.controller.state.context.ControllerSettings;
+import io.odradek.raft.Entry;
+import io.odradek.raft.RaftConfig;
 import io.odradek.raft.RaftMessage;
 import io.odradek.raft.RaftStatus.Voter;
 import io.odradek.raft.RaftTransport;
 import io.odradek.raft.runtime.ShardThread;
 import io.odradek.testing.FreePort;
 import io.odradek.wire.control.ControlServiceGrpc;
+import io.odradek.wire.control.ForwardRequest;
+import io.odradek.wire.control.raft.RaftServiceGrpc;
+import io.odradek.wire.runtime.ControlTarget;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -33,8 +46,11 @@ import java.util.UUID;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -53,6 +69,7 @@ final class GrpcRaftTransportTest {
         final List<Throwable> problems = new CopyOnWriteArrayList<>();
         final BlockingQueue<Integer> senders = new LinkedBlockingQueue<>();
         final BlockingQueue<Integer> connected = new LinkedBlockingQueue<>();
+        final List<Integer> terms = new CopyOnWriteArrayList<>();
         private final ShardThread shard;
         private final EventLoopGroup loops =
                 new MultiThreadIoEventLoopGroup(1, ControllerThreads.named("test-net"), NioIoHandler.newFactory());
@@ -106,6 +123,7 @@ final class GrpcRaftTransportTest {
 
         @Override
         public void received(int from, RaftMessage message) {
+            terms.add(message.term());
             senders.add(from);
         }
 
@@ -281,5 +299,80 @@ final class GrpcRaftTransportTest {
         assertEquals(2, awaitNext(full.connected));
         full.send(2);
         assertEquals(1, awaitNext(late.senders));
+    }
+
+    @Test
+    void theLargestEntryArrivesAndALargerMessageCostsOnlyItsConnection() throws Exception {
+        Node one = node(1, "c", FreePort.next());
+        Node two = node(2, "c", FreePort.next());
+        one.reach(two.voter());
+        awaitNext(one.connected);
+        one.shard.execute(() -> one.transport.send(2, append(1, 10 << 20)));
+        assertEquals(2, awaitNext(one.connected), "it reconnects");
+        one.shard.execute(() -> one.transport.send(2, append(2, RaftConfig.ENTRY_BYTES_MAX)));
+        awaitNext(two.senders);
+        assertEquals(List.of(2), two.terms);
+    }
+
+    @Test
+    void messagesBeyondTheQueueOfAStalledLinkAreDroppedAndLaterOnesArrive() throws Exception {
+        Node one = node(1, "c", FreePort.next());
+        Node two = node(2, "c", FreePort.next());
+        one.reach(two.voter());
+        awaitNext(one.connected);
+        var resumed = new CompletableFuture<Boolean>();
+        one.loops.execute(resumed::join);
+        one.shard.execute(() -> {
+            IntStream.rangeClosed(1, 40).forEach(term -> one.transport.send(2, append(term, 1 << 20)));
+            resumed.complete(true);
+        });
+        for (int i = 0; i < 16; i++) {
+            awaitNext(two.senders);
+        }
+        one.shard.execute(() -> one.transport.send(2, append(99, 1 << 20)));
+        awaitNext(two.senders);
+        assertEquals(
+                List.of(15, 16, 99), two.terms.stream().skip(14).toList(), "one was in flight, and 15 were queued");
+    }
+
+    @Test
+    void aCallBeyondAConnectionsLimitWaitsUntilAnotherEnds() throws Exception {
+        Node node = node(1, "c", FreePort.next());
+        ManagedChannel channel = ControlTarget.channel("127.0.0.1", node.port, NettyChannelBuilder::forTarget)
+                .usePlaintext()
+                .directExecutor()
+                .build();
+        try {
+            assertEquals(Status.Code.UNIMPLEMENTED, status(forward(channel, 30_000)), "connected");
+            var streams = Stream.generate(
+                            () -> channel.newCall(RaftServiceGrpc.getDeliverMethod(), CallOptions.DEFAULT))
+                    .limit(ControlTarget.CALLS_PER_CONNECTION_MAX)
+                    .toList();
+            streams.forEach(stream -> stream.start(new ClientCall.Listener<>() {}, new Metadata()));
+            Future<?> waiting = forward(channel, 30_000);
+            assertEquals(Status.Code.DEADLINE_EXCEEDED, status(forward(channel, 300)));
+            assertFalse(waiting.isDone());
+
+            streams.getFirst().halfClose();
+            assertEquals(Status.Code.UNIMPLEMENTED, status(waiting));
+        } finally {
+            channel.shutdownNow();
+        }
+    }
+
+    private static Future<?> forward(ManagedChannel channel, long timeoutMs) {
+        return ControlServiceGrpc.newFutureStub(channel)
+                .withDeadlineAfter(timeoutMs, TimeUnit.MILLISECONDS)
+                .forward(ForwardRequest.getDefaultInstance());
+    }
+
+    private static Status.Code status(Future<?> call) {
+        return Status.fromThrowable(assertThrows(ExecutionException.class, call::get))
+                .getCode();
+    }
+
+    private static RaftMessage append(int term, int bytes) {
+        return new RaftMessage.AppendRequest(
+                term, 0, 0, List.of(new Entry(1, term, Entry.Kind.COMMAND, new byte[bytes])), 0, 0);
     }
 }

@@ -432,6 +432,10 @@ public final class ForwardedRequestHandler {
     }
 
     private ForwardResponse encode(Response response, short version) {
+        return encode(response, version, loop.committed().offset());
+    }
+
+    static ForwardResponse encode(Response response, short version, long metadataOffset) {
         ByteString body;
         try {
             body = bytes(response, version);
@@ -448,7 +452,7 @@ public final class ForwardedRequestHandler {
         }
         return ForwardResponse.newBuilder()
                 .setBody(body)
-                .setMetadataOffset(loop.committed().offset())
+                .setMetadataOffset(metadataOffset)
                 .build();
     }
 

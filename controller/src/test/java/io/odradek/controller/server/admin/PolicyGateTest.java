@@ -65,6 +65,30 @@ final class PolicyGateTest {
         assertEquals(REQUESTS, calls.size());
     }
 
+    @Test
+    void anItemThatChangesAfterEveryVerdictIsRejectedInTheEnd() {
+        var raft = new ScriptedRaft(loop);
+        loop.attach(raft);
+        raft.gain(1);
+        raft.commitAll();
+        List<CommandResult<Boolean>> results = new ArrayList<>();
+
+        gate.<Boolean>check(
+                ForwardRequest.getDefaultInstance(),
+                verdicts -> new Call<>(
+                        (_, _, _) -> Decision.reply(isAllowed(verdicts, "t" + calls.size())),
+                        _ -> CreateTopicsResponse.builder().build()),
+                call -> loop.submit(call.command(), results::add),
+                _ -> {});
+        for (int round = 0; round < 40; round++) {
+            shard.run();
+            calls.getLast().complete(List.of(Optional.empty()));
+        }
+
+        assertEquals(List.of(new CommandResult.Done<>(false)), results);
+        assertEquals(4, calls.size());
+    }
+
     private void sendUnanswered() {
         IntStream.range(0, REQUESTS)
                 .filter(id -> !allowed.contains(id))
@@ -73,16 +97,16 @@ final class PolicyGateTest {
                                 .setRequestId(Uuids.toProto(new UUID(1, id)))
                                 .build(),
                         verdicts -> new Call<>(
-                                (_, _, _) -> Decision.reply(isAllowed(verdicts)),
+                                (_, _, _) -> Decision.reply(isAllowed(verdicts, "t")),
                                 _ -> CreateTopicsResponse.builder().build()),
                         _ -> allowed.add(id),
                         result -> assertInstanceOf(CommandResult.Busy.class, result)));
         shard.run();
     }
 
-    private static boolean isAllowed(PolicyVerdicts verdicts) {
+    private static boolean isAllowed(PolicyVerdicts verdicts, String topic) {
         try {
-            verdicts.check(new PolicyPlugin.NewTopic("t", 1, (short) 1, null, Map.of()));
+            verdicts.check(new PolicyPlugin.NewTopic(topic, 1, (short) 1, null, Map.of()));
             return true;
         } catch (ItemRejectedException _) {
             return false;
