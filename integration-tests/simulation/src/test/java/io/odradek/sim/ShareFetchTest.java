@@ -8,6 +8,7 @@ import io.odradek.sim.ShareScript.Member;
 import io.odradek.testing.VirtualTime;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.message.ShareFetchResponse;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -70,5 +71,24 @@ final class ShareFetchTest {
                 script.await(member.fetch(tooMany, 1, 1)).errorCode());
         member.moveTo(1);
         assertEquals(List.of("0@0"), member.poll(1));
+    }
+
+    @Test
+    void recordsInMoreSlicesThanAResponseHoldsArriveWithTheNextFetch() {
+        Member member = script.idleMember();
+        int spacing = 10; // Records that are closer share a slice.
+        for (int offset = 0; offset < 70 * spacing; offset += spacing) {
+            script.produce(0, spacing);
+            assertEquals(spacing, member.poll(500).size());
+            assertEquals(ErrorCode.NONE, member.acknowledge(offset + 1L, offset + spacing - 1L, ShareScript.ACCEPT));
+        }
+        List<String> released = new ArrayList<>();
+        for (int offset = 0; offset < 70 * spacing; offset += spacing) {
+            assertEquals(ErrorCode.NONE, member.acknowledge(offset, offset, ShareScript.RELEASE));
+            released.add("0@" + offset);
+        }
+
+        assertEquals(released.subList(0, 64), member.poll(500));
+        assertEquals(released.subList(64, 70), member.poll(500));
     }
 }

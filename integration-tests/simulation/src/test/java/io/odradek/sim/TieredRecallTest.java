@@ -347,4 +347,23 @@ final class TieredRecallTest {
         script.awaitNoOrphans();
         assertEquals(valuesAt(20, 30), events.values(false));
     }
+
+    @Test
+    void aLostObjectDoesNotHoldUpTheRecallOfOtherPartitions() {
+        var script = new TieredScript(SETTINGS);
+        ScriptedPartition damaged = script.createTopic("damaged", Map.of());
+        ScriptedPartition intact = script.createTopic("intact", Map.of());
+        for (ScriptedPartition partition : List.of(damaged, intact)) {
+            partition.fill(3);
+            partition.awaitOffloaded();
+        }
+        script.bucket.remove(damaged.objects().getFirst().key());
+        damaged.configure(OFF);
+        script.await("its recall fails", () -> problems(script, 1).contains(TieringProblem.Kind.RECALL_FAILED));
+
+        intact.configure(OFF);
+        awaitUntiered(script, intact);
+        assertEquals(valuesAt(0, 3), intact.values(false));
+        assertTrue(damaged.hasHead());
+    }
 }

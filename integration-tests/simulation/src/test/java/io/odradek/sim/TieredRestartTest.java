@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.odradek.broker.remote.TierCounters;
 import io.odradek.broker.remote.TieringProblem;
 import io.odradek.broker.replica.integrity.IntegrityIncidents;
 import io.odradek.controller.image.PartitionImage;
@@ -18,9 +19,11 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -307,5 +310,50 @@ final class TieredRestartTest {
         script.start(1);
         script.cluster.awaitInSync();
         assertEquals(25, events.offset(ScriptedPartition.LATEST));
+    }
+
+    @Test
+    void replicasBeyondTheConcurrentRestartsWaitForASlot() {
+        var script = new TieredScript(ONE_IN_SYNC, 4, 1);
+        List<ScriptedPartition> partitions =
+                script.createTopic("events", Collections.nCopies(20, List.of(1, 4)), Map.of());
+        script.wipe(4);
+        partitions.forEach(partition -> partition.fill(1));
+        partitions.forEach(ScriptedPartition::awaitOffloaded);
+
+        script.store.faults().outage(Fault.STALL);
+        script.start(4);
+        script.await("a read times out", () -> count(script, 4, TierCounters.Counter.BUILD_STATE_ERRORS) > 0);
+        assertEquals(
+                16,
+                count(script, 4, TierCounters.Counter.BUILD_STATE_REQUESTS)
+                        - count(script, 4, TierCounters.Counter.BUILD_STATE_ERRORS),
+                "reads in flight");
+
+        script.store.heal();
+        script.cluster.awaitInSync();
+        partitions.forEach(partition -> assertEquals(1, partition.localStart(4)));
+    }
+
+    @Test
+    void aFollowerStopsWaitingForALostObjectThatNobodyRepairs() {
+        var script = new TieredScript(ONE_IN_SYNC, 4, 1);
+        ScriptedPartition events = createOn(script, Map.of(), 1, 4);
+        events.fill(3);
+        events.awaitOffloaded();
+        script.bucket.remove(events.objects().getLast().key());
+
+        script.wipe(4);
+        script.start(4);
+        script.await("the follower starts", () -> events.findReplica(4).isPresent() && events.localStart(4) == 3);
+        script.cluster.awaitInSync();
+        assertEquals(12, count(script, 4, TierCounters.Counter.BUILD_STATE_ERRORS));
+    }
+
+    private static long count(TieredScript script, int broker, TierCounters.Counter counter) {
+        return Objects.requireNonNull(script.broker(broker).tier())
+                .counters()
+                .total()
+                .get(counter);
     }
 }

@@ -8,6 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.broker.replica.request.PartitionAppendResult;
+import io.odradek.broker.replica.request.ShardAppendRequest;
+import io.odradek.broker.replica.rules.PartitionKey;
 import io.odradek.broker.replica.stats.ValidationCounts.Obstacle;
 import io.odradek.broker.validation.SchemaValidation.ValidationLimits;
 import io.odradek.common.schemas.validation.Violation;
@@ -28,7 +30,9 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import java.util.zip.CRC32C;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.jspecify.annotations.Nullable;
@@ -290,6 +294,20 @@ final class ShardValidatorTest {
         assertEquals(20 * 12, harness.checked.size());
         assertTrue(harness.retainedBytesPeak > 200_000 && harness.retainedBytesPeak <= 1 << 20);
         assertEquals(0, harness.shared.retainedBytes());
+    }
+
+    @Test
+    void aResponseListsOnlyItsFirstRecordErrorsButRefusesEveryBatch() {
+        var request = new ShardAppendRequest((_, _) -> {}, (short) 1, 1);
+        var item = new ShardAppendRequest.Item(0, new PartitionKey(new UUID(1, 1), 0), ByteBuffer.allocate(0), null);
+        var invalid = PartitionAppendResult.invalidRecords(
+                "invalid", IntStream.range(0, 100).boxed().toList(), List.of());
+        for (int batch = 0; batch < 100; batch++) {
+            PartitionAppendResult refusal =
+                    requireNonNull(request.refuse(item, invalid).refusal());
+            assertEquals(ErrorCode.INVALID_RECORD, refusal.error());
+            assertEquals(batch < 10 ? 100 : 0, refusal.invalidRecords().size());
+        }
     }
 
     private ValidationOutcome validate(TopicValidation validation, ByteBuffer records) {

@@ -77,10 +77,16 @@ public final class KafkaMBeanRegistry implements AutoCloseable {
     }
 
     private final MBeanServer server;
+    private final long topicSeriesMax;
     private final Map<String, ReadOnlyMBean> registered = new HashMap<>();
     private final Map<Series, TrackedSeries> tracked = new HashMap<>();
 
     public KafkaMBeanRegistry(MBeanServer server) {
+        this(server, MAX_MBEANS_PER_KIND);
+    }
+
+    KafkaMBeanRegistry(MBeanServer server, long topicSeriesMax) {
+        this.topicSeriesMax = topicSeriesMax;
         this.server = server;
     }
 
@@ -92,9 +98,7 @@ public final class KafkaMBeanRegistry implements AutoCloseable {
                 for (DataPointSnapshot point : metric.getDataPoints()) {
                     Labels labels = point.getLabels();
                     // Per-partition series are already limited when they are collected.
-                    if (labels.contains("partition")
-                            || !labels.contains("topic")
-                            || topicSeries++ < MAX_MBEANS_PER_KIND) {
+                    if (labels.contains("partition") || !labels.contains("topic") || topicSeries++ < topicSeriesMax) {
                         TrackedSeries entry = tracked.computeIfAbsent(
                                 new Series(mapping, labels), series -> new TrackedSeries(series, nowNanos));
                         beans.merge(entry.bean, entry.read(point, nowNanos), KafkaMBeanRegistry::merge);

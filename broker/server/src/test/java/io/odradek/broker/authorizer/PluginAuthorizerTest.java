@@ -8,9 +8,13 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.odradek.broker.authorizer.acl.AclAction;
+import io.odradek.broker.authorizer.acl.AclOperation;
 import io.odradek.broker.authorizer.acl.AclResourceType;
 import io.odradek.broker.net.handler.TopicPermissions;
+import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.SchemasTopic;
+import io.odradek.wire.api.ApiKey;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.codec.Request;
 import io.odradek.wire.compat.IncarnationIds;
@@ -36,7 +40,9 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 final class PluginAuthorizerTest {
@@ -304,5 +310,32 @@ final class PluginAuthorizerTest {
                         .matchingAcls()
                         .getFirst()
                         .principal());
+    }
+
+    @Test
+    void whatIsUndecidedAfterTheLastCallIsDenied() {
+        assertTrue(isHandled(ANNA, produce("orders")));
+        var decisions = new PluginDecisions(
+                new PluginAuthorizer(plugin, Map.of(), true, 10),
+                node.contexts.getLast(),
+                ApiKey.PRODUCE,
+                () -> ClusterImage.EMPTY,
+                node.outcomes::add);
+        plugin.allows = action -> "t59".equals(action.resourceName());
+        var evaluations = new AtomicInteger();
+
+        // Each denial reveals one more alternative.
+        decisions.evaluate(
+                permissions -> {
+                    evaluations.incrementAndGet();
+                    return IntStream.range(0, 60)
+                            .anyMatch(i ->
+                                    permissions.has(new AclAction(AclOperation.WRITE, AclResourceType.TOPIC, "t" + i)));
+                },
+                node.outcomes::add);
+        decideAll();
+
+        assertEquals(List.of(false), node.outcomes);
+        assertEquals(6 + 1, evaluations.get());
     }
 }

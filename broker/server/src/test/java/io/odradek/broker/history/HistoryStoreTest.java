@@ -264,6 +264,37 @@ final class HistoryStoreTest {
         }
     }
 
+    @Test
+    void metadataBatchesBeyondTheQueueAreDroppedAndLeaveAGap() {
+        batches(0, 1);
+        store.flush();
+        for (long offset = 1; offset <= 25; offset++) {
+            long timeMs = START_MS + offset;
+            store.addMetadata(new MetadataChange(
+                    offset - 1, offset, timeMs, 40_000, () -> List.of(leaderChange(timeMs, "t", 0))));
+        }
+
+        NodeHistory history = query(null);
+        assertEquals(List.of(0L, 24L, 25L), offsets(history));
+        assertEquals(List.of("-1..0", "23..25"), ranges(history, HistoryStream.METADATA));
+    }
+
+    @Test
+    void aResultThatIsTooHeavyKeepsTheNewestEventsAndSaysWhereItWasCut() {
+        String detail = "x".repeat(1_000);
+        for (int round = 0; round < 40; round++) {
+            IntStream.range(0, 400).forEach(_ -> {
+                nowMs++;
+                store.add(groupEvent(detail));
+            });
+            store.flush();
+        }
+
+        NodeHistory history = query(GROUP);
+        assertEquals(nowMs, history.events().getLast().timeMs());
+        assertEquals(history.events().getFirst().timeMs() - 1, history.truncatedAtMs());
+    }
+
     private void recordUntilTheCrash() {
         try {
             for (int offset = 0; offset < 4; offset++) {

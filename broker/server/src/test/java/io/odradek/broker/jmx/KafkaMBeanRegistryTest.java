@@ -8,6 +8,7 @@ import io.prometheus.metrics.core.metrics.Counter;
 import io.prometheus.metrics.core.metrics.Histogram;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import javax.management.JMException;
 import javax.management.MBeanServer;
 import javax.management.MBeanServerFactory;
@@ -82,5 +83,20 @@ final class KafkaMBeanRegistryTest {
         assertEquals(0.8, read("kafka.network:type=SocketServer,name=NetworkProcessorAvgIdlePercent", "Value"), 1e-6);
         assertEquals(
                 48e9, read("kafka.server:type=KafkaRequestHandlerPool,name=RequestHandlerAvgIdlePercent", "Count"));
+    }
+
+    @Test
+    void topicsBeyondTheLimitGetNoMBean() throws JMException {
+        Counter bytes = Counter.builder()
+                .name("kafka_server_brokertopicmetrics_bytesin")
+                .labelNames("topic")
+                .withoutExemplars()
+                .register(registry);
+        IntStream.range(0, 100).forEach(i -> bytes.labelValues("t" + i).inc());
+        new KafkaMBeanRegistry(server, 10).refresh(registry.scrape(), 0);
+        assertEquals(
+                10,
+                server.queryNames(new ObjectName("kafka.server:topic=*,*"), null)
+                        .size());
     }
 }

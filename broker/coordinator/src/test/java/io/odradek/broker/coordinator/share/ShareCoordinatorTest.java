@@ -19,6 +19,7 @@ import io.odradek.wire.coordinator.CoordinatorRecord;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 final class ShareCoordinatorTest {
@@ -148,6 +149,22 @@ final class ShareCoordinatorTest {
                 ErrorCode.UNKNOWN_TOPIC_OR_PARTITION,
                 load(ClusterImage.EMPTY).summary(KEY).error());
         assertEquals(ShareState.NONE, load(IMAGE).summary(KEY).state());
+    }
+
+    @Test
+    void spansBeyondTheChargedOnesAreStoredAndLeaveRoomForOtherGroups() {
+        var spans = LongStream.range(0, 40_000)
+                .mapToObj(i -> released(2 * i, 2 * i, 1))
+                .toList();
+        assertEquals(ErrorCode.NONE, write(0, spans));
+        var limited = new ShareCoordinator(new CoordinatorBudget(new HeapBudget("limit", 500_000), "").newAccount());
+        log.forEach(limited::replay);
+        limited.loaded(IMAGE, NOW, out);
+
+        assertEquals(spans, limited.summary(KEY).state().records());
+        var other = new SharePartitionKey("others", KEY.topicId(), 0);
+        assertEquals(
+                ErrorCode.NONE, limited.read(other, 1, NO_VERSION, NOW, out).error());
     }
 
     private ShareCoordinator load(ClusterImage image) {

@@ -9,12 +9,16 @@ import io.odradek.config.key.ConfigException;
 import io.odradek.config.node.BrokerConfig;
 import io.odradek.controller.image.BrokerImage;
 import io.odradek.log.io.NioDisk;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -105,5 +109,15 @@ final class ConsoleOidcConfigurerTest {
         assertRefused(key, "add OAUTHBEARER", () -> client(Map.of(), OPEN, PASSWORDS));
         assertRefused(key, "security.protocol", () -> client(Map.of("security.protocol", "PLAINTEXT"), OPEN, TOKENS));
         assertRefused(key, "remove sasl.jaas.config", () -> client(Map.of("sasl.jaas.config", SECRET), TOKENS));
+    }
+
+    @Test
+    void anOversizedTruststoreIsRefused(@TempDir Path directory) throws IOException {
+        String key = "console.oidc.truststore.location";
+        Path file = Files.write(directory.resolve("large.pem"), new byte[10 << 20]);
+        assertRefused(
+                key,
+                "exceeds the limit",
+                () -> ConsoleOidcConfigurer.options(config(key, file.toString()), new NioDisk()));
     }
 }

@@ -424,15 +424,31 @@ final class RemoteReaderTest {
     }
 
     @Test
-    void tenTimesAsManySequentialReadersAsStreamsAllReadTheirRecords() throws LogException {
+    void tenTimesAsManySequentialReadersAsStreamsAllReadTheirRecordsAndFewReadAhead() throws LogException {
         var partition = new RemotePartitionFixture(Map.of(), 320, 4, 100);
+        long wholeShare = partition.services.cache().readAheadShare();
+        long mostStreams = 0;
         for (int block = 0; block < 4; block++) {
             Map<Long, CompletableFuture<Long>> reads = new TreeMap<>();
-            for (long offset = block; offset < partition.endOffset(); offset += 4) {
+            // The order alternates, so that the readers that still have a stream are the first to get a slot.
+            for (int i = 0; i < 320; i++) {
+                long offset = 4L * (block % 2 == 0 ? i : 319 - i) + block;
                 reads.put(offset, partition.fetch(offset).thenApply(RemoteReaderTest::consume));
             }
+            mostStreams = Math.max(
+                    mostStreams, wholeShare / partition.services.cache().readAheadShare());
             reads.forEach((offset, read) -> assertEquals(offset, partition.await(read)));
         }
+        assertEquals(32, mostStreams, "readers with a share of the read-ahead");
         assertTrue(partition.gets() <= 3 + 320 * 5, "each page, footer and block at most once: " + partition.gets());
+    }
+
+    @Test
+    void theWindowOfAReaderThatAlwaysWaitsStopsGrowing() throws LogException {
+        var partition = new RemotePartitionFixture(Map.of(), 1, 2_560, 1_000);
+        readAll(partition, 0, 1_280, 0);
+        partition.loop.advanceMs(4 * LATENCY_MS);
+        assertEquals(1_280 + 64, consume(partition.read(1_280 + 64, () -> {})));
+        assertEquals(Unavailable.LOADING, partition.read(1_280 + 128, () -> {}));
     }
 }

@@ -33,15 +33,20 @@ import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.Base64;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 class ListenerAuthenticatorTest {
     private static final String HOME = "10.0.0.1";
@@ -258,6 +263,39 @@ class ListenerAuthenticatorTest {
         assertEquals(0, pluginCalls);
         assertEquals("User:anna", login(HOME, new Credentials.Bearer("token0")));
         assertEquals(1, pluginCalls);
+    }
+
+    @Test
+    @Timeout(60)
+    void loginsBeyondTheConcurrentLimitWaitAndThenSucceed() throws InterruptedException {
+        bearerTokens.put("long", Long.MAX_VALUE);
+        var verifying = new AtomicInteger();
+        var principal = new CompletableFuture<PluginPrincipal>();
+        listener = listener((_, _, _) -> {
+            verifying.incrementAndGet();
+            return CompletableFuture.completedFuture(principal.join());
+        });
+        authenticator = authenticator();
+        List<String> results = new CopyOnWriteArrayList<>();
+        List<Thread> callers = new ArrayList<>();
+        for (int i = 0; i < 40; i++) {
+            String address = "10.0.1." + i;
+            Thread caller = Thread.ofPlatform()
+                    .daemon()
+                    .start(() -> results.add(login(address, new Credentials.Bearer("long"))));
+            callers.add(caller);
+            while (caller.isAlive() && caller.getState() != Thread.State.WAITING) {
+                caller.join(1);
+            }
+        }
+        int concurrent = verifying.get();
+        principal.complete(new PluginPrincipal("User", "anna", null));
+        for (Thread caller : callers) {
+            caller.join();
+        }
+
+        assertEquals(4, concurrent);
+        assertEquals(Collections.nCopies(40, "User:anna"), results);
     }
 
     private String login(String address, String user, String password) {
