@@ -63,6 +63,16 @@ final class ReplicaPlacement {
             leaders = context.index().preferredCount(id);
             replicas = context.index().of(id).size();
         }
+
+        void countReplica(int change) {
+            replicas += change;
+            topicReplicas += change;
+        }
+
+        void countSuccessor(Candidate second, int change) {
+            successors.merge(second.id, change, Integer::sum);
+            topicSuccessors.merge(second.id, change, Integer::sum);
+        }
     }
 
     private final RandomGenerator random;
@@ -126,12 +136,15 @@ final class ReplicaPlacement {
             leader.topicLeaders++;
             leaders.add(leader);
         }
-        List<List<Integer>> placed = new ArrayList<>(count);
+        List<List<Candidate>> placed = new ArrayList<>(count);
         for (Candidate leader : leaders) {
             placed.add(withFollowers(leader, new ArrayList<>(ring), replicationFactor, (int) Math.min(minIsr, active)));
             Collections.rotate(ring, -1);
         }
-        return placed;
+        placed.reversed().forEach(this::evenOut);
+        return placed.stream()
+                .map(replicas -> replicas.stream().map(one -> one.id).toList())
+                .toList();
     }
 
     private void validate(int replicationFactor) throws ItemRejectedException {
@@ -164,7 +177,7 @@ final class ReplicaPlacement {
     }
 
     /** @param unused among equals, the first is taken */
-    private static List<Integer> withFollowers(
+    private static List<Candidate> withFollowers(
             Candidate leader, List<Candidate> unused, int replicationFactor, int activeMin) {
         unused.forEach(one -> one.replicasInRack = 0);
         use(leader, unused);
@@ -173,7 +186,7 @@ final class ReplicaPlacement {
                         one -> leader.topicSuccessors.getOrDefault(one.id, 0))
                 .thenComparingInt(one -> one.topicReplicas)
                 .thenComparingInt(one -> leader.successors.getOrDefault(one.id, 0));
-        List<Integer> replicas = new ArrayList<>(List.of(leader.id));
+        List<Candidate> replicas = new ArrayList<>(List.of(leader));
         int activeMissing = activeMin - 1;
         while (replicas.size() < replicationFactor) {
             Comparator<Candidate> order = replicas.size() == 1 ? forSecond : FOR_FOLLOWER;
@@ -183,13 +196,33 @@ final class ReplicaPlacement {
                     order.thenComparingInt(one -> one.replicas));
             use(follower, unused);
             activeMissing -= follower.active ? 1 : 0;
-            replicas.add(follower.id);
+            replicas.add(follower);
         }
         if (replicas.size() > 1) {
-            leader.successors.merge(replicas.get(1), 1, Integer::sum);
-            leader.topicSuccessors.merge(replicas.get(1), 1, Integer::sum);
+            leader.countSuccessor(replicas.get(1), 1);
         }
-        return List.copyOf(replicas);
+        return replicas;
+    }
+
+    /** The last partitions have had little choice, so followers move to brokers that have at least two replicas fewer, if racks allow it. */
+    private void evenOut(List<Candidate> replicas) {
+        for (int i = replicas.size() - 1; i > 0; i--) {
+            Candidate from = replicas.get(i);
+            Candidate to = brokers.stream()
+                    .filter(one -> one.active && one.topicReplicas + 1 < from.topicReplicas && !replicas.contains(one))
+                    .filter(one -> one.rack.equals(from.rack)
+                            || replicas.stream().noneMatch(replica -> replica.rack.equals(one.rack)))
+                    .min(Comparator.<Candidate>comparingInt(one -> one.topicReplicas)
+                            .thenComparingInt(one -> one.replicas))
+                    .orElse(from);
+            replicas.set(i, to);
+            from.countReplica(-1);
+            to.countReplica(1);
+            if (i == 1) {
+                replicas.getFirst().countSuccessor(from, -1);
+                replicas.getFirst().countSuccessor(to, 1);
+            }
+        }
     }
 
     /** Chooses the broker of one replica, and adds that to its load. */
@@ -198,8 +231,7 @@ final class ReplicaPlacement {
                 .filter(one -> one.active || !onlyActive)
                 .min(order)
                 .orElseThrow();
-        best.replicas++;
-        best.topicReplicas++;
+        best.countReplica(1);
         return best;
     }
 

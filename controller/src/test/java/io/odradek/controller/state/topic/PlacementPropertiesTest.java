@@ -108,6 +108,18 @@ final class PlacementPropertiesTest {
         }
     }
 
+    @Test
+    void aTopicThatDividesAmongEqualBrokersGivesEachTheSameNumberOfReplicas() {
+        for (int brokers = 2; brokers < 10; brokers++) {
+            cluster(brokers);
+            for (int round = 0; round < 10; round++) {
+                List<PartitionImage> topic =
+                        create(1, brokers * random.nextInt(1, 5), random.nextInt(1, Math.min(4, brokers) + 1), 1);
+                assertEven("replicas", brokers(), topic.stream().flatMap(one -> one.replicas().stream()), 0);
+            }
+        }
+    }
+
     @ParameterizedTest
     @CsvSource({"1, 2", "1, 3", "3, 3", "8, 2", "240, 2", "240, 3"})
     void aDeadBrokersLeadershipsGoToAllBrokersOfTheOtherRacks(int size, int factor) {
