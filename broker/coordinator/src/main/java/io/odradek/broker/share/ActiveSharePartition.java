@@ -249,7 +249,7 @@ final class ActiveSharePartition {
                     inFlight.acquire(member, next.first(), slice.nextOffset() - 1, limit, rules, nowMs);
             slices.add(slice);
             acquired.addAll(more);
-            unchecked |= read.cold() && !scanner.isFresh(next.first());
+            unchecked |= read.cold() && !scanner.isFresh(slice);
             bytes += slice.sizeInBytes();
             from = slice.nextOffset();
             remaining = alone

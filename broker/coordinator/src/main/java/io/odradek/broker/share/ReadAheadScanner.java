@@ -44,9 +44,6 @@ final class ReadAheadScanner implements FetchWatch.Subscriber {
 
     private static final long RETRY_MS = 500;
 
-    /** How long the page cache is assumed to retain what was read. */
-    private static final long FRESH_MS = 10_000;
-
     private final SharePartitionContext context;
     private final PartitionKey partition;
     private final int leaderEpoch;
@@ -63,8 +60,7 @@ final class ReadAheadScanner implements FetchWatch.Subscriber {
     private boolean waiting;
 
     private boolean ended;
-    private long freshFrom = Long.MAX_VALUE;
-    private long freshSinceMs;
+    private final FreshRange fresh = new FreshRange();
 
     /**
      * @param changed called when a scan was applied or there is more to read
@@ -134,7 +130,7 @@ final class ReadAheadScanner implements FetchWatch.Subscriber {
             context.runOnIoThread(
                     slice,
                     () -> scan(slice, read.forConsumer().aborted(), reader),
-                    result -> applyScan(from, result, reader));
+                    result -> applyScan(from, slice.firstOffset(), result, reader));
         } else if (read.isLoading() || (read.error() == ErrorCode.NONE && !read.more())) {
             waiting = true;
         } else {
@@ -155,7 +151,7 @@ final class ReadAheadScanner implements FetchWatch.Subscriber {
         }
     }
 
-    private void applyScan(long from, ReadAheadResult scan, FetchWatch reader) {
+    private void applyScan(long from, long firstRead, ReadAheadResult scan, FetchWatch reader) {
         if (ended) {
             return;
         }
@@ -166,10 +162,7 @@ final class ReadAheadScanner implements FetchWatch.Subscriber {
         StepTime now = context.now();
         // Standbys have a separate limit, so that they take no capacity from the partitions that this broker leads.
         AtomicInteger delayed = role == Role.LEADER ? context.stats().delayed : context.stats().standbyDelayed;
-        if (!isFresh(from)) {
-            freshFrom = from;
-            freshSinceMs = now.monotonicMs();
-        }
+        fresh.onScanned(firstRead, scan.next(), now.monotonicMs());
         inFlight.applyScan(scan, now.wallMs(), Math.max(0, context.settings().delayedMax() - delayed.get()));
         busy = false;
         if (scan.corrupt()) {
@@ -188,9 +181,10 @@ final class ReadAheadScanner implements FetchWatch.Subscriber {
         context.replicas().reportCorruption(watch, offset);
     }
 
-    /** Whether the records from {@code offset} on were recently checked and loaded into the page cache. */
-    boolean isFresh(long offset) {
-        return offset >= freshFrom && context.now().monotonicMs() - freshSinceMs < FRESH_MS;
+    /** Whether all its batches were recently checked and loaded into the page cache. */
+    boolean isFresh(LogSlice slice) {
+        return fresh.covers(
+                slice.firstOffset(), slice.nextOffset(), context.now().monotonicMs());
     }
 
     private void pause(long ms) {
