@@ -259,12 +259,11 @@ final class CoordinatorPartition<S extends CoordinatorStateMachine> {
 
     /** Transactional and non-transactional records never share a batch. */
     private void appendTransactional(TransactionalWriter writer, S machine, StepEffects effects) {
-        appendBatch();
-        if (!(phase instanceof Phase.Active<S>)) {
-            return;
-        }
         if (effects.records().isEmpty()) {
             respond(effects);
+            return;
+        }
+        if (!batch.isEmpty() && !tryAppend()) {
             return;
         }
         effects.records().forEach(record -> machine.replayTransactional(writer.producerId(), record));

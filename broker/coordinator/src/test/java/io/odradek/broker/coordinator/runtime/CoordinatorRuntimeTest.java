@@ -563,6 +563,22 @@ final class CoordinatorRuntimeTest {
     }
 
     @Test
+    void aResponseCannotStartAStepThatOvertakesATransactionalOne() {
+        lead();
+        partition.highWatermark = Long.MAX_VALUE; // Like a sole replica, it commits each batch at once.
+        coordinators.submit(
+                partition.key(),
+                CoordinatorAccess.WRITE,
+                (machine, to, now, out) -> machine.add("a", 1, to, out),
+                ReplyTo.<Long>of(_ -> add("b", 2), _ -> {}));
+        CoordinatorStep<Counters, Long> step = (machine, to, now, out) -> machine.set("c", 7, to, out);
+        coordinators.submitTransactional(
+                new TransactionalWriter(null, 11, (short) 3), partition.key(), step, new Reply());
+        shard.run();
+        assertEquals(List.of(1, 1, 2), partition.batches);
+    }
+
+    @Test
     void anUnverifiedProducerGetsTheVerificationError() throws LogException {
         lead();
         partition.mayEnter = ErrorCode.TRANSACTION_ABORTABLE;
