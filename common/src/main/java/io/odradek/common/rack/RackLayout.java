@@ -1,5 +1,6 @@
 package io.odradek.common.rack;
 
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -34,11 +35,15 @@ public final class RackLayout {
     /**
      * Empty if the loss of any rack does no more harm than that of one broker, or if the cluster has no second rack. A broker whose rack is
      * unknown shares it with no other.
+     *
+     * @param adding those of {@code assigned} that a reassignment is adding; they may have no records yet, and do not count
      */
-    public Optional<Dependence> dependence(List<Integer> replicas, long minIsr) {
+    public Optional<Dependence> dependence(List<Integer> assigned, Collection<Integer> adding, long minIsr) {
         if (rackCount < 2) {
             return Optional.empty();
         }
+        List<Integer> replicas =
+                assigned.stream().filter(id -> !adding.contains(id)).toList();
         List<String> racks = replicas.stream()
                 .filter(rackByBroker::containsKey)
                 .map(id -> rackByBroker.getOrDefault(id, ""))

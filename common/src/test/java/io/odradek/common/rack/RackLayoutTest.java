@@ -2,8 +2,12 @@ package io.odradek.common.rack;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -31,8 +35,16 @@ final class RackLayoutTest {
                         id -> id, id -> racks.substring(id, id + 1).replace("-", ""))));
         assertEquals(
                 expected,
-                layout.dependence(IntStream.range(0, factor).boxed().toList(), minIsr)
+                layout.dependence(IntStream.range(0, factor).boxed().toList(), List.of(), minIsr)
                         .map(found -> found.rack() + " " + found.loss())
                         .orElse(""));
+    }
+
+    @Test
+    void aReplicaThatIsBeingAddedDoesNotCount() {
+        var layout = new RackLayout(Map.of(1, "a", 2, "a", 3, "b"));
+        assertEquals(
+                Optional.of(new RackLayout.Dependence("a", RackLayout.Loss.RECORDS)),
+                layout.dependence(List.of(1, 2, 3), List.of(3), 1));
     }
 }

@@ -5,8 +5,6 @@ import io.odradek.controller.image.BrokerImage;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.PartitionImage;
 import io.odradek.controller.image.TopicImage;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.ToIntFunction;
@@ -81,9 +79,10 @@ record PartitionCounts(
                         inSync < replicationFactor - partition.addingReplicas().size() ? 1 : 0;
                 underMinIsr += inSync < effectiveMinIsr ? 1 : 0;
                 atMinIsr += inSync == effectiveMinIsr ? 1 : 0;
-                List<Integer> established = new ArrayList<>(partition.replicas());
-                established.removeAll(partition.addingReplicas());
-                rackDependent += racks.dependence(established, minIsr).isPresent() ? 1 : 0;
+                rackDependent += racks.dependence(partition.replicas(), partition.addingReplicas(), minIsr)
+                                .isPresent()
+                        ? 1
+                        : 0;
                 reassigning += partition.addingReplicas().isEmpty()
                                 && partition.removingReplicas().isEmpty()
                         ? 0

@@ -21,9 +21,7 @@ record RackRules(ClusterFacts facts, SuggestedCommands commands) {
                         .reversed()
                         .thenComparing(RackLayout.Dependence::rack));
         for (PartitionView partition : facts.partitions()) {
-            List<Integer> established = new ArrayList<>(partition.replicas());
-            established.removeAll(facts.adding(partition));
-            layout.dependence(established, facts.minIsr(partition))
+            layout.dependence(partition.replicas(), facts.adding(partition), facts.minIsr(partition))
                     .ifPresent(found -> dependent
                             .computeIfAbsent(found, _ -> new ArrayList<>())
                             .add(partition));
