@@ -1,6 +1,5 @@
 package io.odradek.log.io;
 
-import java.io.Closeable;
 import java.io.IOException;
 import java.lang.ScopedValue.CallableOp;
 import java.nio.ByteBuffer;
@@ -138,7 +137,7 @@ public final class NonBlockingReader {
     /** @param path the file or directory that the task reads */
     public static void defer(@Nullable Path path, Runnable prefetcher) {
         if (reader() != null) {
-            throw new MissSignal(new PageCacheMissException(path, prefetcher::run));
+            throw new MissSignal(new PageCacheMissException(path, List.of(), prefetcher::run));
         }
     }
 
@@ -162,16 +161,7 @@ public final class NonBlockingReader {
             known.put(path, earlier);
             return;
         }
-        files.forEach(SharedFile::retain);
-        var miss = new PageCacheMissException(path, () -> {
-            try {
-                task.run();
-            } finally {
-                for (SharedFile file : files) {
-                    file.release();
-                }
-            }
-        });
+        var miss = new PageCacheMissException(path, files, task);
         known.put(path, miss);
         noteProgress();
         throw new MissSignal(miss);
@@ -217,8 +207,8 @@ public final class NonBlockingReader {
             range.file.disableCacheCheck();
             return;
         }
-        range.file.retain();
-        lastMiss = new Miss(range, new PageCacheMissException(range.file.path(), () -> prefetch(range)));
+        lastMiss = new Miss(
+                range, new PageCacheMissException(range.file.path(), List.of(range.file), () -> prefetch(range)));
         throw new MissSignal(lastMiss.exception);
     }
 
@@ -233,13 +223,11 @@ public final class NonBlockingReader {
 
     private static void prefetch(Range range) throws IOException {
         ByteBuffer chunk = ByteBuffer.allocate(2 * PREFETCH_MARGIN_BYTES);
-        try (Closeable _ = range.file::release) {
-            long to = range.to + PREFETCH_MARGIN_BYTES;
-            for (long at = Math.max(0, range.from - PREFETCH_MARGIN_BYTES); at < to; at += chunk.position()) {
-                chunk.clear().limit((int) Math.min(chunk.capacity(), to - at));
-                if (range.file.file().read(chunk, at) < 0) {
-                    return;
-                }
+        long to = range.to + PREFETCH_MARGIN_BYTES;
+        for (long at = Math.max(0, range.from - PREFETCH_MARGIN_BYTES); at < to; at += chunk.position()) {
+            chunk.clear().limit((int) Math.min(chunk.capacity(), to - at));
+            if (range.file.file().read(chunk, at) < 0) {
+                return;
             }
         }
     }

@@ -2,6 +2,7 @@ package io.odradek.log.io;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,13 +17,17 @@ public final class PageCacheMissException extends Exception {
     }
 
     private final @Nullable Path path;
+    private final List<SharedFile> files;
     private final Prefetch prefetcher;
     private volatile @Nullable IOException failure;
     private volatile boolean done;
 
-    PageCacheMissException(@Nullable Path path, Prefetch prefetcher) {
+    /** @param files stay open until the prefetch has ended or is abandoned */
+    PageCacheMissException(@Nullable Path path, List<SharedFile> files, Prefetch prefetcher) {
         super("The data is not in the page cache", null, false, false);
+        files.forEach(SharedFile::retain);
         this.path = path;
+        this.files = files;
         this.prefetcher = prefetcher;
     }
 
@@ -37,8 +42,25 @@ public final class PageCacheMissException extends Exception {
             prefetcher.run();
         } catch (IOException e) {
             failure = e;
+        } finally {
+            releaseFiles();
         }
         done = true;
+    }
+
+    /** Takes the place of {@link #prefetch} if the read is given up. Its {@link NonBlockingReader} must not be used again. */
+    public void abandon() {
+        releaseFiles();
+    }
+
+    private void releaseFiles() {
+        for (SharedFile file : files) {
+            try {
+                file.release();
+            } catch (IOException e) {
+                failure = e;
+            }
+        }
     }
 
     /**

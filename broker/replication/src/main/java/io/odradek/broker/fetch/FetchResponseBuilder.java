@@ -17,16 +17,16 @@ import io.odradek.wire.message.FetchResponse;
 import io.odradek.wire.message.FetchResponse.FetchableTopicResponse;
 import io.odradek.wire.message.FetchResponse.PartitionData;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SequencedMap;
-import java.util.Set;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -46,7 +46,6 @@ final class FetchResponseBuilder {
     private final ClusterImage image;
     private final SequencedMap<FetchSessionPartition, PartitionData> entries = new LinkedHashMap<>();
     private final List<ColdRecords> coldRecords = new ArrayList<>(0);
-    private final Set<RecordData> unsendable = new HashSet<>(0);
     private final Map<Integer, FetchResponse.NodeEndpoint> endpoints = new LinkedHashMap<>();
 
     private boolean needsConversion;
@@ -180,61 +179,64 @@ final class FetchResponseBuilder {
                         .computeIfAbsent(sessions.io().of(cold.records.path()), _ -> new ArrayList<>())
                         .add(cold);
             }
-            verifyAndReply(byDirectory.entrySet().iterator());
+            verifyAndReply(byDirectory.values().iterator());
         }
     }
 
-    private void verifyAndReply(Iterator<Map.Entry<Executor, List<ColdRecords>>> directories) {
+    private void verifyAndReply(Iterator<List<ColdRecords>> directories) {
         if (!directories.hasNext()) {
             call.responder().reply(build());
             return;
         }
-        var next = directories.next();
-        next.getKey().execute(() -> {
-            try {
-                next.getValue().forEach(this::verify);
-            } finally {
-                verifyAndReply(directories);
-            }
-        });
+        List<ColdRecords> cold = directories.next();
+        List<SliceRecords> slices = cold.stream().map(ColdRecords::records).toList();
+        @Nullable Path path = slices.getFirst().path();
+        Runnable verify = () -> slices.forEach(SliceRecords::verify);
+        Consumer<Boolean> onEnd = verified -> {
+            cold.forEach(verified ? this::onVerified : this::failWithStorageError);
+            verifyAndReply(directories);
+        };
+        if (call.follower() >= 0) {
+            sessions.io().run(sessions.shard(), path, verify, () -> onEnd.accept(true));
+        } else {
+            sessions.io()
+                    .runUnlessHung(sessions.shard(), path, verify, onEnd, () -> slices.forEach(SliceRecords::drop));
+        }
     }
 
     /**
      * A consumer can be sent the valid prefix of a corrupt slice. A follower cannot: its stream position is already
      * past the whole slice.
      */
-    private void verify(ColdRecords entry) {
+    private void onVerified(ColdRecords entry) {
         long first = entry.records.firstOffset();
         try {
-            if (!entry.records.verify()) {
-                sessions.reportCorruption(entry.partition, first);
-                if (call.follower() >= 0 || entry.records.sizeInBytes() == 0) {
-                    unsendable.add(entry.records);
-                }
+            if (entry.records.wasValid()) {
+                return;
+            }
+            sessions.reportCorruption(entry.partition, first);
+            if (call.follower() < 0 && entry.records.sizeInBytes() > 0) {
+                return;
             }
         } catch (IOException e) {
             LOG.warn("Failed to read partition {} at offset {}.", entry.partition, first, e);
             sessions.reportReadFailure(entry.partition, e);
-            unsendable.add(entry.records);
         }
+        entry.records.drop();
+        failWithStorageError(entry);
     }
 
-    private PartitionData replaceIfUnsendable(PartitionData data) {
-        if (!unsendable.contains(data.records()) || !(data.records() instanceof SliceRecords records)) {
-            return data;
-        }
-        records.drop();
-        return data.toBuilder()
-                .errorCode(LegacyErrorCodes.fetch(call.context().apiVersion(), ErrorCode.KAFKA_STORAGE_ERROR)
-                        .code())
-                .records(NO_RECORDS)
-                .build();
+    private void failWithStorageError(ColdRecords entry) {
+        ErrorCode error = LegacyErrorCodes.fetch(call.context().apiVersion(), ErrorCode.KAFKA_STORAGE_ERROR);
+        entries.computeIfPresent(
+                entry.partition,
+                (_, data) -> data.toBuilder()
+                        .errorCode(error.code())
+                        .records(NO_RECORDS)
+                        .build());
     }
 
     private FetchResponse build() {
-        if (!unsendable.isEmpty()) {
-            entries.replaceAll((_, data) -> replaceIfUnsendable(data));
-        }
         List<FetchableTopicResponse> responses = new ArrayList<>();
         @Nullable FetchSessionPartition previous = null;
         List<PartitionData> adjacent = List.of();

@@ -309,10 +309,8 @@ abstract sealed class FetchSession implements FetchWatch.Subscriber permits Cons
             part.read(sessions.replicas(index), budget, responseEmpty);
             return true;
         } catch (PageCacheMissException miss) {
-            sessions.io().of(miss.path()).execute(() -> {
-                miss.prefetch();
-                shard().execute(() -> readOnOwningShard(round, index, part, budget, responseEmpty));
-            });
+            Runnable retry = () -> readOnOwningShard(round, index, part, budget, responseEmpty);
+            sessions.replicas(index).prefetchUnlessHung(miss, () -> shard().execute(retry));
             return false;
         }
     }

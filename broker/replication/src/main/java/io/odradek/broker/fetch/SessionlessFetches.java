@@ -6,8 +6,10 @@ import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.message.FetchRequest;
 import io.odradek.wire.message.FetchResponse;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 
 /**
  * Limits the partitions of consumers' fetches without a session, which take as much heap as a session's until they are answered. Beyond
@@ -40,23 +42,36 @@ final class SessionlessFetches {
                             .formatted(partitions, partitionsMax));
         } else if (tryCharge(
                 waiting, partitions, partitionsMax - partitions)) { // Wide fetches leave room for narrow ones.
-            serve.accept(request, DelegatingResponder.mapping(responder, response -> {
-                waiting.addAndGet(-partitions);
-                return response;
-            }));
+            serveCharged(waiting, partitions, responder, charged -> serve.accept(request, charged));
         } else if (tryCharge(polling, partitions, Math.max(partitions, partitionsMax / 2))) {
             int pauseMs = request.minBytes() > 0 ? Math.min(request.maxWaitMs(), POLL_MS_MAX) : 0;
-            serve.accept(request.toBuilder().maxWaitMs(0).build(), DelegatingResponder.mapping(responder, response -> {
-                polling.addAndGet(-partitions);
+            Responder pausing = DelegatingResponder.mapping(responder, response -> {
                 if (pauseMs > 0 && !hasRecords((FetchResponse) response)) {
                     responder.pause(pauseMs);
                 }
                 return response;
-            }));
+            });
+            FetchRequest poll = request.toBuilder().maxWaitMs(0).build();
+            serveCharged(polling, partitions, pausing, charged -> serve.accept(poll, charged));
         } else {
             // This is how Apache Kafka throttles a fetch, so every client repeats it.
             responder.pause(THROTTLE_MS);
             responder.reply(new FetchResponse(THROTTLE_MS, ErrorCode.NONE.code(), 0, List.of(), List.of()));
+        }
+    }
+
+    /** Ends the charge at the reply, or if {@code serve} throws. */
+    private static void serveCharged(AtomicLong used, int partitions, Responder responder, Consumer<Responder> serve) {
+        var charge = new AtomicInteger(partitions);
+        Runnable release = () -> used.addAndGet(-charge.getAndSet(0));
+        try {
+            serve.accept(DelegatingResponder.mapping(responder, response -> {
+                release.run();
+                return response;
+            }));
+        } catch (RuntimeException e) {
+            release.run();
+            throw e;
         }
     }
 

@@ -4,6 +4,7 @@ import io.odradek.broker.replica.ShardReplicas;
 import io.odradek.broker.replica.request.FetchWatch;
 import io.odradek.broker.replica.request.PartitionReadResult;
 import io.odradek.log.io.PageCacheMissException;
+import io.odradek.wire.api.ErrorCode;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -56,10 +57,33 @@ final class ShardFetchRead {
                 reads.add(null);
                 continue;
             }
-            PartitionReadResult read = replicas.read(request.limitedTo(Math.max(0, remaining), minOneBatch));
+            PartitionReadResult read = read(replicas, request.limitedTo(Math.max(0, remaining), minOneBatch));
             bytes += read.sizeInBytes();
             reads.add(read);
         }
+    }
+
+    /**
+     * A consumer's read that needs a hung disk fails, because it would hold up the other partitions of its fetch. A
+     * follower's does not: it may be the only way to get the records off that disk.
+     */
+    private static PartitionReadResult read(ShardReplicas replicas, FetchWatch.ReadRequest request)
+            throws PageCacheMissException {
+        FetchWatch watch = request.watch();
+        try {
+            PartitionReadResult read = replicas.read(request);
+            if (!read.cold() || watch.isFollower() || !replicas.isOnHungDisk(watch)) {
+                return read;
+            }
+            LogSlices.close(read);
+        } catch (PageCacheMissException miss) {
+            if (!replicas.isOnHungDisk(watch)) {
+                throw miss;
+            }
+            miss.abandon();
+            watch.dropReader();
+        }
+        return PartitionReadResult.failed(ErrorCode.KAFKA_STORAGE_ERROR, -1, -1);
     }
 
     /** Runs on the session's event loop. */

@@ -28,6 +28,8 @@ final class SliceRecords implements OutboundRecords {
 
     private LogSlice slice;
     private boolean released;
+    private boolean valid;
+    private @Nullable IOException readFailure;
 
     /** Takes ownership of the slice. */
     SliceRecords(LogSlice slice) {
@@ -37,16 +39,27 @@ final class SliceRecords implements OutboundRecords {
     /**
      * Verifies the slice's CRCs, which also loads it into the page cache, and shortens it to its valid prefix. Blocks;
      * call it on an I/O thread before sending.
-     *
-     * @return whether the whole slice is valid
      */
-    boolean verify() throws IOException {
-        int validBytes = slice.validBytes();
-        if (validBytes == slice.sizeInBytes()) {
-            return true;
+    void verify() {
+        try {
+            int validBytes = slice.validBytes();
+            valid = validBytes == slice.sizeInBytes();
+            slice = valid ? slice : slice.first(validBytes);
+        } catch (IOException e) {
+            readFailure = e;
         }
-        slice = slice.first(validBytes);
-        return false;
+    }
+
+    /**
+     * Whether {@link #verify} found the whole slice valid.
+     *
+     * @throws IOException if it failed to read the slice
+     */
+    boolean wasValid() throws IOException {
+        if (readFailure != null) {
+            throw readFailure;
+        }
+        return valid;
     }
 
     /** The requested fetch offset. */

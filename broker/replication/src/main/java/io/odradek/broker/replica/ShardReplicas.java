@@ -232,6 +232,16 @@ public final class ShardReplicas {
         context.disk().prefetch(miss, retry);
     }
 
+    /** See {@link ShardIoScheduler#prefetchUnlessHung}. */
+    public void prefetchUnlessHung(PageCacheMissException miss, Runnable retry) {
+        context.disk().prefetchUnlessHung(miss, retry);
+    }
+
+    public boolean isOnHungDisk(FetchWatch watch) {
+        @Nullable HostedPartition hosted = partitions.hosted(keyOf(watch));
+        return hosted != null && context.disk().isHung(hosted.log().directory());
+    }
+
     /**
      * @throws PageCacheMissException on a page-cache miss for a consumer, which retries after the prefetch; a
      *     follower gets a notification instead

@@ -35,6 +35,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the content and timing of a fetch session's responses, one rule at a time, with real partitions. */
 final class FetchSessionTest {
@@ -497,6 +499,20 @@ final class FetchSessionTest {
             assertEquals(
                     throttled.pausedMs,
                     Objects.requireNonNull(throttled.response).throttleTimeMs());
+        }
+    }
+
+    @Test
+    void aFetchThatThrowsGivesBackItsShareOfTheLimit() {
+        var limit = new SessionlessFetches(4);
+        FetchRequest request = FetchRequest.builder().maxWaitMs(LONG_MS).build();
+        for (int i = 0; i < 40; i++) {
+            assertThrows(
+                    IllegalStateException.class,
+                    () -> limit.admit(request, 2, new CapturedResponse(), (admitted, _) -> {
+                        assertEquals(LONG_MS, admitted.maxWaitMs());
+                        throw new IllegalStateException();
+                    }));
         }
     }
 
@@ -1116,6 +1132,49 @@ final class FetchSessionTest {
         long fetched = broker.fetchCount();
         broker.unblockDisk();
         assertEquals(fetched, broker.fetchCount());
+    }
+
+    /** A read of two batches waits for the disk to find their end, and one of the whole log to verify it. */
+    @ParameterizedTest
+    @ValueSource(ints = {TWO_BATCHES, MAX_BYTES})
+    void aHungDiskFailsOnlyTheReadsThatNeedItAndHoldsNoFetch(int bytesMax) {
+        FetchSessionCache cache = smallCache();
+        writeUncached(a, remote);
+        broker.append(TOPIC, b);
+        broker.blockDisk();
+        FetchBuilder fetch =
+                new FetchBuilder().from(partition(a, 0, bytesMax), at(b, 0), partition(remote, 0, bytesMax));
+        CapturedResponse first = fetch.sendWithoutSession(cache);
+        broker.advanceMs(1_000);
+        assertTrue(!first.isComplete(), "a slow disk is waited for");
+        broker.reportHung();
+        broker.advanceMs(1_000);
+        assertOnlyServed(b, first);
+
+        int tasks = broker.blockedTasks();
+        CapturedResponse inSession = fetch.send();
+        for (int i = 0; i < 200; i++) {
+            assertOnlyServed(b, inSession);
+            inSession = fetch.send();
+            CapturedResponse withoutSession = fetch.sendWithoutSession(cache);
+            broker.run();
+            assertOnlyServed(b, withoutSession);
+        }
+        assertEquals(tasks, broker.blockedTasks());
+
+        broker.unblockDisk();
+        List<Long> batches = bytesMax == TWO_BATCHES ? List.of(0L, 1L) : List.of(0L, 1L, 2L);
+        assertEquals(
+                Map.of(a, batches, b, List.of(0L), remote, batches),
+                fetch.send().batches());
+    }
+
+    private static void assertOnlyServed(int served, CapturedResponse response) {
+        assertEquals(3, response.partitions().size());
+        assertEquals(List.of(0L), response.batches().get(served));
+        response.partitions()
+                .forEach((index, data) -> assertEquals(
+                        (index == served ? ErrorCode.NONE : ErrorCode.KAFKA_STORAGE_ERROR).code(), data.errorCode()));
     }
 
     @Test

@@ -66,6 +66,8 @@ final class TwoShardBroker {
     private final ReplicaManager service;
     private final FetchSessionCache sessions;
     private final SimDisk disk = new SimDisk(new SplittableRandom(1));
+    private final LogDirThreads threads =
+            new LogDirThreads(local, this::io, List.of(LOGS, Path.of("/other")), _ -> this::io);
     private int partitionEpoch;
     private boolean onIoThread;
 
@@ -80,7 +82,7 @@ final class TwoShardBroker {
                 disk,
                 shards,
                 local,
-                new LogDirThreads(local, this::io),
+                threads,
                 new FakeTransport(),
                 (host, _, _, _) -> {
                     throw new AssertionError("a leader connects to " + host);
@@ -138,7 +140,17 @@ final class TwoShardBroker {
         blockedIo = new ArrayList<>();
     }
 
+    /** Reports the blocked disk as hung, as the health monitor does after a while. */
+    void reportHung() {
+        threads.setHung(List.of(LOGS));
+    }
+
+    int blockedTasks() {
+        return Objects.requireNonNull(blockedIo).size();
+    }
+
     void unblockDisk() {
+        threads.setHung(List.of());
         List<Runnable> blocked = Objects.requireNonNull(blockedIo);
         blockedIo = null;
         blocked.forEach(this::io);

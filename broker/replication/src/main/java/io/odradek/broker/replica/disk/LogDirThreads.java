@@ -7,6 +7,8 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -105,6 +107,35 @@ public final class LogDirThreads implements IoExecutor, HungDisks {
             watch.checkLater();
         }
         return () -> watch.next.cancel();
+    }
+
+    /** Runs {@code work} on the threads of that path's directory, and then {@code onEnd} on {@code loop}. */
+    public void run(Shard loop, @Nullable Path path, Runnable work, Runnable onEnd) {
+        of(path).execute(() -> {
+            try {
+                work.run();
+            } finally {
+                loop.execute(onEnd);
+            }
+        });
+    }
+
+    /**
+     * Like {@link #run}, but stops waiting if the disk turns out to be hung. Must be called on {@code loop}.
+     *
+     * @param onEnd told whether the work has ended; if not, the stuck task no longer keeps it reachable
+     * @param afterLateWork runs if the work ends after the wait has
+     */
+    public void runUnlessHung(
+            Shard loop, @Nullable Path path, Runnable work, Consumer<Boolean> onEnd, Runnable afterLateWork) {
+        var waiting = new AtomicReference<>(onEnd);
+        Consumer<Boolean> end =
+                done -> waiting.getAndSet(_ -> afterLateWork.run()).accept(done);
+        Shard.Timer watch = path == null ? () -> {} : whenHung(loop, path, () -> end.accept(false));
+        run(loop, path, work, () -> {
+            watch.cancel();
+            end.accept(true);
+        });
     }
 
     private Lanes lanes(@Nullable Path path) {

@@ -78,6 +78,11 @@ public final class ShardIoScheduler {
         prefetch(io.of(miss.path()), miss, retry);
     }
 
+    /** Like {@link #prefetch}, but {@code retry} also runs if the disk turns out to be hung. */
+    public void prefetchUnlessHung(PageCacheMissException miss, Runnable retry) {
+        io.runUnlessHung(shard, miss.path(), miss::prefetch, _ -> retry.run(), () -> {});
+    }
+
     /**
      * Like {@link #prefetch}, for maintenance that scans all logs: the reads run one at a time, so that they never
      * delay a flush.
