@@ -44,6 +44,7 @@ final class FaultInjector {
 
     private final @Nullable FaultyDiskInjector faultyDisk;
     private final @Nullable StoreFaults storeFaults;
+    private final @Nullable ZoneFaultInjector zoneFaults;
     private final ControllerDiskFaults quorum;
 
     FaultInjector(
@@ -53,7 +54,9 @@ final class FaultInjector {
             SplittableRandom random,
             Set<Integer> skipped,
             @Nullable FaultyDiskInjector faultyDisk,
-            @Nullable StoreFaults storeFaults) {
+            @Nullable StoreFaults storeFaults,
+            @Nullable ZoneFaultInjector zoneFaults) {
+        this.zoneFaults = zoneFaults;
         this.storeFaults = storeFaults;
         this.faultyDisk = faultyDisk;
         this.world = world;
@@ -174,7 +177,8 @@ final class FaultInjector {
             disks.ofControllers(),
             faultyDisk == null ? 0 : 1.5,
             storeFaults == null ? 0 : storeFaults.weight(),
-            faults.diskErrors()
+            faults.diskErrors(),
+            zoneFaults == null ? 0 : 4
         };
         SimHost victim = randomHost();
         int kind = Weights.draw(random, weights);
@@ -210,9 +214,19 @@ final class FaultInjector {
             case 14 -> count(Objects.requireNonNull(faultyDisk).inject(random));
             case 15 -> count(Objects.requireNonNull(storeFaults).inject(victim.id(), random));
             case 16 -> causePassingError(victim);
+            case 17 -> injectZoneFault(Objects.requireNonNull(zoneFaults));
             default -> {}
         }
         restartLater();
+    }
+
+    private void injectZoneFault(ZoneFaultInjector zones) {
+        ZoneFault fault = ZoneFault.values()[random.nextInt(ZoneFault.values().length)];
+        if (fault != ZoneFault.RACK_LOST || faults.powerCuts() > 0) {
+            count(fault.name());
+            zones.inject(fault, random);
+            healLater();
+        }
     }
 
     private void causePassingError(SimHost victim) {
@@ -363,6 +377,10 @@ final class FaultInjector {
                 isolate(List.of(victim, other));
             }
         }
+        healLater();
+    }
+
+    private void healLater() {
         scheduler().after(random.nextLong(8000) * MS, () -> {
             world.note("network heals");
             heal();

@@ -2,7 +2,6 @@ package io.odradek.sim;
 
 import io.odradek.sim.client.ClientHistory;
 import io.odradek.sim.client.IdempotentProducer;
-import io.odradek.sim.client.LogReader;
 import io.odradek.sim.client.RecordId;
 import io.odradek.sim.client.SimPartition;
 import io.odradek.sim.node.BugHooks;
@@ -74,7 +73,7 @@ final class LivenessSimulation {
         cluster.run(idle ? IDLE_MS + cluster.random.nextLong(IDLE_MS) : 0);
         producer.begin();
         cluster.run(idle ? 0 : cluster.random.nextLong(500, 3_000));
-        long faultMs = nowMs();
+        long faultMs = cluster.nowMs();
         SimHost victim = victim();
         fault.inflict(cluster, victim);
         cluster.run(RECOVERY_MS);
@@ -94,18 +93,8 @@ final class LivenessSimulation {
         // The majority must hold everything; an isolated former leader would show readers its old high watermark.
         victim.kill();
         cluster.run(RECOVERY_MS);
-        readAll();
+        cluster.verify(PARTITIONS);
         return outageMs;
-    }
-
-    private void readAll() {
-        for (SimPartition at : PARTITIONS) {
-            var reader = new LogReader(cluster.client(), cluster.history, at);
-            reader.begin();
-            reader.finish();
-            cluster.await(at + " is read", 60_000, reader::isDone);
-        }
-        cluster.verify(PARTITIONS.getFirst());
     }
 
     private SimHost victim() {
@@ -126,14 +115,10 @@ final class LivenessSimulation {
     }
 
     private void closeGap(SimPartition at) {
-        if (nowMs() - acknowledgedMs.getOrDefault(at, 0L) > GAP_MS_MAX) {
-            outageEndMs = nowMs();
+        if (cluster.nowMs() - acknowledgedMs.getOrDefault(at, 0L) > GAP_MS_MAX) {
+            outageEndMs = cluster.nowMs();
         }
-        acknowledgedMs.put(at, nowMs());
-    }
-
-    private long nowMs() {
-        return cluster.world.scheduler().nowNanos() / MS;
+        acknowledgedMs.put(at, cluster.nowMs());
     }
 
     private final class Acknowledgements implements ClientHistory {

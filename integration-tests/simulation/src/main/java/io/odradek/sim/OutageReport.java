@@ -9,7 +9,7 @@ import java.util.function.LongUnaryOperator;
 import java.util.stream.LongStream;
 
 /**
- * The results of running many seeds of {@link OutageSimulation} or {@link LivenessSimulation}.
+ * The results of running many seeds of {@link OutageSimulation}, {@link LivenessSimulation} or {@link ZoneSimulation}.
  *
  * @param waitsMs the longest produce latency of each seed, sorted
  */

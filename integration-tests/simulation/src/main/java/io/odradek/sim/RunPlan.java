@@ -40,6 +40,12 @@ record RunPlan(
         return stresses.contains(stress);
     }
 
+    ZoneLayout layout(long seed) {
+        return has(Stress.ZONES) && swarm.brokers() > 1
+                ? ZoneLayout.draw(Stress.ZONES.random(seed))
+                : ZoneLayout.withoutRacks(swarm.brokers(), swarm.separate());
+    }
+
     static ClusterSwarm swarmOf(long seed) {
         return ClusterSwarm.draw(new SplittableRandom(seed));
     }

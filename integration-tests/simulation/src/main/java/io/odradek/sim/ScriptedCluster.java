@@ -25,12 +25,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
-import java.util.stream.IntStream;
 
-/** A simulated cluster of three combined nodes with default configs, in which a test injects every fault explicitly. */
+/** A simulated cluster of three combined nodes, or of another layout, with default configs, in which a test injects every fault explicitly. */
 final class ScriptedCluster {
     private static final long MS = 1_000_000;
-    private static final List<Integer> CONTROLLERS = List.of(1, 2, 3);
 
     /** How all nodes go down at once. */
     enum Shutdown {
@@ -67,7 +65,7 @@ final class ScriptedCluster {
 
     /** Returns once all nodes are in service. */
     ScriptedCluster(long seed, Map<String, String> settings, BugHooks bugs) {
-        this(seed, settings, bugs, CONTROLLERS.size(), 1);
+        this(seed, settings, bugs, 3, 1);
     }
 
     /**
@@ -75,7 +73,11 @@ final class ScriptedCluster {
      * @param brokerCount at least 3; the nodes after the third are only brokers
      */
     ScriptedCluster(long seed, Map<String, String> settings, BugHooks bugs, int brokerCount, int logDirs) {
-        this.brokers = IntStream.rangeClosed(1, brokerCount).boxed().toList();
+        this(seed, settings, bugs, ZoneLayout.withoutRacks(brokerCount, false), logDirs);
+    }
+
+    ScriptedCluster(long seed, Map<String, String> settings, BugHooks bugs, ZoneLayout layout, int logDirs) {
+        this.brokers = layout.brokers();
         this.random = new SplittableRandom(seed);
         this.world = new FaultFreeWorld(random, _ -> {}, bugs);
         var properties = new HashMap<>(Map.of(
@@ -88,17 +90,18 @@ final class ScriptedCluster {
                 "transaction.state.log.num.partitions",
                 "1"));
         properties.putAll(settings);
-        for (int id : brokers) {
-            var own = new HashMap<>(properties);
+        for (int id : layout.nodes()) {
+            var own = new HashMap<>(layout.properties(id));
+            own.putAll(properties);
             own.replaceAll((_, value) -> value.replace("{id}", Integer.toString(id)));
             hosts.add(new SimHost(
                     world,
                     new HostPlan(
                             id,
                             "c2ltdWxhdGVkLWNhbG0tMQ",
-                            true,
-                            CONTROLLERS.contains(id),
-                            CONTROLLERS,
+                            brokers.contains(id),
+                            layout.controllers().contains(id),
+                            layout.controllers(),
                             own,
                             0,
                             MS,
@@ -142,10 +145,16 @@ final class ScriptedCluster {
 
     /** Reads the partition, and checks it against all acknowledgements and all running replicas. */
     void verify(SimPartition at) {
-        var reader = new LogReader(client(), history, at);
-        reader.begin();
-        reader.finish();
-        await(at + " is read", 30_000, reader::isDone);
+        verify(List.of(at));
+    }
+
+    void verify(List<SimPartition> partitions) {
+        for (SimPartition at : partitions) {
+            var reader = new LogReader(client(), history, at);
+            reader.begin();
+            reader.finish();
+            await(at + " is read", 60_000, reader::isDone);
+        }
         checkers.forEach(checker -> checker.finished(hosts));
     }
 
@@ -156,6 +165,12 @@ final class ScriptedCluster {
                 .orElseThrow()
                 .partitions()
                 .get(at.partition());
+    }
+
+    /** Waits for an active controller if there is none. */
+    List<PartitionImage> partitions(String topic) {
+        await("a controller is active", 15_000, () -> LatestMetadata.of(hosts).isPresent());
+        return LatestMetadata.of(hosts).orElseThrow().topic(topic).orElseThrow().partitions();
     }
 
     /** The preferred leader comes first. */
@@ -180,9 +195,13 @@ final class ScriptedCluster {
                 () -> hosts.stream().allMatch(ScriptedCluster::serves) && Convergence.reached(hosts));
     }
 
-    private static boolean serves(SimHost host) {
+    static boolean serves(SimHost host) {
         BrokerCore broker = host.broker();
-        return broker != null && broker.isInService();
+        return host.plan().broker() ? broker != null && broker.isInService() : host.isUp();
+    }
+
+    long nowMs() {
+        return world.scheduler().nowNanos() / MS;
     }
 
     void run(long ms) {

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongUnaryOperator;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -39,6 +40,11 @@ public final class SimulateMain implements Callable<Integer> {
             names = "--liveness",
             description = "Gives one of three nodes a permanent fault; the others must accept writes within 15 s.")
     private boolean liveness;
+
+    @Option(
+            names = "--zones",
+            description = "Gives up to 12 brokers in racks a lasting fault of the control plane, an address or a rack.")
+    private boolean zones;
 
     @Option(names = "--mirror", description = "Simulates two clusters through a mirror's failover and failback.")
     private boolean mirror;
@@ -98,11 +104,11 @@ public final class SimulateMain implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        if (Stream.of(raft, cluster, outages, liveness, mirror)
+        if (Stream.of(raft, cluster, outages, liveness, zones, mirror)
                         .filter(chosen -> chosen)
                         .count()
                 > 1) {
-            System.err.println("--raft, --cluster, --outages, --liveness and --mirror are mutually exclusive.");
+            System.err.println("--raft, --cluster, --outages, --liveness, --zones and --mirror are mutually exclusive.");
             return CommandLine.ExitCode.USAGE;
         }
         if (raft) {
@@ -112,7 +118,10 @@ public final class SimulateMain implements Callable<Integer> {
             return outages();
         }
         if (liveness) {
-            return liveness();
+            return lastingFault(seed -> new LivenessSimulation(seed, BugHooks.NONE).run());
+        }
+        if (zones) {
+            return lastingFault(seed -> new ZoneSimulation(seed).run());
         }
         if (mirror) {
             return mirror();
@@ -152,13 +161,12 @@ public final class SimulateMain implements Callable<Integer> {
         return found.failures().isEmpty() ? 0 : 1;
     }
 
-    private int liveness() throws InterruptedException {
+    private int lastingFault(LongUnaryOperator simulation) throws InterruptedException {
         if (replay != -1) {
-            System.out.println(new LivenessSimulation(replay, BugHooks.NONE).run() + " ms");
+            System.out.println(simulation.applyAsLong(replay) + " ms");
             return 0;
         }
-        OutageReport found =
-                OutageReport.run(from, seeds, threads, seed -> new LivenessSimulation(seed, BugHooks.NONE).run());
+        OutageReport found = OutageReport.run(from, seeds, threads, simulation);
         System.out.println(found);
         return found.failures().isEmpty() ? 0 : 1;
     }

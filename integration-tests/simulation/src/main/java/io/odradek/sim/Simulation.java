@@ -92,7 +92,8 @@ public final class Simulation implements SimEnvironment {
     private final EventTrace trace;
     private final PartitionTracer partitionTracer = new PartitionTracer();
     private final List<SimHost> hosts = new ArrayList<>();
-    private final List<Integer> brokers = new ArrayList<>();
+    private final ZoneLayout layout;
+    private final List<Integer> brokers;
     private final List<ClusterChecker> checkers = new ArrayList<>();
     private final AcknowledgedIsKept durability = new AcknowledgedIsKept();
     private final FaultInjector faultInjector;
@@ -141,6 +142,8 @@ public final class Simulation implements SimEnvironment {
         this.seed = seed;
         this.plan = plan;
         this.swarm = plan.swarm();
+        this.layout = plan.layout(seed);
+        this.brokers = layout.brokers();
         this.bugs = bugs;
         this.random = new SplittableRandom(seed ^ 0x9e3779b97f4a7c15L);
         this.raftNetwork = new SimNetwork<>(scheduler, random.split());
@@ -171,7 +174,8 @@ public final class Simulation implements SimEnvironment {
                 random.split(),
                 skipped,
                 FaultyDiskInjector.existsIn(seed, swarm) ? new FaultyDiskInjector(this, hosts) : null,
-                tiering == null ? null : tiering.faults());
+                tiering == null ? null : tiering.faults(),
+                layout.hasRacks() ? new ZoneFaultInjector(this, layout, hosts) : null);
         this.consumerGroupWorkload = new ConsumerGroupWorkload(
                 swarm.load().groupLoad(), addresses(), history(), this::client, new SplittableRandom(seed));
         this.transactions = new TransactionWorkload(plan.transactionalIds(), history(), this::client);
@@ -201,25 +205,15 @@ public final class Simulation implements SimEnvironment {
     }
 
     private void buildHosts() {
-        int controllers = swarm.brokers() == 1 ? 1 : 3;
-        List<Integer> controllerIds = new ArrayList<>();
-        for (int i = 1; i <= swarm.brokers(); i++) {
-            brokers.add(i);
-        }
-        for (int i = 1; i <= controllers; i++) {
-            controllerIds.add(swarm.separate() ? 50 + i : i);
-        }
-        List<Integer> all = new ArrayList<>(brokers);
-        controllerIds.stream().filter(id -> !all.contains(id)).forEach(all::add);
-        for (int id : all) {
+        for (int id : layout.nodes()) {
             hosts.add(new SimHost(
                     this,
                     new HostPlan(
                             id,
                             CLUSTER_ID,
                             brokers.contains(id),
-                            controllerIds.contains(id),
-                            List.copyOf(controllerIds),
+                            layout.controllers().contains(id),
+                            layout.controllers(),
                             properties(id, random),
                             swarm.clockDrift(),
                             swarm.ioNanosMax(),
@@ -234,6 +228,7 @@ public final class Simulation implements SimEnvironment {
         Map<String, String> properties = new HashMap<>(shareGroupWorkload.properties(swarm.load()));
         properties.putAll(plan.tier().properties());
         properties.putAll(mixed.properties());
+        properties.putAll(layout.properties(id));
         properties.put("log.flush.policy", swarm.syncFlush() ? "sync" : "page-cache");
         // Small enough to wrap around many times. One host in eight has no journal.
         properties.put("log.journal.bytes", String.valueOf(random.nextInt(8) == 0 ? 0 : 64 << 10));
@@ -488,7 +483,7 @@ public final class Simulation implements SimEnvironment {
         }
         for (int i = 0; i < load.readers(); i++) {
             for (SimPartition at : all) {
-                readerOf(at);
+                readerOf(at).inRack(layout.rackOf(1 + i));
             }
         }
         consumerGroupWorkload.begin();

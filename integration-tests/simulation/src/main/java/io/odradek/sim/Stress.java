@@ -22,7 +22,10 @@ enum Stress {
     IO_PAUSES(2),
 
     /** See {@link BitRot}. Only in runs with a {@link FaultyDiskInjector}. */
-    BIT_ROT(1);
+    BIT_ROT(1),
+
+    /** A cluster of several brokers gets a {@link ZoneLayout} of up to 12 instead, and {@link ZoneFault}s. */
+    ZONES(8);
 
     private final int oneIn;
 

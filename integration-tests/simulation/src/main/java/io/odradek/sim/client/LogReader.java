@@ -14,11 +14,14 @@ import java.util.OptionalInt;
 public final class LogReader {
     private static final long MS = SimClient.MS;
     private static final short FETCH_VERSION = 12;
+    private static final int LEADER = -1;
 
     private final SimClient client;
     private final ClientHistory history;
     private final SimPartition at;
     private final long pauseMs;
+    private String rack = "";
+    private int readReplica = LEADER;
     private long position;
     private boolean toEnd;
     private boolean done;
@@ -41,6 +44,12 @@ public final class LogReader {
         this.at = at;
         this.position = from;
         this.pauseMs = pauseMs;
+    }
+
+    /** Makes it read from the replica that the leader names for this rack (KIP-392), until that one fails it. */
+    public LogReader inRack(String clientRack) {
+        rack = clientRack;
+        return this;
     }
 
     /** Stops fetching. */
@@ -78,15 +87,16 @@ public final class LogReader {
         if (done) {
             return;
         }
-        OptionalInt leader = client.leader(at);
-        if (leader.isEmpty()) {
+        OptionalInt broker = readReplica == LEADER ? client.leader(at) : OptionalInt.of(readReplica);
+        if (broker.isEmpty()) {
             client.refresh(List.of(at.topic()));
             later(100);
             return;
         }
         client.call(
-                leader.getAsInt(),
+                broker.getAsInt(),
                 FetchRequest.builder()
+                        .rackId(rack)
                         .replicaId(-1)
                         .maxWaitMs(300)
                         .minBytes(1)
@@ -107,6 +117,7 @@ public final class LogReader {
                 FETCH_VERSION,
                 this::onResponse,
                 reason -> {
+                    readReplica = LEADER;
                     client.refresh(List.of(at.topic()));
                     later(50);
                 });
@@ -123,8 +134,15 @@ public final class LogReader {
         }
         PartitionData part = response.responses().getFirst().partitions().getFirst();
         ErrorCode error = ErrorCode.forCode(part.errorCode());
+        if (error != ErrorCode.NONE && readReplica != LEADER) {
+            readReplica = LEADER;
+            client.refresh(List.of(at.topic()));
+            later(50);
+            return;
+        }
         switch (error) {
             case NONE -> {
+                readReplica = part.preferredReadReplica() < 0 ? readReplica : part.preferredReadReplica();
                 process(part);
                 later(pauseMs);
             }

@@ -10,6 +10,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +19,9 @@ import org.jspecify.annotations.Nullable;
  * messages back until it heals. Peers see a connection close when a process dies, but not when its whole host does.
  */
 public final class StreamNetwork {
+    /** An address at which no host answers. */
+    public static final int NOWHERE = -1;
+
     static final long CONNECT_TIMEOUT_NANOS = 2_000_000_000L;
     private static final long KEEPALIVE_NANOS = 1_000_000_000L;
     private static final int KEEPALIVES_LOST = 3;
@@ -54,6 +58,7 @@ public final class StreamNetwork {
     private final Set<Integer> vanished = new HashSet<>();
     private final Set<Link> cut = new HashSet<>();
     private final Set<Route> blocked = new HashSet<>();
+    private final Map<Route, Integer> misdirected = new HashMap<>();
     private final Set<Stream> stalled = new LinkedHashSet<>();
     private long delayNanosMin = 50_000;
     private long delayNanosMax = 200_000;
@@ -89,10 +94,12 @@ public final class StreamNetwork {
      * Starts connecting. The receiver gets {@link Receiver#opened}, or {@link Receiver#closed}: immediately if no
      * process is listening, and after a timeout if the host is unreachable.
      *
+     * @param name the host to connect to, unless {@link #misdirect} says otherwise
      * @param keepalive whether both ends detect a dead connection within seconds
      */
     public Stream connect(
-            int fromHost, SimProcess process, int toHost, String service, boolean keepalive, Receiver receiver) {
+            int fromHost, SimProcess process, int name, String service, boolean keepalive, Receiver receiver) {
+        int toHost = misdirected.getOrDefault(new Route(fromHost, new Address(name, service)), name);
         Stream local = new Stream(this, fromHost, toHost, process, new Route(fromHost, new Address(toHost, service)));
         local.setReceiver(receiver);
         long rtt = delay() + delay();
@@ -104,8 +111,8 @@ public final class StreamNetwork {
         if (local.isClosed() || !local.process().isAlive()) {
             return;
         }
-        boolean reachable =
-                !vanished.contains(to.host) && !isCut(local.host(), to.host) && !isCut(to.host, local.host());
+        boolean reachable = to.host != NOWHERE
+                && !vanished.contains(to.host) && !isCut(local.host(), to.host) && !isCut(to.host, local.host());
         Listener listener = listeners.get(to);
         if (!reachable || blocked.contains(local.route)) {
             scheduler.after(CONNECT_TIMEOUT_NANOS, () -> local.fail("connection timed out"));
@@ -144,6 +151,7 @@ public final class StreamNetwork {
             }
             boolean broken = local.isPeerGone()
                     || remote.isPeerGone()
+                    || blocked.contains(local.route)
                     || isCut(local.host(), remote.host())
                     || isCut(remote.host(), local.host());
             if (broken && lost + 1 >= KEEPALIVES_LOST) {
@@ -186,8 +194,17 @@ public final class StreamNetwork {
 
     /** Breaks every connection between two hosts. */
     public void reset(int a, int b) {
-        for (Stream stream : List.copyOf(byHost.getOrDefault(a, List.of()))) {
-            if (stream.otherHost() == b) {
+        reset(a, stream -> stream.otherHost() == b);
+    }
+
+    /** Breaks every connection to one service of a host. */
+    public void reset(int host, String service) {
+        reset(host, stream -> stream.route.to.equals(new Address(host, service)));
+    }
+
+    private void reset(int host, Predicate<Stream> which) {
+        for (Stream stream : List.copyOf(byHost.getOrDefault(host, List.of()))) {
+            if (which.test(stream)) {
                 Stream peer = stream.peer();
                 stream.fail("connection reset");
                 if (peer != null) {
@@ -207,7 +224,13 @@ public final class StreamNetwork {
         blocked.add(new Route(from, new Address(to, service)));
     }
 
+    /** From now on, {@code from} resolves the name of a service to the {@code actual} host. Open connections stay. */
+    public void misdirect(int from, int name, String service, int actual) {
+        misdirected.put(new Route(from, new Address(name, service)), actual);
+    }
+
     public void heal() {
+        misdirected.clear();
         blocked.clear();
         cut.clear();
         List<Stream> waiting = List.copyOf(stalled);

@@ -56,6 +56,7 @@ import java.util.concurrent.Executor;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** A simulated machine across all its restarts. Its disk outlives its processes. */
@@ -88,6 +89,7 @@ public final class SimHost {
     private int maintenanceHolds;
     private long ioNanosMax;
     private long ioDelayNanos;
+    private long metadataStallEndNanos;
     private int startCount;
     private boolean lostFiles;
     private @Nullable HostProcess current;
@@ -191,6 +193,26 @@ public final class SimHost {
     /** Drops the traffic of connections from {@code other} to this host's Kafka port, until the network heals. */
     public void blockKafkaPort(SimHost other) {
         world.streams().block(other.id(), id(), SimKafkaPort.SERVICE);
+    }
+
+    /** The same for the controller's port. */
+    public void blockControlPort(SimHost other) {
+        world.streams().block(other.id(), id(), SimControlPort.SERVICE);
+    }
+
+    /** Resets all connections of brokers to this host's controller. */
+    public void resetControlPort() {
+        world.streams().reset(id(), SimControlPort.SERVICE);
+    }
+
+    /** Makes {@code node} look for this host's Kafka port on another host, as with a stale name. */
+    public void misdirect(int node, int otherHost) {
+        world.streams().misdirect(node, id(), SimKafkaPort.SERVICE, otherHost);
+    }
+
+    /** No operation on the metadata log completes for that long. */
+    public void stallMetadataDisk(long nanos) {
+        metadataStallEndNanos = world.scheduler().nowNanos() + nanos;
     }
 
     /** The number of connections to or from this host. */
@@ -463,7 +485,7 @@ public final class SimHost {
                     new ControllerCore.ControllerContext(
                             ioThreads.pausing(world.bugs().disk(id(), disk)),
                             raftShard,
-                            io(1),
+                            io(1, () -> Math.max(0, metadataStallEndNanos - world.scheduler().nowNanos())),
                             random.split(),
                             HistorySink.NONE,
                             this::fatal),
@@ -604,10 +626,14 @@ public final class SimHost {
 
         /** Simulated I/O threads. Tasks that startup blocks on run inline. */
         private Executor io(int threads) {
+            return io(threads, () -> 0);
+        }
+
+        private Executor io(int threads, LongSupplier stallNanos) {
             List<Executor> lanes = new ArrayList<>();
             for (int i = 0; i < threads; i++) {
                 lanes.add(ioThreads.newThread(() ->
-                        ioDelayNanos + random.nextLong(FASTEST_IO_NANOS, Math.max(ioNanosMax, FASTEST_IO_NANOS) + 1)));
+                        stallNanos.getAsLong() + ioDelayNanos + random.nextLong(FASTEST_IO_NANOS, Math.max(ioNanosMax, FASTEST_IO_NANOS) + 1)));
             }
             int[] next = {0};
             return task -> {

@@ -1,0 +1,113 @@
+package io.odradek.sim;
+
+import io.odradek.sim.ZoneFault.Scope;
+import io.odradek.sim.check.ClusterChecker.Violation;
+import io.odradek.sim.client.SimPartition;
+import io.odradek.sim.client.TopicAdmin;
+import io.odradek.sim.node.BugHooks;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * A cluster in racks, with default timeouts, gets one lasting {@link ZoneFault}. Consecutive seeds go through all faults.
+ * Besides {@link ControlFaultMovesNoLeader}, {@link ClientsProgress} and {@link ReplacedLeaderStops}, it checks that the cluster
+ * converges afterwards, and that no acknowledged record is lost, even if a lost rack never returns.
+ */
+final class ZoneSimulation {
+    private static final long MS = 1_000_000;
+    private static final long RECOVERY_MS = 15_000;
+
+    /** Longer than a demoted broker needs to be restored and to regain its leaderships. */
+    private static final long OBSERVED_MS = 20_000;
+
+    private static final String OUTSIDE = "";
+    private static final String TOPIC = "t";
+
+    /** Only {@link ReplacedLeaderStops} writes to it. */
+    private static final String UNUSED_TOPIC = "u";
+
+    private final long seed;
+    private final ZoneLayout layout;
+    private final ZoneFault fault;
+    private final ScriptedCluster cluster;
+    private final ZoneFaultInjector faults;
+    private final List<SimPartition> partitions;
+    private final Map<String, ZoneClients> clients = new TreeMap<>();
+
+    ZoneSimulation(long seed) {
+        this(
+                seed,
+                ZoneLayout.draw(new SplittableRandom(seed)),
+                List.of(ZoneFault.values()).get(Math.floorMod(seed, ZoneFault.values().length)));
+    }
+
+    ZoneSimulation(long seed, ZoneLayout layout, ZoneFault fault) {
+        this.seed = seed;
+        this.layout = layout;
+        this.fault = fault;
+        this.cluster = new ScriptedCluster(seed, Map.of(), BugHooks.NONE, layout, 1);
+        this.faults = new ZoneFaultInjector(cluster.world, layout, cluster.hosts);
+        this.partitions = IntStream.range(0, layout.brokers().size())
+                .mapToObj(partition -> new SimPartition(TOPIC, partition))
+                .toList();
+    }
+
+    /**
+     * Returns the milliseconds from the fault to the end of the last outage of writes, for a producer outside the racks.
+     *
+     * @throws ClusterFailure if a property is violated
+     */
+    long run() {
+        try {
+            return observe();
+        } catch (RuntimeException e) {
+            String property = e instanceof Violation violation ? violation.property() : "Convergence";
+            throw new ClusterFailure(
+                    seed, "--zones --replay", property, String.valueOf(e.getMessage()), fault + " in " + layout, e);
+        }
+    }
+
+    private long observe() {
+        start();
+        var leaders = new ControlFaultMovesNoLeader(cluster, TOPIC, fault);
+        long faultMs = cluster.nowMs();
+        List<String> separated = faults.inject(fault, cluster.random);
+        if (fault == ZoneFault.CONTROLLER_DISKS_STALL) {
+            new TopicAdmin(cluster.client(), cluster.history).create("late", 1, 3, () -> {});
+        }
+        cluster.run(RECOVERY_MS + OBSERVED_MS);
+        leaders.check();
+        new ClientsProgress(cluster, layout, clients).check(faultMs + (fault.scope == Scope.DATA_PLANE ? RECOVERY_MS : 0), separated);
+        long outageMs = Math.max(0, Objects.requireNonNull(clients.get(OUTSIDE)).writeOutageEndMs() - faultMs);
+        if (separated.size() == 2) {
+            new ReplacedLeaderStops(cluster, layout, UNUSED_TOPIC).check();
+        }
+        clients.values().forEach(place -> place.producer().end());
+        cluster.world.raftNetwork().heal();
+        cluster.world.streams().heal();
+        if (fault != ZoneFault.RACK_LOST) {
+            cluster.awaitInSync();
+            cluster.run(2_000);
+            leaders.check();
+        }
+        cluster.await("every write is acknowledged", RECOVERY_MS, () -> clients.values().stream()
+                .allMatch(place -> place.producer().isDone()));
+        cluster.verify(partitions);
+        return outageMs;
+    }
+
+    private void start() {
+        cluster.world.streams().delay(50_000, cluster.random.nextLong(1, 10) * MS);
+        int replicas = layout.racks().size() == 2 ? 4 : 3;
+        cluster.createTopic(TOPIC, partitions.size(), replicas, Map.of());
+        cluster.createTopic(UNUSED_TOPIC, partitions.size(), replicas, Map.of());
+        Stream.concat(Stream.of(OUTSIDE), layout.racks().stream())
+                .forEach(rack -> clients.put(rack, new ZoneClients(cluster, faults, rack, partitions)));
+        cluster.run(cluster.random.nextLong(1_000, 3_000));
+    }
+}
