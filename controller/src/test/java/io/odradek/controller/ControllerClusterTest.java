@@ -171,12 +171,13 @@ final class ControllerClusterTest {
     }
 
     @Test
-    void theEndOfASessionStreamFencesAtOnceAndMovesLeadershipsInTheSameBatch() throws Exception {
+    void theDeathOfAProcessFencesAtOnceAndMovesLeadershipsInTheSameBatch() throws Exception {
         FakeBroker victim = join(11);
         FakeBroker witness = join(12);
         create(witness, "orders", 6, 2);
         awaitPartition(witness, "orders", 5);
         long before = witness.image.offset();
+        listeners.getFirst().close();
         victim.die();
         Eventually.await("the change", () -> !witness.changesAfter(before).isEmpty());
 

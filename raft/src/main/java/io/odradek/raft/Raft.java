@@ -23,6 +23,11 @@ public interface Raft {
      */
     void transferLeadership(Runnable done);
 
+    /** The same, but prefers {@code voter} to a more up-to-date one. */
+    default void transferLeadership(int voter, Runnable done) {
+        transferLeadership(done);
+    }
+
     /**
      * Adds, removes or updates one voter (KIP-853) if this node is the leader; one change at a time. A new voter must
      * catch up first. {@code done} runs on the event loop exactly once, with {@link VoterChange.Outcome.Done} once the

@@ -1,37 +1,36 @@
 package io.odradek.controller.runtime;
 
-import io.odradek.controller.image.BrokerImage;
-import io.odradek.controller.image.event.Cause;
-import io.odradek.controller.image.event.CauseCode;
 import io.odradek.controller.state.ControllerState;
+import io.odradek.controller.state.context.Witnesses;
 import io.odradek.log.shard.Shard;
 import io.odradek.wire.control.HealthReport;
 import io.odradek.wire.control.HealthVerdict;
 import io.odradek.wire.control.UsageReport;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Detects dead brokers on the active controller and fences them: immediately if the process is known to be dead,
- * otherwise after the session timeout. Its tick also drives preferred leader election. Confined to the controller's
- * event loop.
+ * Gathers the evidence on which the active controller fences brokers, and acts on the verdict of {@code LivenessRule}. Its tick also
+ * drives demotions and preferred leader election. Confined to the controller's event loop.
  *
- * <p>A new leader has no session streams yet, so it cannot tell a dead broker from one that is about to reconnect. It
- * uses other evidence. A node whose Raft connection was reset or refused is dead. Shortly afterwards, so is a broker
- * that has not reconnected and whose host refuses connections, or one that shares its node with an unresponsive former
- * leader.
+ * <p>A new leader has no session streams yet, so it cannot tell a dead broker from one that is about to reconnect. It treats a broker as
+ * disconnected if the Raft connection to its node has failed, or if it shares its node with an unresponsive former leader.
  */
 public final class BrokerLivenessMonitor implements ControllerLoop.LeadershipListener {
     private static final long TICK_NANOS = 50_000_000;
-    private static final long PROBE_AFTER_NANOS = 300_000_000;
-    private static final long FORMER_LEADER_NANOS = 500_000_000;
+    private static final long FORMER_LEADER_NANOS = 100_000_000;
     private static final int MAX_PREFERRED_ELECTIONS = 50;
 
     private final Shard shard;
     private final ControllerLoop loop;
     private final LivenessProbe probe;
-    private final Set<Integer> deadPeers = new HashSet<>();
+    private final ControllerHandover handover;
+    private final Set<Integer> disconnectedPeers = new HashSet<>();
+    private Consumer<Witnesses> witnessListener = _ -> {};
+    private @Nullable DisconnectedBrokerProbes probes;
     private int activeTerm = -1;
     private boolean rebalancing;
     private Shard.@Nullable Timer tick;
@@ -40,22 +39,27 @@ public final class BrokerLivenessMonitor implements ControllerLoop.LeadershipLis
         this.shard = shard;
         this.loop = loop;
         this.probe = probe;
+        this.handover = new ControllerHandover(shard, loop);
         loop.addListener(this);
     }
 
-    /** Called when the process of controller {@code nodeId} has died: its connection was reset or refused. */
+    /** Called when the connection to controller {@code nodeId} was reset or refused, as when its process has died. */
     public void onPeerDied(int nodeId) {
-        deadPeers.add(nodeId);
+        disconnectedPeers.add(nodeId);
+        markDisconnected(nodeId);
+    }
+
+    private void markDisconnected(int brokerId) {
         @Nullable ControllerState state = loop.state();
-        if (state != null && state.unattached().stream().anyMatch(broker -> broker.id() == nodeId)) {
-            state.markProcessDead(nodeId, controllerDied(nodeId));
-            fenceExpired();
+        if (state != null && probes != null) {
+            state.sessions().markDisconnected(brokerId);
+            probes.probeDue(loop.nowMs());
         }
     }
 
-    private static Cause controllerDied(int nodeId) {
-        return CauseCode.SESSION_CLOSED.because(
-                "the process of node " + nodeId + " has died: its Raft connection was reset or refused");
+    /** Sets the listener that sends the witnesses their tasks. It is called at every tick. */
+    public void onWitnessesAssigned(Consumer<Witnesses> listener) {
+        witnessListener = listener;
     }
 
     /** Filters the peers whose messages the transport accepts. Thread-safe. */
@@ -69,13 +73,27 @@ public final class BrokerLivenessMonitor implements ControllerLoop.LeadershipLis
     }
 
     public void onPeerConnected(int nodeId) {
-        deadPeers.remove(nodeId);
+        disconnectedPeers.remove(nodeId);
     }
 
-    /** Called when a broker's session stream ends, gracefully or not: either way the broker is leaving. */
-    public void streamEnded(int brokerId, long stream) {
+    /**
+     * Called when a broker's session stream ends.
+     *
+     * @param goodbye whether the broker has announced that it exits
+     */
+    public void streamEnded(int brokerId, long stream, boolean goodbye) {
         @Nullable ControllerState state = loop.state();
-        if (state != null && state.streamEnded(brokerId, stream)) {
+        if (state != null && state.sessions().detach(brokerId, stream, goodbye)) {
+            markDisconnected(brokerId);
+            fenceExpired();
+        }
+    }
+
+    /** Records what a heartbeat reports of the brokers that its sender probes. */
+    public void testimonyReported(int witness, Map<Integer, Boolean> reached) {
+        @Nullable ControllerState state = loop.state();
+        if (state != null && !reached.isEmpty()) {
+            state.sessions().witnesses().receive(witness, reached);
             fenceExpired();
         }
     }
@@ -87,60 +105,47 @@ public final class BrokerLivenessMonitor implements ControllerLoop.LeadershipLis
         if (state == null) {
             return;
         }
-        for (BrokerImage broker : state.unattached()) {
-            if (deadPeers.contains(broker.id())) {
-                state.markProcessDead(broker.id(), controllerDied(broker.id()));
-            }
-        }
-        fenceExpired();
-        shard.schedule(() -> probeUnattached(term), PROBE_AFTER_NANOS);
-        shard.schedule(() -> checkFormerLeader(term), FORMER_LEADER_NANOS);
+        state.sessions().handOverIf(handover::isPossible);
+        probes = new DisconnectedBrokerProbes(shard, probe, state, loop.nowMs(), this::fenceExpired);
+        disconnectedPeers.forEach(this::markDisconnected);
+        // The former leader's unresponsiveness caused this election, so its broker gets no second timeout.
+        shard.schedule(
+                () -> {
+                    if (term == activeTerm) {
+                        markDisconnected(loop.unresponsiveFormerLeader());
+                    }
+                },
+                FORMER_LEADER_NANOS);
         schedule(term);
     }
 
     @Override
     public void onLeadershipLost(int term) {
         activeTerm = -1;
+        probes = null;
         if (tick != null) {
             tick.cancel();
             tick = null;
         }
     }
 
-    private void probeUnattached(int term) {
+    private void gatherEvidence() {
         @Nullable ControllerState state = loop.state();
-        if (term != activeTerm || state == null) {
+        if (state == null || probes == null) {
             return;
         }
-        for (BrokerImage broker : state.unattached()) {
-            probe.probe(broker, verdict -> shard.execute(() -> probed(term, broker.id(), verdict)));
-        }
-    }
-
-    private void probed(int term, int brokerId, LivenessProbe.Verdict verdict) {
-        @Nullable ControllerState state = loop.state();
-        if (term == activeTerm && state != null && verdict == LivenessProbe.Verdict.REFUSED) {
-            state.markProcessDead(
-                    brokerId,
-                    CauseCode.SESSION_CLOSED.because(
-                            "broker " + brokerId + " has not reconnected, and its host refuses connections"));
-            fenceExpired();
-        }
-    }
-
-    /** The former leader's unresponsiveness caused this election, so its broker gets no second timeout. */
-    private void checkFormerLeader(int term) {
-        @Nullable ControllerState state = loop.state();
-        if (term != activeTerm || state == null) {
-            return;
-        }
-        int unresponsive = loop.unresponsiveFormerLeader();
-        if (state.unattached().stream().anyMatch(broker -> broker.id() == unresponsive)) {
-            state.markProcessDead(
-                    unresponsive,
-                    CauseCode.HEARTBEAT_TIMEOUT.because("broker " + unresponsive
-                            + " shares its node with the former active controller, which is unresponsive"));
-            fenceExpired();
+        long nowMs = loop.nowMs();
+        state.excuseWaitingBrokers(loop.committed().offset(), nowMs);
+        probes.probeDue(nowMs);
+        state.assignWitnesses(nowMs);
+        witnessListener.accept(state.sessions().witnesses());
+        if (state.sessions().unresponsive(nowMs).isEmpty()) {
+            handover.reset();
+        } else {
+            Set<Integer> missed = state.sessions().reasonsToHandOver(state.image(), nowMs);
+            if (!missed.isEmpty()) {
+                handover.begin(missed);
+            }
         }
     }
 
@@ -148,6 +153,7 @@ public final class BrokerLivenessMonitor implements ControllerLoop.LeadershipLis
         tick = shard.schedule(
                 () -> {
                     if (term == activeTerm) {
+                        gatherEvidence();
                         fenceExpired();
                         electMissingLeaders();
                         recoverReplicas();

@@ -27,8 +27,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -182,7 +184,7 @@ public final class ControllerLoop implements StateMachine {
         return state;
     }
 
-    private Raft raft() {
+    Raft raft() {
         return Objects.requireNonNull(raft, "attach() has not been called");
     }
 
@@ -233,6 +235,29 @@ public final class ControllerLoop implements StateMachine {
     /** Evaluates {@code command} now; {@code callback} runs on the event loop once the outcome is final. */
     public <R> void submit(Command<R> command, Consumer<CommandResult<R>> callback) {
         admit(command, _ -> List.of(), callback);
+    }
+
+    /**
+     * Like {@link #submit}, for a message of a broker's session. A routine one is answered at once unless an uncommitted batch concerns
+     * that broker, so that a slow metadata log does not hold up its heartbeats.
+     */
+    public <R> void submitForSession(
+            int brokerId, Command<R> command, Predicate<Decision<R>> isRoutine, Consumer<CommandResult<R>> callback) {
+        var unanswered = new AtomicReference<>(callback);
+        Consumer<CommandResult<R>> once =
+                result -> unanswered.getAndSet(_ -> {}).accept(result);
+        List<Decision<R>> decided = new ArrayList<>(1);
+        submit(
+                (current, nowMs, nextOffset) -> {
+                    decided.add(command.decide(current, nowMs, nextOffset));
+                    return decided.getFirst();
+                },
+                once);
+        if (state != null && state.isSteady(brokerId, committed.offset())) {
+            decided.stream()
+                    .filter(isRoutine)
+                    .forEach(decision -> once.accept(new CommandResult.Done<>(decision.reply())));
+        }
     }
 
     /** Rejects commands as busy until imported metadata has been written completely. */

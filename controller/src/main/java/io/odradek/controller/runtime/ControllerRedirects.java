@@ -16,6 +16,7 @@ public record ControllerRedirects(ControllerLoop loop) {
         NotController.Builder response = NotController.newBuilder()
                 .setLeaderId(leaderId)
                 .setLeaderTerm(term)
+                .setResponderId(loop.raft().status().nodeId())
                 .addAllControllers(all());
         for (Voter voter : loop.voters()) {
             if (voter.id() == leaderId) {

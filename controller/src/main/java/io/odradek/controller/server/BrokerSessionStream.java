@@ -10,6 +10,7 @@ import io.odradek.controller.runtime.ControllerLoop;
 import io.odradek.controller.runtime.ControllerRedirects;
 import io.odradek.controller.state.ControllerState;
 import io.odradek.controller.state.context.ApiError;
+import io.odradek.controller.state.context.Witnesses;
 import io.odradek.controller.state.replica.BrokerHeartbeat;
 import io.odradek.controller.state.replica.BrokerRegistration;
 import io.odradek.log.shard.Shard;
@@ -20,6 +21,8 @@ import io.odradek.wire.control.Refused;
 import io.odradek.wire.control.Registered;
 import io.odradek.wire.control.SessionRequest;
 import io.odradek.wire.control.SessionResponse;
+import io.odradek.wire.control.WitnessRequest;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -42,6 +45,9 @@ final class BrokerSessionStream implements StreamObserver<SessionRequest> {
     private final ServerCallStreamObserver<SessionResponse> out;
     private final Runnable onEnd;
     private int brokerId = NONE;
+    private boolean registered;
+    private List<Integer> witnessTasks = List.of();
+    private boolean goodbye;
     private boolean ended;
 
     BrokerSessionStream(
@@ -91,11 +97,14 @@ final class BrokerSessionStream implements StreamObserver<SessionRequest> {
             case REGISTER -> {
                 BrokerRegistration registration = ControlMessageMapper.registration(request.getRegister(), id);
                 brokerId = registration.brokerId();
-                loop.submit(
+                loop.submitForSession(
+                        brokerId,
                         ControllerState.register(
                                 registration,
                                 request.getRegister().getHistoryIdsList(),
                                 request.getRegister().getTieredStorageVersion()),
+                        decision -> decision.records().isEmpty()
+                                && !decision.reply().error().isError(),
                         this::onRegistrationResult);
                 livenessMonitor.fenceExpired();
             }
@@ -105,8 +114,14 @@ final class BrokerSessionStream implements StreamObserver<SessionRequest> {
                 HealthReport health = request.getHeartbeat().hasHealth()
                         ? request.getHeartbeat().getHealth()
                         : null;
-                loop.submit(ControllerState.heartbeat(heartbeat), result -> onHeartbeatResult(result, health));
+                loop.submitForSession(
+                        brokerId,
+                        ControllerState.heartbeat(heartbeat),
+                        decision -> !decision.reply().error().isError(),
+                        result -> onHeartbeatResult(result, health));
                 if (brokerId != NONE) {
+                    livenessMonitor.testimonyReported(
+                            brokerId, request.getHeartbeat().getReachedBrokersMap());
                     livenessMonitor.usageReported(
                             request.getHeartbeat().hasUsage()
                                     ? request.getHeartbeat().getUsage()
@@ -115,7 +130,10 @@ final class BrokerSessionStream implements StreamObserver<SessionRequest> {
                 livenessMonitor.recoverReplicas();
             }
             // Its controlled shutdown is complete or disabled: either way the broker exits now.
-            case GOODBYE -> close();
+            case GOODBYE -> {
+                goodbye = true;
+                close();
+            }
             case MESSAGE_NOT_SET ->
                 reject(new ApiError(
                         ErrorCode.UNSUPPORTED_VERSION,
@@ -130,6 +148,7 @@ final class BrokerSessionStream implements StreamObserver<SessionRequest> {
             reject(reply.error());
         } else {
             reply.warnings().forEach(LOG::warn);
+            registered = true;
             reply(SessionResponse.newBuilder()
                     .setRegistered(Registered.newBuilder()
                             .setBrokerEpoch(reply.brokerEpoch())
@@ -158,6 +177,17 @@ final class BrokerSessionStream implements StreamObserver<SessionRequest> {
                             .setMetadataOffset(loop.committed().offset())
                             .addAllAbsentBrokers(loop.absentBrokers())
                             .addAllControllers(controllers.all()))
+                    .build());
+        }
+    }
+
+    /** Tells the broker which others to probe, if that has changed. */
+    void sendWitnessTasks(Witnesses witnesses) {
+        List<Integer> tasks = witnesses.tasksOf(brokerId);
+        if (registered && !ended && !tasks.equals(witnessTasks) && out.isReady()) {
+            witnessTasks = tasks;
+            out.onNext(SessionResponse.newBuilder()
+                    .setWitnessRequest(WitnessRequest.newBuilder().addAllBrokers(tasks))
                     .build());
         }
     }
@@ -221,7 +251,7 @@ final class BrokerSessionStream implements StreamObserver<SessionRequest> {
             ended = true;
             onEnd.run();
             if (brokerId != NONE) {
-                livenessMonitor.streamEnded(brokerId, id);
+                livenessMonitor.streamEnded(brokerId, id, goodbye);
             }
         }
     }

@@ -69,6 +69,8 @@ final class ControlService extends ControlServiceGrpc.ControlServiceImplBase
         this.controllers = controllers;
         this.forwardedRequests = forwardedRequests;
         loop.addListener(this);
+        livenessMonitor.onWitnessesAssigned(
+                witnesses -> sessions.values().forEach(session -> session.sendWitnessTasks(witnesses)));
     }
 
     @Override

@@ -40,9 +40,11 @@ import io.odradek.controller.state.topic.CreatePartitions;
 import io.odradek.controller.state.topic.CreateTopics;
 import io.odradek.controller.state.topic.DeleteTopics;
 import io.odradek.wire.control.UsageReport;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
@@ -67,6 +69,10 @@ public final class ControllerState {
     private final PartitionIndex index;
     private final PreferredLeaderRebalance rebalance = new PreferredLeaderRebalance();
     private final GradualFencing gradualFencing = new GradualFencing();
+
+    /** By broker: the offset of the last batch that changed its registration, or took partitions from it while it was draining. */
+    private final Map<Integer, Long> changedAt = new HashMap<>();
+
     private ClusterImage image;
     private Supplier<Map<Integer, OptionalInt>> voterTieringLevels = Map::of;
 
@@ -147,6 +153,31 @@ public final class ControllerState {
         index.update(delta);
         MetadataInvariants.checkLeftIsrs(delta, index);
         decision.onAccepted().accept(sessions);
+        for (int id : sessions.anyDraining() ? image.brokers().keySet() : delta.brokers()) {
+            @Nullable BrokerImage before = delta.before().brokers().get(id);
+            @Nullable BrokerImage after = image.brokers().get(id);
+            if (before == null
+                    || after == null
+                    || !before.equalsIgnoringServedOffsets(after)
+                    || sessions.isDraining(id)) {
+                changedAt.put(id, image.offset());
+            }
+        }
+    }
+
+    /** Whether the broker is active, and no batch after {@code committedOffset} has a say in that. */
+    public boolean isSteady(int brokerId, long committedOffset) {
+        return CommandContext.isActive(image, brokerId) && changedAt.getOrDefault(brokerId, -1L) <= committedOffset;
+    }
+
+    /** Does not count the time against a broker in which its heartbeat waits for a commit. */
+    public void excuseWaitingBrokers(long committedOffset, long nowMs) {
+        changedAt.values().removeIf(offset -> offset <= committedOffset);
+        if (image.offset() > committedOffset) {
+            image.brokers().keySet().stream()
+                    .filter(id -> !isSteady(id, committedOffset))
+                    .forEach(id -> sessions.excuseSilence(id, nowMs));
+        }
     }
 
     /** {@link #accept} for a decision without records. */
@@ -183,7 +214,7 @@ public final class ControllerState {
         return (state, now, next) -> heartbeat.decide(state.context(now, next));
     }
 
-    /** Fences every broker whose session stream ended or whose heartbeats timed out; replies with their ids. */
+    /** Fences every broker whose session has expired; replies with their ids. */
     public static Command<SortedSet<Integer>> fenceExpired() {
         return (state, now, next) -> fence(state.context(now, next), BrokerStateChanges::fenceExpired);
     }
@@ -359,9 +390,9 @@ public final class ControllerState {
         return sessions.reported().isDue(nowMs);
     }
 
-    /** Notes the end of a session stream; returns whether it was the broker's last. */
-    public boolean streamEnded(int brokerId, long stream) {
-        return sessions.detach(brokerId, stream);
+    /** Decides which brokers probe which others. */
+    public void assignWitnesses(long nowMs) {
+        sessions.assignWitnesses(image, settings.autoLeaderRebalance() ? index.preferredElectable() : Set.of(), nowMs);
     }
 
     /** Notes that the broker's process is dead; the next {@link #fenceExpired} fences it for {@code cause}. */

@@ -20,6 +20,7 @@ import io.odradek.controller.state.context.ControllerSettings;
 import io.odradek.controller.state.replica.BrokerHeartbeat;
 import io.odradek.controller.state.replica.BrokerRegistration;
 import io.odradek.controller.state.topic.CreateTopics;
+import io.odradek.wire.api.BrokerFeature;
 import io.odradek.wire.control.metadata.MetadataBatch;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -81,10 +82,24 @@ final class ControllerLoopTest {
                 new BrokerSessionTimeouts(9_000, 1_500),
                 -1,
                 false,
+                List.of(),
+                Map.of(),
+                BrokerFeature.NAMES,
                 stream))));
-        done(submit(ControllerState.heartbeat(new BrokerHeartbeat(
-                id, stream, reply.brokerEpoch(), loop.committed().offset(), false, false, List.of()))));
+        assertFalse(reply.error().isError());
+        done(heartbeat(id, stream));
         return stream;
+    }
+
+    private List<CommandResult<BrokerHeartbeat.Reply>> heartbeat(int id, long stream) {
+        List<CommandResult<BrokerHeartbeat.Reply>> results = new ArrayList<>();
+        loop.submitForSession(
+                id,
+                ControllerState.heartbeat(new BrokerHeartbeat(
+                        id, stream, broker(id).epoch(), loop.committed().offset(), false, false, List.of())),
+                _ -> true,
+                results::add);
+        return results;
     }
 
     private static Command<List<CreateTopics.Result>> create(String name, int... replicas) {
@@ -263,12 +278,43 @@ final class ControllerLoopTest {
     }
 
     @Test
-    void theEndOfAStreamFencesEvenWhenTheLogWasBusyAtThatMoment() {
+    void aHeartbeatWaitsOnlyForBatchesThatConcernItsBroker() {
+        long steady = join(1);
+        long changed = join(2);
+        submit(ControllerState.heartbeat(
+                new BrokerHeartbeat(2, changed, broker(2).epoch(), 0, true, false, List.of())));
+        var waiting = heartbeat(2, changed);
+        for (int i = 0; i < 40; i++) {
+            assertEquals(1, heartbeat(1, steady).size());
+            shard.advanceMs(300);
+        }
+        assertEquals(List.of(), waiting, "its unfencing is not committed");
+        assertFalse(done(waiting).fenced());
+        assertFalse(broker(1).fenced() || broker(2).fenced(), "the wait does not count as silence");
+    }
+
+    @Test
+    void aClosedStreamFencesOnlyOnceThePortRefuses() {
+        long stream = join(1);
+        join(2);
+        verdicts.put(1, Verdict.ACCEPTED);
+        livenessMonitor.streamEnded(1, stream, false);
+        shard.advanceMs(100);
+        raft.commitAll();
+        assertFalse(broker(1).fenced());
+        verdicts.put(1, Verdict.REFUSED);
+        shard.advanceMs(150);
+        raft.commitAll();
+        assertTrue(broker(1).fenced());
+    }
+
+    @Test
+    void aGoodbyeFencesEvenWhenTheLogWasBusyAtThatMoment() {
         long stream = join(1);
         join(2);
         done(submit(create("t", 1, 2)));
         raft.busy = true;
-        livenessMonitor.streamEnded(1, stream);
+        livenessMonitor.streamEnded(1, stream, true);
         shard.advanceMs(200);
         raft.busy = false;
         shard.advanceMs(100);
@@ -283,8 +329,10 @@ final class ControllerLoopTest {
         join(2);
         done(submit(create("t", 2, 1)));
         raft.lose(2);
+        verdicts.put(2, Verdict.REFUSED);
         livenessMonitor.onPeerDied(2);
         raft.gain(3);
+        shard.run();
         raft.commitAll();
         assertFalse(broker(2).fenced(), "its only successor may have failed with it");
         join(1);
@@ -300,10 +348,13 @@ final class ControllerLoopTest {
         join(2);
         raft.lose(2);
         raft.gain(3);
-        livenessMonitor.onPeerDied(2);
-        livenessMonitor.onPeerDied(7);
+        verdicts.put(1, Verdict.ACCEPTED);
+        verdicts.put(2, Verdict.REFUSED);
+        List.of(1, 2, 7).forEach(livenessMonitor::onPeerDied);
+        shard.run();
         raft.commitAll();
         assertTrue(broker(2).fenced());
+        assertFalse(broker(1).fenced(), "only its Raft connection was reset");
     }
 
     @Test
@@ -313,10 +364,13 @@ final class ControllerLoopTest {
         join(3);
         raft.lose(2);
         raft.gain(3);
-        shard.advanceMs(490);
+        join(1);
+        join(3);
+        shard.advanceMs(200);
+        livenessMonitor.testimonyReported(1, Map.of(2, false));
         raft.commitAll();
-        assertTrue(!broker(2).fenced());
-        shard.advanceMs(20);
+        assertTrue(!broker(2).fenced(), "the other witness may still reach it");
+        livenessMonitor.testimonyReported(3, Map.of(2, false));
         raft.commitAll();
         assertTrue(broker(2).fenced());
         assertTrue(!broker(3).fenced());
@@ -338,12 +392,10 @@ final class ControllerLoopTest {
         assertEquals(List.of(1, 2, 3), probed.stream().sorted().toList());
         assertTrue(broker(1).fenced());
         assertTrue(!broker(2).fenced() && !broker(3).fenced());
-        shard.advanceMs(8_500);
+        shard.advanceMs(60_000);
         raft.commitAll();
-        assertTrue(!broker(2).fenced() && !broker(3).fenced());
-        shard.advanceMs(500);
-        raft.commitAll();
-        assertTrue(broker(2).fenced() && broker(3).fenced());
+        assertTrue(!broker(2).fenced() && !broker(3).fenced(), "no second witness");
+        assertTrue(probed.size() < 2 * 75, "about one probe per second");
     }
 
     @Test

@@ -331,11 +331,20 @@ public final class ControllerHarness {
     public void die(int id) {
         boolean lost = false;
         for (long stream = 0; stream < nextStream; stream++) {
-            lost |= state.streamEnded(id, stream);
+            lost |= killStream(id, stream);
         }
         if (lost) {
             run(ControllerState.fenceExpired());
         }
+    }
+
+    /** Ends a stream. If it was the broker's last, which the result tells, the probe finds its process dead. */
+    public boolean killStream(int id, long stream) {
+        boolean last = state.sessions().detach(id, stream, false);
+        if (last) {
+            state.markProcessDead(id, CauseCode.SESSION_CLOSED.because("broker " + id + " has died"));
+        }
+        return last;
     }
 
     public void create(String topic, int... replicas) {

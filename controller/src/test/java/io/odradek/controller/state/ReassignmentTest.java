@@ -290,7 +290,7 @@ final class ReassignmentTest {
         for (int i = 0; i < 50; i++) {
             many.create("t" + i, 1, 2, 3);
         }
-        many.state.streamEnded(1, many.stream(1));
+        many.killStream(1, many.stream(1));
         many.runOneBatch(ControllerState.fenceExpired());
         assertTrue(!many.broker(1).fenced() && many.state.hasExpired(many.nowMs));
         many.takeover();

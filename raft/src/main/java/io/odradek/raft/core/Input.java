@@ -57,6 +57,9 @@ public sealed interface Input {
     /** Answered by {@link Output.LeaderChanged} or {@link Output.TransferAbandoned}. */
     record TransferLeadership() implements Input {}
 
+    /** The same, to that voter if it is connected. */
+    record TransferLeadershipTo(int voter) implements Input {}
+
     /** Answered by {@link Output.ReadConfirmed} or {@link Output.ReadRefused}. */
     record Read(long id) implements Input {}
 

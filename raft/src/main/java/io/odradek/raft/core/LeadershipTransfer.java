@@ -11,19 +11,21 @@ final class LeadershipTransfer {
     /** For how many election timeouts the leader's disk may lack a committed entry. */
     private static final int DISK_LAG_TIMEOUTS = 5;
 
+    static final int ANY_VOTER = -1;
+
     private final RaftState state;
 
     LeadershipTransfer(RaftState state) {
         this.state = state;
     }
 
-    void begin() {
+    void begin(int preferred) {
         LeaderState leadership = state.leadership;
         if (leadership == null || leadership.transferring) {
             state.emit(new Output.TransferAbandoned());
             return;
         }
-        chooseTarget(leadership);
+        chooseTarget(leadership, preferred);
         if (leadership.transferTarget == -1) {
             state.emit(new Output.TransferAbandoned());
             return;
@@ -41,7 +43,7 @@ final class LeadershipTransfer {
         }
         leadership.resigning = true;
         if (!leadership.transferring) {
-            chooseTarget(leadership);
+            chooseTarget(leadership, ANY_VOTER);
             leadership.transferring = true;
             leadership.transferDeadlineNanos =
                     leadership.transferTarget == -1 ? state.now : state.now + state.electionTimeoutNanos();
@@ -49,13 +51,14 @@ final class LeadershipTransfer {
         }
     }
 
-    private void chooseTarget(LeaderState leadership) {
+    private void chooseTarget(LeaderState leadership, int preferred) {
         long best = -1;
         for (FollowerProgress follower : leadership.followers()) {
             boolean voter = state.voters.contains(follower.id, follower.directory);
             boolean reachable = voter && state.connected.contains(follower.id);
-            if (reachable && follower.matchIndex > best) {
-                best = follower.matchIndex;
+            long rank = follower.id == preferred ? Long.MAX_VALUE : follower.matchIndex;
+            if (reachable && rank > best) {
+                best = rank;
                 leadership.transferTarget = follower.id;
             }
         }
@@ -87,7 +90,7 @@ final class LeadershipTransfer {
             leadership.overtakenNanos = state.now;
         } else if (state.now - leadership.overtakenNanos >= DISK_LAG_TIMEOUTS * state.electionTimeoutNanos()) {
             leadership.overtakenNanos = state.now;
-            begin();
+            begin(ANY_VOTER);
         }
     }
 

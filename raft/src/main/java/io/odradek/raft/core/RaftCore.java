@@ -125,7 +125,8 @@ public final class RaftCore {
             case Input.SnapshotDamaged _ -> receiving.onCorrupt();
             case Input.Connected(int peer) -> connected(peer);
             case Input.Disconnected(int peer) -> disconnected(peer);
-            case Input.TransferLeadership() -> transfer.begin();
+            case Input.TransferLeadership() -> transfer.begin(LeadershipTransfer.ANY_VOTER);
+            case Input.TransferLeadershipTo(int voter) -> transfer.begin(voter);
             case Input.Read(long id) -> reads.begin(id);
             case Input.ChangeVoters(long id, VoterChange change) -> reconfiguration.begin(id, change);
         }

@@ -203,12 +203,21 @@ public final class RaftNode implements Raft {
 
     @Override
     public void transferLeadership(Runnable done) {
+        transfer(new Input.TransferLeadership(), done);
+    }
+
+    @Override
+    public void transferLeadership(int voter, Runnable done) {
+        transfer(new Input.TransferLeadershipTo(voter), done);
+    }
+
+    private void transfer(Input request, Runnable done) {
         if (stopped) {
             done.run();
             return;
         }
         transferWaiters.add(done);
-        step(new Input.TransferLeadership());
+        step(request);
         scheduleReplicate();
         // A leader that has stepped down waits for its successor, but for at most one election timeout.
         shard.schedule(() -> guarded(this::endTransfer), config.electionTimeoutMs() * 1_000_000);

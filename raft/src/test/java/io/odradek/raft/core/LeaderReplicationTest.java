@@ -330,6 +330,20 @@ final class LeaderReplicationTest {
     }
 
     @Test
+    void transferPrefersTheNamedVoterToAMoreUpToDateOne() {
+        CoreHarness leader = new CoreHarness(3, TERM);
+        leader.win(2);
+        leader.connectAll(3);
+        leader.receive(2, success(TERM + 1, 0, 1));
+        leader.receive(2, success(TERM + 1, 1, 2));
+        leader.step(new Input.TransferLeadershipTo(3));
+        assertEquals(List.of(), leader.sentTo(2));
+        leader.receive(3, success(TERM + 1, 0, 1));
+        leader.receive(3, success(TERM + 1, 1, 2));
+        assertTrue(leader.sentTo(3).contains(new RaftMessage.TimeoutNow(TERM + 1)));
+    }
+
+    @Test
     void transferIsAbandonedAfterAnElectionTimeout() {
         CoreHarness leader = new CoreHarness(3, TERM);
         leader.win(2);

@@ -134,6 +134,7 @@ final class TraceFormat {
                         "is to move " + name(v.id(), v.directoryId()) + " to " + v.port();
                 };
             case Input.TransferLeadership() -> "is to hand over";
+            case Input.TransferLeadershipTo(int voter) -> "is to hand over to " + voter;
             case Input.Disconnected(int peer) -> "lost " + peer;
             case Input.SnapshotTaken(long index, int term, long first) ->
                 "took the snapshot %d@%d, log begins at %d".formatted(index, term, first);

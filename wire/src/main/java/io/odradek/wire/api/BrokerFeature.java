@@ -16,7 +16,10 @@ public enum BrokerFeature {
     MIRRORING,
 
     /** It has the data format of {@code storage.version} 1. */
-    STORAGE_LEVEL_1;
+    STORAGE_LEVEL_1,
+
+    /** It serves ProbeBroker, and probes other brokers when the controller asks. */
+    WITNESS;
 
     /** Those of this release. */
     public static final List<String> NAMES = Stream.of(values()).map(Enum::name).toList();

@@ -271,6 +271,11 @@ public final class SocketServer implements AutoCloseable {
         listening.clear();
     }
 
+    /** Starts closing all open connections; new ones are still accepted. Does not block. */
+    public void closeConnections() {
+        connections.forEach(Channel::close);
+    }
+
     @Override
     public void close() {
         stopAccepting();

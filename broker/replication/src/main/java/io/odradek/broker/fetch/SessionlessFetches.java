@@ -46,7 +46,7 @@ final class SessionlessFetches {
         } else if (tryCharge(polling, partitions, Math.max(partitions, partitionsMax / 2))) {
             int pauseMs = request.minBytes() > 0 ? Math.min(request.maxWaitMs(), POLL_MS_MAX) : 0;
             Responder pausing = DelegatingResponder.mapping(responder, response -> {
-                if (pauseMs > 0 && !hasRecords((FetchResponse) response)) {
+                if (pauseMs > 0 && !FetchResponses.hasRecords((FetchResponse) response)) {
                     responder.pause(pauseMs);
                 }
                 return response;
@@ -78,12 +78,5 @@ final class SessionlessFetches {
     private static boolean tryCharge(AtomicLong used, int partitions, long limit) {
         return used.getAndUpdate(before -> before + partitions <= limit ? before + partitions : before) + partitions
                 <= limit;
-    }
-
-    private static boolean hasRecords(FetchResponse response) {
-        return response.responses().stream()
-                .flatMap(topic -> topic.partitions().stream())
-                .map(FetchResponse.PartitionData::records)
-                .anyMatch(records -> records != null && records.sizeInBytes() > 0);
     }
 }

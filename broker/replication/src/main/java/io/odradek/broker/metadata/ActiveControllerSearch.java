@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Searches for a new active controller while the session's controller does not respond, by sending the registration to
- * each of the others in turn. The old session stays open until one accepts it, because its controller may only be slow,
- * and closing a session stream fences the broker. Confined to the control event loop.
+ * each of the others in turn. The old session stays open until one accepts it, because its controller may only be slow.
+ * Confined to the control event loop.
  */
 final class ActiveControllerSearch {
     private final Shard shard;

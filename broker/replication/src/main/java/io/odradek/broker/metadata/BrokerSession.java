@@ -10,6 +10,7 @@ import io.odradek.wire.control.Registered;
 import io.odradek.wire.control.SessionRequest;
 import io.odradek.wire.control.SessionResponse;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -64,6 +65,7 @@ public final class BrokerSession implements ActiveControllerSearch.SearchListene
     private volatile long brokerEpoch = NO_EPOCH;
     private @Nullable HealthExchange health;
     private @Nullable UsageTracker usage;
+    private @Nullable Witness witness;
     private long heartbeatNanos;
     private long unfenceAtOffset = Long.MAX_VALUE;
     private long registerByNanos;
@@ -123,6 +125,11 @@ public final class BrokerSession implements ActiveControllerSearch.SearchListene
         usage = tracker;
     }
 
+    /** Has {@code prober} serve the controller's requests for a witness. Call it before {@link #start}. */
+    public void testify(Witness prober) {
+        witness = prober;
+    }
+
     /** Starts registering. */
     public void start() {
         shard.execute(() -> {
@@ -157,6 +164,11 @@ public final class BrokerSession implements ActiveControllerSearch.SearchListene
      */
     public boolean isInService(long nanoTime) {
         return lease.isInService(nanoTime);
+    }
+
+    /** Whether a controller has acknowledged a heartbeat within the suspect timeout, even if it keeps this broker fenced. */
+    public boolean hasController() {
+        return lease.hasContact(shard.nanoTime());
     }
 
     /** Completes when a controller has registered this broker; fails if none ever will. */
@@ -258,12 +270,23 @@ public final class BrokerSession implements ActiveControllerSearch.SearchListene
     private void markDetached() {
         attached = false;
         lease.revoke();
+        probeForController(List.of());
+    }
+
+    private void probeForController(List<Integer> brokers) {
+        if (witness != null) {
+            witness.probe(brokers);
+        }
     }
 
     @Override
     public void onMessage(SessionResponse response) {
-        cancelResponseTimer();
+        if (!response.hasWitnessRequest()) {
+            cancelResponseTimer();
+        }
         switch (response.getMessageCase()) {
+            case WITNESS_REQUEST ->
+                probeForController(response.getWitnessRequest().getBrokersList());
             case REGISTERED -> onRegistered(response.getRegistered());
             case HEARTBEAT_ACK -> onAck(response.getHeartbeatAck());
             case REFUSED -> onRefused(response.getRefused());
@@ -305,6 +328,7 @@ public final class BrokerSession implements ActiveControllerSearch.SearchListene
     }
 
     private void onAck(HeartbeatAck ack) {
+        lease.noteContact();
         onCommittedOffset.accept(ack.getMetadataOffset());
         view.retainDraining(ack.getMetadataOffset(), ack.getAbsentBrokersList());
         if (health != null) {
@@ -458,7 +482,13 @@ public final class BrokerSession implements ActiveControllerSearch.SearchListene
         heartbeatNanos = shard.nanoTime();
         upToDateReported = true;
         stream.send(requests.heartbeat(
-                brokerEpoch, view, fenced, stopping, health, usage == null ? null : usage.nextReport(heartbeatNanos)));
+                brokerEpoch,
+                view,
+                fenced,
+                stopping,
+                health,
+                usage == null ? null : usage.nextReport(heartbeatNanos),
+                witness == null ? Map.of() : witness.results()));
     }
 
     @Override
@@ -481,6 +511,7 @@ public final class BrokerSession implements ActiveControllerSearch.SearchListene
             ended = true;
             cancelResponseTimer();
             cancelTimer();
+            probeForController(List.of());
             if (stream != null) {
                 stream.send(SessionRequestFactory.goodbye());
                 stream.complete();

@@ -14,6 +14,7 @@ final class ControllerLease {
     private final long durationNanos;
     private volatile long untilNanos;
     private volatile long inServiceUntilNanos;
+    private long contactUntilNanos;
 
     /** The controller's metadata offset when it last renewed the lease. */
     private volatile long metadataOffset;
@@ -24,6 +25,7 @@ final class ControllerLease {
         this.durationNanos = TimeUnit.MILLISECONDS.toNanos(suspectTimeoutMs);
         this.untilNanos = shard.nanoTime();
         this.inServiceUntilNanos = untilNanos;
+        this.contactUntilNanos = untilNanos;
     }
 
     /** Whether the lease is unexpired and the broker has the metadata that was committed when it was renewed. */
@@ -34,6 +36,15 @@ final class ControllerLease {
     /** Like an unexpired lease, but survives a controller failover and ends when a shutdown begins. */
     boolean isInService(long nanoTime) {
         return inServiceUntilNanos - nanoTime > 0;
+    }
+
+    /** Notes any response to a heartbeat. */
+    void noteContact() {
+        contactUntilNanos = shard.nanoTime() + durationNanos;
+    }
+
+    boolean hasContact(long nanoTime) {
+        return contactUntilNanos - nanoTime > 0;
     }
 
     /**

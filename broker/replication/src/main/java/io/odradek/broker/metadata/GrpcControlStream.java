@@ -76,8 +76,8 @@ final class GrpcControlStream<Q, R> implements ControlTransport.Stream<Q> {
         }
         Optional<NotController> notController = notControllerOf.find(message);
         if (notController.isPresent()) {
-            transport.locator().notController(target, notController.get());
             cancel();
+            transport.onNotController(target, notController.get());
             listener.onEnded(target + " is not the active controller");
             return;
         }

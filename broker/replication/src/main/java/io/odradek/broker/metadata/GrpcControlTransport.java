@@ -22,6 +22,7 @@ import io.odradek.wire.control.HistoryRequest;
 import io.odradek.wire.control.HistoryResponse;
 import io.odradek.wire.control.MetadataRequest;
 import io.odradek.wire.control.MetadataUpdate;
+import io.odradek.wire.control.NotController;
 import io.odradek.wire.control.SessionRequest;
 import io.odradek.wire.control.SessionResponse;
 import io.odradek.wire.runtime.ControlTarget;
@@ -227,7 +228,7 @@ public final class GrpcControlTransport implements ControlTransport {
 
     /** Extracts the NotController error from a response, if it has one. */
     interface NotControllerExtractor<R> {
-        Optional<io.odradek.wire.control.NotController> find(R response);
+        Optional<NotController> find(R response);
     }
 
     @Override
@@ -310,6 +311,22 @@ public final class GrpcControlTransport implements ControlTransport {
             existing.shutdownNow();
         }
         return connector.connect(address);
+    }
+
+    /**
+     * Follows a redirect, and returns whether there is a better address to try immediately. A connection that a stale name has led to
+     * another controller is closed, so that the name is resolved again.
+     */
+    boolean onNotController(HostPort contacted, NotController response) {
+        boolean misdirected = response.hasResponderId()
+                && response.getControllersList().stream()
+                        .filter(controller ->
+                                contacted.equals(new HostPort(controller.getHost(), controller.getPort())))
+                        .anyMatch(controller -> controller.getId() != response.getResponderId());
+        if (misdirected) {
+            closeChannel(contacted);
+        }
+        return locator.notController(contacted, response);
     }
 
     /** Cancels all in-flight calls to {@code address}. */

@@ -117,7 +117,7 @@ final class RetryingControllerCall<Q, R> {
             Optional<NotController> notController = notControllerOf.find(response);
             if (notController.isPresent()) {
                 lastError = controller + " is not the active controller";
-                retry(transport.locator().notController(controller, notController.get()));
+                retry(transport.onNotController(controller, notController.get()));
             } else {
                 transport.shard().execute(() -> result.complete(response));
             }

@@ -12,6 +12,7 @@ import io.odradek.wire.control.SessionRequest;
 import io.odradek.wire.control.UsageReport;
 import io.odradek.wire.control.metadata.Endpoint;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -92,8 +93,9 @@ final class SessionRequestFactory {
             boolean fenced,
             boolean stopping,
             @Nullable HealthExchange health,
-            @Nullable UsageReport usage) {
-        Heartbeat.Builder heartbeat = Heartbeat.newBuilder();
+            @Nullable UsageReport usage,
+            Map<Integer, Boolean> reachedBrokers) {
+        Heartbeat.Builder heartbeat = Heartbeat.newBuilder().putAllReachedBrokers(reachedBrokers);
         if (usage != null) {
             heartbeat.setUsage(usage);
         }

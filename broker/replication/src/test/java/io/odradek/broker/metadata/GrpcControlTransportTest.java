@@ -2,6 +2,8 @@ package io.odradek.broker.metadata;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNotSame;
+import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
@@ -27,8 +29,10 @@ import io.odradek.wire.codec.WireWriter;
 import io.odradek.wire.control.AlterPartitionRequest;
 import io.odradek.wire.control.AlterPartitionResponse;
 import io.odradek.wire.control.ControlServiceGrpc;
+import io.odradek.wire.control.Controller;
 import io.odradek.wire.control.ForwardRequest;
 import io.odradek.wire.control.ForwardResponse;
+import io.odradek.wire.control.NotController;
 import io.odradek.wire.message.CreateTopicsResponse;
 import io.odradek.wire.message.CreateTopicsResponse.CreatableTopicConfigs;
 import io.odradek.wire.message.CreateTopicsResponse.CreatableTopicResult;
@@ -128,6 +132,28 @@ final class GrpcControlTransportTest {
     }
 
     @Test
+    void aConnectionThatLeadsToAnotherControllerIsReplaced() {
+        HostPort address = controller(0);
+        var redirect = NotController.newBuilder()
+                .addControllers(
+                        Controller.newBuilder().setId(1).setHost(address.host()).setPort(address.port()));
+        try (var transport =
+                new GrpcControlTransport(new ManualShard(), List.of(address), 0, 1_000, 20, _ -> new FailingChannel() {
+                    @Override
+                    public ConnectivityState getState(boolean requestConnection) {
+                        return ConnectivityState.READY;
+                    }
+                })) {
+            ManagedChannel first = transport.channel(address);
+            transport.onNotController(address, redirect.build());
+            transport.onNotController(address, redirect.setResponderId(1).build());
+            assertSame(first, transport.channel(address));
+            transport.onNotController(address, redirect.setResponderId(2).build());
+            assertNotSame(first, transport.channel(address));
+        }
+    }
+
+    @Test
     void callsBeyondTheLimitFailAtOnceUntilOthersHaveEnded() {
         var shard = new ManualShard();
         try (var transport =
@@ -179,7 +205,7 @@ final class GrpcControlTransportTest {
     }
 
     /** Fails every call at once, without a network. */
-    private static final class FailingChannel extends ManagedChannel {
+    private static class FailingChannel extends ManagedChannel {
         int calls;
         private boolean shutdown;
 

@@ -4,6 +4,7 @@ import io.odradek.broker.api.MirrorApis;
 import io.odradek.broker.api.MirrorForwarder;
 import io.odradek.broker.api.OwnApi;
 import io.odradek.broker.api.SchemasTopicCreator;
+import io.odradek.broker.api.StandingHandler;
 import io.odradek.broker.api.data.DataApis;
 import io.odradek.broker.api.data.SchemasAppender;
 import io.odradek.broker.app.security.AuthorizerSetup;
@@ -22,6 +23,7 @@ import io.odradek.broker.coordinator.txn.TransactionSettings;
 import io.odradek.broker.diagnostics.ActivityReporter;
 import io.odradek.broker.diagnostics.StatusReporter;
 import io.odradek.broker.fetch.FetchSessionCache;
+import io.odradek.broker.health.BrokerLiveness;
 import io.odradek.broker.health.DiskProbe;
 import io.odradek.broker.health.HealthMonitor;
 import io.odradek.broker.health.LogDirHealth;
@@ -42,7 +44,9 @@ import io.odradek.broker.mirror.host.MirrorHost;
 import io.odradek.broker.net.handler.ApiHandler;
 import io.odradek.broker.net.handler.HandlerRegistry;
 import io.odradek.broker.net.handler.RequestContext;
+import io.odradek.broker.net.peer.InterBrokerRequestSender;
 import io.odradek.broker.net.peer.PeerTransport;
+import io.odradek.broker.net.peer.VerifyingPeerTransport;
 import io.odradek.broker.remote.TierServices;
 import io.odradek.broker.replica.EndOffsetLookup;
 import io.odradek.broker.replica.HostLimits;
@@ -81,10 +85,13 @@ import io.odradek.controller.image.CoordinatorTopics;
 import io.odradek.controller.image.config.TopicConfigs;
 import io.odradek.log.io.Disk;
 import io.odradek.log.shard.Shard;
+import io.odradek.wire.api.ApiKey;
 import io.odradek.wire.compat.BrokerTokens;
 import io.odradek.wire.compat.IncarnationIds;
 import io.odradek.wire.coordinator.CoordinatorRecord;
 import io.odradek.wire.frame.OutFrame;
+import io.odradek.wire.message.ProbeBrokerRequest;
+import io.odradek.wire.message.ProbeBrokerResponse;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -128,6 +135,7 @@ public final class BrokerCore {
     private final ReplicaManager replicas;
     private final UsageTracker usage = new UsageTracker();
     private final HealthMonitor health;
+    private final BrokerLiveness liveness;
     private final HostedCoordinators<GroupCoordinator> groups;
     private final GroupEventCounters groupEventCounters = new GroupEventCounters();
     private final HostedCoordinators<TransactionCoordinator> transactions;
@@ -183,7 +191,8 @@ public final class BrokerCore {
         this.env = env;
         this.incarnationId = IncarnationIds.of(KafkaUuid.random(env.random()));
         UUID token = BrokerTokens.of(plan.nodeId(), incarnationId);
-        this.peers = env.peers().as(new OutFrame.Identity(BrokerTokens.clientId(plan.nodeId(), token), token));
+        this.peers = new VerifyingPeerTransport(env.peers(), identity.clusterId())
+                .as(new OutFrame.Identity(BrokerTokens.clientId(plan.nodeId(), token), token));
         this.metadataFollower = new MetadataFollower(
                 env.control(),
                 env.transport(),
@@ -202,6 +211,7 @@ public final class BrokerCore {
         var budgets = CoordinatorBudgets.of(config, env.limits().heapBytes());
         this.groups = openGroups(budgets);
         this.transactions = openTransactions(budgets);
+        this.liveness = new BrokerLiveness(plan.nodeId(), env.control(), view, this::newProbeSender);
         this.health = new HealthMonitor(
                 env.control(),
                 view,
@@ -210,7 +220,8 @@ public final class BrokerCore {
                         disk,
                         new DiskProbe(env.disk(), env.control(), env.probeIo()),
                         config.get(NodeKeys.SLOW_FSYNC_MS)),
-                new PeerProbe(env.control(), peers, view, plan.interBrokerListener()));
+                new PeerProbe(env.control(), newProbeSender()),
+                liveness);
         this.shareCoordinators = new HostedCoordinators<>(
                 new CoordinatorKind<>(
                         CoordinatorTopics.SHARES,
@@ -246,7 +257,7 @@ public final class BrokerCore {
         this.sharePartitions = openSharePartitions(controllers);
         this.mirrors = openMirrors();
         view.addListener(mirrors);
-        this.handlers = withOwnApis(handlers(controllers), budgets);
+        this.handlers = StandingHandler.around(withOwnApis(handlers(controllers), budgets), liveness::standing);
     }
 
     /**
@@ -258,6 +269,15 @@ public final class BrokerCore {
             throws IOException {
         AuthorizerSetup.start(config, plan, identity.clusterId());
         return new BrokerCore(config, plan, identity, env);
+    }
+
+    private InterBrokerRequestSender newProbeSender() {
+        return new InterBrokerRequestSender(
+                env.control(),
+                peers,
+                id -> Optional.ofNullable(view.current().brokers().get(id))
+                        .flatMap(broker -> broker.endpoint(plan.interBrokerListener()))
+                        .map(endpoint -> new InterBrokerRequestSender.Address(endpoint.host(), endpoint.port())));
     }
 
     private @Nullable TierServices openTier() {
@@ -472,7 +492,13 @@ public final class BrokerCore {
         List<OwnApi<?>> apis = new ArrayList<>(List.of(
                 status.api(), status.tiering().api(), activity.api(), new SchemasAppender(replicas, view).api()));
         apis.addAll(MirrorApis.of(mirrors));
+        apis.add(new OwnApi<ProbeBrokerRequest>(
+                ApiKey.PROBE_BROKER, liveness::answer, (code, _) -> new ProbeBrokerResponse(code, false, -1)));
         return OwnApi.addTo(all, apis);
+    }
+
+    public BrokerLiveness liveness() {
+        return liveness;
     }
 
     /** The request handlers for this broker's listeners. */
@@ -503,6 +529,7 @@ public final class BrokerCore {
         replicas.setLeaseCheck(newSession::hasLease);
         newSession.reportHealth(health);
         newSession.reportUsage(usage);
+        liveness.start(newSession);
         var _ = newSession.registered().thenRun(health::start);
         var _ = newSession.expelled().thenAccept(env.fatal());
         if (AuthorizerKeys.wasNotEnforced(config.given())) {
@@ -620,6 +647,7 @@ public final class BrokerCore {
     CompletableFuture<Void> close(boolean clean) {
         metadataFollower.stop();
         health.stop();
+        liveness.stop();
         mirrors.close();
         if (tierMaintenance != null) {
             tierMaintenance.close();

@@ -220,6 +220,7 @@ final class BrokerRole implements AutoCloseable {
                             shards.control(), validationPool, validationLimits, System::nanoTime, schemas::validator));
             core.view().addListener(new DynamicConfigUpdater(core.configs(), plan, ioPools, port));
             core.view().addListener(new IpQuotaUpdater(port));
+            core.liveness().onOutdated(port::closeConnections);
             KeystoreRotation rotation = nodeTls.rotation(core.view(), plan.nodeId());
             caughtUp = MetadataCatchUp.of(core.view(), plan.nodeId(), core.incarnationId())
                     .thenCompose(_ -> rotation.applied());

@@ -63,6 +63,7 @@ final class ClusterApiGuards {
                 .forEach(key -> all.add(new ApiGuard<>(key).requires(_ -> DESCRIBE_CONFIGS.cluster())));
         all.add(new ApiGuard<>(ApiKey.ALTER_CLIENT_QUOTAS).requires(_ -> ALTER_CONFIGS.cluster()));
         all.add(new ApiGuard<>(ApiKey.APPEND_SCHEMAS).requires(_ -> AclOperation.CLUSTER_ACTION.cluster()));
+        all.add(new ApiGuard<>(ApiKey.PROBE_BROKER).requires(_ -> AclOperation.CLUSTER_ACTION.cluster()));
         all.add(new ApiGuard<DescribeHistoryRequest, Response>(ApiKey.DESCRIBE_HISTORY)
                 .requires(HistoryAcls::forQuery));
         return all;

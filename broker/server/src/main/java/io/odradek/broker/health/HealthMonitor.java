@@ -5,13 +5,13 @@ import io.odradek.broker.metadata.MetadataView;
 import io.odradek.broker.net.LatencyHistogram;
 import io.odradek.broker.replica.ReplicaManager;
 import io.odradek.broker.replica.ShardReplicas;
-import io.odradek.controller.image.BrokerImage;
 import io.odradek.controller.image.Demotions;
 import io.odradek.controller.image.Uuids;
 import io.odradek.log.shard.Shard;
 import io.odradek.wire.control.Demotion;
 import io.odradek.wire.control.HealthReport;
 import io.odradek.wire.control.HealthVerdict;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -32,6 +32,7 @@ public final class HealthMonitor implements HealthExchange {
     private final ReplicaManager replicas;
     private final LogDirHealth directories;
     private final PeerProbe peerProbe;
+    private final BrokerLiveness liveness;
     private HealthVerdict verdict = HealthVerdict.getDefaultInstance();
     private Set<Integer> stalledLeaders = Set.of();
     private boolean gathering;
@@ -40,7 +41,13 @@ public final class HealthMonitor implements HealthExchange {
     private volatile GrayFailureStatus status = new GrayFailureStatus(Demotion.NOT_DEMOTED, 0, List.of());
 
     public HealthMonitor(
-            Shard control, MetadataView view, ReplicaManager replicas, LogDirHealth directories, PeerProbe peerProbe) {
+            Shard control,
+            MetadataView view,
+            ReplicaManager replicas,
+            LogDirHealth directories,
+            PeerProbe peerProbe,
+            BrokerLiveness liveness) {
+        this.liveness = liveness;
         this.control = control;
         this.view = view;
         this.replicas = replicas;
@@ -133,11 +140,10 @@ public final class HealthMonitor implements HealthExchange {
     }
 
     private void probePeers() {
-        peerProbe.probe(view.current().brokers().values().stream()
-                .filter(broker -> !broker.fenced() && broker.id() != replicas.brokerId())
-                .map(BrokerImage::id)
-                .filter(id -> verdict.getProbePeers() || stalledLeaders.contains(id))
-                .toList());
+        Set<Integer> suspects = new HashSet<>(stalledLeaders);
+        suspects.addAll(liveness.unreachedBrokers());
+        peerProbe.probe(ProbeTargets.forLinks(
+                view.current(), replicas.brokerId(), peerProbe.unreachable(), suspects, verdict.getProbePeers()));
     }
 
     private void updateStatus() {

@@ -1,13 +1,10 @@
 package io.odradek.broker.health;
 
-import io.odradek.broker.metadata.MetadataView;
 import io.odradek.broker.net.peer.InterBrokerRequestSender;
-import io.odradek.broker.net.peer.PeerTransport;
 import io.odradek.log.shard.Shard;
 import io.odradek.wire.message.ApiVersionsRequest;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -21,22 +18,15 @@ public final class PeerProbe {
     private final InterBrokerRequestSender calls;
     private final Map<Integer, Long> unansweredSince = new TreeMap<>();
 
-    public PeerProbe(Shard control, PeerTransport peers, MetadataView view, String listener) {
+    public PeerProbe(Shard control, InterBrokerRequestSender calls) {
         this.control = control;
-        this.calls = new InterBrokerRequestSender(
-                control,
-                peers,
-                id -> Optional.ofNullable(view.current().brokers().get(id))
-                        .flatMap(broker -> broker.endpoint(listener))
-                        .map(endpoint -> new InterBrokerRequestSender.Address(endpoint.host(), endpoint.port())));
+        this.calls = calls;
     }
 
     /** Sends one request to each of {@code brokers} and stops tracking all others. */
     void probe(List<Integer> brokers) {
         unansweredSince.keySet().retainAll(brokers);
-        if (brokers.isEmpty()) {
-            calls.close();
-        }
+        calls.closeAllBut(brokers);
         for (int id : brokers) {
             unansweredSince.putIfAbsent(id, control.nanoTime());
             calls.call(id, ApiVersionsRequest.builder().build(), (short) 0, response -> {

@@ -8,11 +8,14 @@ import io.odradek.wire.control.Demotion;
 import io.odradek.wire.control.HealthReport;
 import io.odradek.wire.control.HealthVerdict;
 import io.odradek.wire.control.metadata.UuidList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +24,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class BrokerHealth {
     private static final long REVIEW_MS = 250;
+
+    /** A split between racks has many witnesses, so it needs to be observed only for a third of the time. */
+    private static final int SPLIT_WEIGHT = 3;
 
     private final SortedMap<Integer, HealthReport> reports = new TreeMap<>();
     private final SortedMap<Integer, DemotionHysteresis> brokers = new TreeMap<>();
@@ -96,6 +102,11 @@ public final class BrokerHealth {
         return verdict.containsDemoted(brokerId);
     }
 
+    /** Whether the broker is demoted for broken links. */
+    public boolean isUnreachable(int brokerId) {
+        return verdict.getDemotedOrDefault(brokerId, Demotion.NOT_DEMOTED) == Demotion.UNREACHABLE;
+    }
+
     /** Those of {@code candidates} whose replicas no fault delays; all of them if there are none. */
     public List<Integer> preferHealthy(PartitionImage partition, List<Integer> candidates) {
         if (verdict.getDemotedCount() == 0) {
@@ -119,15 +130,38 @@ public final class BrokerHealth {
         current.keySet().removeAll(context.sessions().unresponsive(context.nowMs()));
         var comparison =
                 new HealthComparison(current, demoted(), context.sessions().reported()::isOpeningLogs);
-        Map<Integer, Demotion> outliers = comparison.outliers();
+        Set<Set<Integer>> brokenLinks = comparison.brokenLinks();
+        Set<Integer> dropped = brokenLinks.isEmpty()
+                ? Set.of()
+                : rackSplit(context, current.keySet()).brokersToDrop(brokenLinks);
+        Map<Integer, Demotion> outliers = comparison.outliers(dropped);
         brokers.forEach((id, broker) -> {
-            if (current.containsKey(id)) {
-                // A fixed step, because a pause of this controller is no evidence.
+            // The steps are fixed, because a pause of this controller is no evidence.
+            if (dropped.contains(id)) {
+                broker.observe(Demotion.UNREACHABLE, SPLIT_WEIGHT * REVIEW_MS);
+            } else if (current.containsKey(id)) {
                 broker.observe(outliers.getOrDefault(id, Demotion.NOT_DEMOTED), REVIEW_MS);
             }
         });
-        publish(comparison.hasBrokenLinks());
+        publish(!brokenLinks.isEmpty());
         return true;
+    }
+
+    /** A choice stands while the split lasts. The controller first keeps its own rack, and otherwise the larger. */
+    private RackSplit rackSplit(CommandContext context, Set<Integer> reporters) {
+        Map<Integer, String> racks = new TreeMap<>();
+        context.image().brokers().forEach((id, broker) -> racks.put(id, broker.rack()));
+        racks.keySet().retainAll(reporters);
+        Set<String> kept = racks.keySet().stream()
+                .filter(id -> !isUnreachable(id))
+                .map(racks::get)
+                .collect(Collectors.toSet());
+        return new RackSplit(
+                racks,
+                Comparator.<String, Boolean>comparing(rack -> !kept.contains(rack))
+                        .thenComparing(rack -> !rack.equals(context.settings().rack()))
+                        .thenComparing(rack -> -Collections.frequency(racks.values(), rack))
+                        .thenComparing(Comparator.naturalOrder()));
     }
 
     private void publish(boolean brokenLinks) {

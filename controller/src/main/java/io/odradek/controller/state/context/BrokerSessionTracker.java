@@ -4,16 +4,19 @@ import io.odradek.controller.image.BrokerImage;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.event.Cause;
 import io.odradek.controller.image.event.CauseCode;
+import io.odradek.controller.state.context.LivenessRule.Contact;
+import io.odradek.controller.state.context.LivenessRule.Evidence;
+import io.odradek.wire.api.BrokerFeature;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedSet;
-import java.util.TreeSet;
+import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,92 +25,26 @@ import org.jspecify.annotations.Nullable;
  * broker. Confined to its owner.
  *
  * <p>A broker that is waiting for a response registers on further streams and keeps the one that responds first. A
- * session therefore holds every stream that the broker may still choose, and is lost when the last one ends. No broker
- * is unfenced without a session, because its death would go unnoticed.
+ * session therefore holds every stream that the broker may still choose, and is disconnected when the last one ends.
+ * {@link LivenessRule} decides when it has expired. No broker is unfenced without a session, because its death would go unnoticed.
  */
 public final class BrokerSessionTracker {
     /** A longer gap between two expiry checks means that this process itself was paused. */
     private static final long PAUSE_MS = 300;
 
-    /** After this long without a timeout, a broker's suspect timeout returns to its configured value. */
-    private static final long SUSPECT_RESET_MS = 600_000;
-
-    private final Map<Integer, SessionState> byBroker = new HashMap<>();
+    private final Map<Integer, TrackedSession> byBroker = new TreeMap<>();
     private final ReportedReplicas reported = new ReportedReplicas();
     private final BrokerHealth health = new BrokerHealth();
+    private final Witnesses witnesses = new Witnesses();
     private final RecentUsage usage;
+    private BooleanSupplier canHandOver = () -> false;
+    private long witnessedSinceMs;
+    private long majoritySinceMs;
     private long lastCheckMs;
     private long awakeSinceMs;
 
     /** Whether elections may have been left unfinished; always true for a new leader. */
     private boolean electionsDue = true;
-
-    private static final class SessionState {
-        final long epoch;
-        final BrokerSessionTimeouts sessionTimeouts;
-
-        /** In the order in which this leader accepted them. */
-        final SortedSet<Long> streams = new TreeSet<>();
-
-        long suspectMs;
-        long lastHeartbeatMs;
-        long unfencedSinceMs;
-
-        /** Why the session has ended; null while it lasts. */
-        @Nullable
-        Cause lost;
-
-        boolean timedOut;
-        /** Whether it began under an earlier leader, and this one has had no heartbeat yet. */
-        boolean inherited;
-        /** Whether the session has expired, and {@code GradualFencing} has begun to move the broker's partitions. */
-        boolean draining;
-
-        long resumedMs;
-        long metadataOffset = -1;
-
-        /** The controller's offset at the last heartbeat. */
-        long offeredOffset = Long.MAX_VALUE;
-
-        OptionalLong caughtUpMs = OptionalLong.empty();
-
-        long shutdownOffset = -1;
-        Set<UUID> cordoned = Set.of();
-
-        SessionState(long epoch, BrokerSessionTimeouts sessionTimeouts, long lastHeartbeatMs) {
-            this.epoch = epoch;
-            this.sessionTimeouts = sessionTimeouts;
-            this.suspectMs = sessionTimeouts.suspectMs();
-            this.lastHeartbeatMs = lastHeartbeatMs;
-            this.unfencedSinceMs = lastHeartbeatMs;
-        }
-
-        /**
-         * If a timed-out broker was only slow, so that twice the suspect timeout would have sufficed, its timeout is
-         * doubled. After a longer gap the fencing was justified, and the timeout stays.
-         */
-        void onHeartbeat(long nowMs) {
-            long sinceHeartbeatMs = nowMs - lastHeartbeatMs;
-            lastHeartbeatMs = nowMs;
-            inherited = false;
-            if (timedOut || draining) {
-                // An interrupted fencing delays preferred leader elections like a complete one.
-                unfencedSinceMs = draining ? nowMs : unfencedSinceMs;
-                timedOut = false;
-                draining = false;
-                resumedMs = nowMs;
-                if (sinceHeartbeatMs < 2 * suspectMs) {
-                    suspectMs = Math.min(2 * suspectMs, sessionTimeouts.sessionMs());
-                }
-            } else if (nowMs - resumedMs > SUSPECT_RESET_MS) {
-                suspectMs = sessionTimeouts.suspectMs();
-            }
-        }
-
-        boolean isAttached() {
-            return !streams.isEmpty() && lost == null && !timedOut && !draining;
-        }
-    }
 
     private BrokerSessionTracker(long nowMs) {
         this.usage = new RecentUsage(nowMs);
@@ -119,20 +56,20 @@ public final class BrokerSessionTracker {
         BrokerSessionTracker sessions = new BrokerSessionTracker(nowMs);
         sessions.lastCheckMs = nowMs;
         sessions.awakeSinceMs = nowMs;
+        sessions.witnessedSinceMs = nowMs;
+        sessions.majoritySinceMs = nowMs;
         for (BrokerImage broker : image.brokers().values()) {
             if (!broker.fenced()) {
-                var session = new SessionState(broker.epoch(), sessionTimeouts, nowMs);
-                session.inherited = true;
-                sessions.byBroker.put(broker.id(), session);
+                sessions.byBroker.put(broker.id(), new TrackedSession(broker.epoch(), sessionTimeouts, nowMs));
             }
         }
         return sessions;
     }
 
     public void attach(int brokerId, long epoch, long stream, BrokerSessionTimeouts sessionTimeouts, long nowMs) {
-        SessionState session = new SessionState(epoch, sessionTimeouts, nowMs);
+        TrackedSession session = new TrackedSession(epoch, sessionTimeouts, nowMs);
         session.streams.add(stream);
-        @Nullable SessionState old = byBroker.put(brokerId, session);
+        @Nullable TrackedSession old = byBroker.put(brokerId, session);
         electionsDue |= old != null && old.draining;
         if (old != null && old.epoch == epoch) {
             session.streams.addAll(old.streams);
@@ -142,7 +79,7 @@ public final class BrokerSessionTracker {
             session.unfencedSinceMs = old.draining ? nowMs : old.unfencedSinceMs;
             session.suspectMs = Math.min(old.suspectMs, sessionTimeouts.sessionMs());
             session.resumedMs = old.resumedMs;
-            session.inherited = old.inherited;
+            session.reachedByAll = old.reachedByAll;
         }
     }
 
@@ -153,7 +90,7 @@ public final class BrokerSessionTracker {
      * @return false if the stream belongs to no session
      */
     public boolean onHeartbeat(int brokerId, long stream, long metadataOffset, long latestOffset, long nowMs) {
-        @Nullable SessionState session = byBroker.get(brokerId);
+        @Nullable TrackedSession session = byBroker.get(brokerId);
         if (session == null || session.lost != null || !session.streams.contains(stream)) {
             return false;
         }
@@ -171,7 +108,7 @@ public final class BrokerSessionTracker {
 
     /** Replaces the broker's set of cordoned log directories. */
     public void cordon(int brokerId, Set<UUID> directories) {
-        @Nullable SessionState session = byBroker.get(brokerId);
+        @Nullable TrackedSession session = byBroker.get(brokerId);
         if (session != null) {
             session.cordoned = directories;
         }
@@ -179,12 +116,12 @@ public final class BrokerSessionTracker {
 
     /** The broker's log directories that accept no new replicas. */
     public Set<UUID> cordoned(int brokerId) {
-        @Nullable SessionState session = byBroker.get(brokerId);
+        @Nullable TrackedSession session = byBroker.get(brokerId);
         return session == null ? Set.of() : session.cordoned;
     }
 
     public void shuttingDown(int brokerId, long offset) {
-        @Nullable SessionState session = byBroker.get(brokerId);
+        @Nullable TrackedSession session = byBroker.get(brokerId);
         if (session != null) {
             session.shutdownOffset = offset;
         }
@@ -192,15 +129,16 @@ public final class BrokerSessionTracker {
 
     /** {@code brokerId} was unfenced. */
     public void onUnfenced(int brokerId, long nowMs) {
-        @Nullable SessionState session = byBroker.get(brokerId);
+        @Nullable TrackedSession session = byBroker.get(brokerId);
         if (session != null) {
             session.unfencedSinceMs = nowMs;
+            session.reachedByAll = false;
         }
     }
 
     /** How long {@code brokerId} has been unfenced, as far as this leader knows. */
     public long unfencedMs(int brokerId, long nowMs) {
-        @Nullable SessionState session = byBroker.get(brokerId);
+        @Nullable TrackedSession session = byBroker.get(brokerId);
         return session == null ? 0 : nowMs - session.unfencedSinceMs;
     }
 
@@ -214,12 +152,12 @@ public final class BrokerSessionTracker {
 
     /** The offset of the batch that began the broker's controlled shutdown; -1 if it is not shutting down. */
     public long shutdownOffset(int brokerId) {
-        @Nullable SessionState session = byBroker.get(brokerId);
+        @Nullable TrackedSession session = byBroker.get(brokerId);
         return session == null ? -1 : session.shutdownOffset;
     }
 
     long metadataOffset(int brokerId) {
-        @Nullable SessionState session = byBroker.get(brokerId);
+        @Nullable TrackedSession session = byBroker.get(brokerId);
         return session == null ? -1 : session.metadataOffset;
     }
 
@@ -241,26 +179,55 @@ public final class BrokerSessionTracker {
 
     /** Whether a live process of {@code brokerId} has a session stream to this controller. */
     public boolean attached(int brokerId) {
-        @Nullable SessionState session = byBroker.get(brokerId);
+        @Nullable TrackedSession session = byBroker.get(brokerId);
         return session != null && session.isAttached();
     }
 
     /**
-     * Removes an ended stream; returns whether that ends the session. It does not before an inherited session's first
-     * heartbeat: a broker that searches for the new leader drops this stream if the former one responds first.
+     * Removes an ended stream; returns whether it was the session's last.
+     *
+     * @param goodbye whether the broker has announced that it exits
      */
-    public boolean detach(int brokerId, long stream) {
-        @Nullable SessionState session = byBroker.get(brokerId);
-        if (session == null || !session.streams.remove(stream) || !session.streams.isEmpty() || session.inherited) {
+    public boolean detach(int brokerId, long stream, boolean goodbye) {
+        @Nullable TrackedSession session = byBroker.get(brokerId);
+        if (session == null || !session.streams.remove(stream) || (!session.streams.isEmpty() && !goodbye)) {
             return false;
         }
-        session.lost = CauseCode.SESSION_CLOSED.because("the session stream of broker " + brokerId + " closed");
+        session.disconnected = true;
+        if (goodbye) {
+            markLost(brokerId, CauseCode.SESSION_CLOSED.because("broker " + brokerId + " has ended its session"));
+        }
         return true;
+    }
+
+    /** Another connection to the broker's node has failed. That counts like the end of a stream while it has none. */
+    public void markDisconnected(int brokerId) {
+        @Nullable TrackedSession session = byBroker.get(brokerId);
+        if (session != null && session.streams.isEmpty()) {
+            session.disconnected = true;
+        }
+    }
+
+    /** Whether the broker's session lasts, but has no stream; if {@code broken}, only after a failed connection. */
+    public boolean lacksStream(int brokerId, boolean broken) {
+        @Nullable TrackedSession session = byBroker.get(brokerId);
+        return session != null
+                && session.lost == null
+                && session.streams.isEmpty()
+                && (session.disconnected || !broken);
+    }
+
+    /** The broker waits for the response to a heartbeat, so that it cannot send the next. */
+    public void excuseSilence(int brokerId, long nowMs) {
+        @Nullable TrackedSession session = byBroker.get(brokerId);
+        if (session != null && session.isAttached()) {
+            session.lastHeartbeatMs = nowMs;
+        }
     }
 
     /** The broker's process is known to be dead. */
     public void markLost(int brokerId, Cause cause) {
-        @Nullable SessionState session = byBroker.get(brokerId);
+        @Nullable TrackedSession session = byBroker.get(brokerId);
         if (session != null && session.lost == null) {
             session.lost = cause;
         }
@@ -268,20 +235,31 @@ public final class BrokerSessionTracker {
 
     /** Why a broker whose session has expired is fenced. */
     public Cause expiryCause(ClusterImage image, int brokerId, long nowMs) {
-        @Nullable SessionState session = byBroker.get(brokerId);
-        if (session == null || session.lost == null) {
-            String duration = session == null ? "" : " for " + (nowMs - session.lastHeartbeatMs) + " ms";
-            return CauseCode.HEARTBEAT_TIMEOUT.because("broker " + brokerId + " sent no heartbeat" + duration);
+        @Nullable TrackedSession session = byBroker.get(brokerId);
+        if (session == null) {
+            return CauseCode.HEARTBEAT_TIMEOUT.because("broker " + brokerId + " sent no heartbeat");
         }
         @Nullable BrokerImage broker = image.brokers().get(brokerId);
-        return broker != null && broker.inControlledShutdown()
-                ? CauseCode.CONTROLLED_SHUTDOWN.because("broker " + brokerId + " has shut down")
-                : session.lost;
+        if (broker != null && broker.inControlledShutdown() && (session.lost != null || session.disconnected)) {
+            return CauseCode.CONTROLLED_SHUTDOWN.because("broker " + brokerId + " has shut down");
+        }
+        if (session.lost != null) {
+            return session.lost;
+        }
+        String testimony = switch (witnesses.about(brokerId)) {
+            case NONE -> "";
+            case REACHED -> ", although other brokers reach it";
+            case DISPUTED, UNREACHABLE -> ", and another broker cannot reach it";
+        };
+        return session.disconnected
+                ? CauseCode.SESSION_CLOSED.because("the connection to broker " + brokerId + " failed" + testimony)
+                : CauseCode.HEARTBEAT_TIMEOUT.because("broker %d sent no heartbeat for %d ms%s"
+                        .formatted(brokerId, nowMs - session.lastHeartbeatMs, testimony));
     }
 
     /** {@code brokerId} was fenced after its session expired. While its stream is open, it may resume heartbeats. */
     public void onFenced(int brokerId) {
-        @Nullable SessionState session = byBroker.get(brokerId);
+        @Nullable TrackedSession session = byBroker.get(brokerId);
         if (session != null) {
             session.draining = false;
         }
@@ -294,20 +272,20 @@ public final class BrokerSessionTracker {
 
     /** {@code brokerId} counts as inactive until it is fenced, sends a heartbeat or registers. */
     public void onDraining(int brokerId) {
-        @Nullable SessionState session = byBroker.get(brokerId);
+        @Nullable TrackedSession session = byBroker.get(brokerId);
         if (session != null) {
             session.draining = true;
         }
     }
 
-    boolean isDraining(int brokerId) {
-        @Nullable SessionState session = byBroker.get(brokerId);
+    public boolean isDraining(int brokerId) {
+        @Nullable TrackedSession session = byBroker.get(brokerId);
         return session != null && session.draining;
     }
 
     /** Whether a {@code GradualFencing} is in progress. */
     public boolean anyDraining() {
-        for (SessionState session : byBroker.values()) {
+        for (TrackedSession session : byBroker.values()) {
             if (session.draining) {
                 return true;
             }
@@ -319,47 +297,126 @@ public final class BrokerSessionTracker {
         byBroker.remove(brokerId);
     }
 
-    /**
-     * The brokers whose last stream ended or whose heartbeats timed out, by id. The shorter suspect timeout applies
-     * only while most other brokers are on time, which shows that the broker is at fault, and not a paused or
-     * overloaded controller.
-     */
-    public SortedSet<Integer> expired(long nowMs) {
-        if (nowMs - lastCheckMs > PAUSE_MS) {
-            awakeSinceMs = nowMs;
-        }
-        lastCheckMs = nowMs;
-        SortedSet<Integer> expired = new TreeSet<>();
+    /** Sets how to learn whether another controller can take over; by default none can. */
+    public void handOverIf(BooleanSupplier possible) {
+        canHandOver = possible;
+    }
+
+    /** The brokers whose sessions have expired, by id. */
+    public SortedSet<Integer> expired(ClusterImage image, long nowMs) {
+        SortedSet<Integer> expired = judge(image, nowMs).dead();
         byBroker.forEach((id, session) -> {
-            boolean heartbeatsMissed = !session.timedOut
-                    && (nowMs - session.lastHeartbeatMs >= session.sessionTimeouts.sessionMs()
-                            || isSuspect(session, nowMs));
-            if (session.lost != null || session.draining || heartbeatsMissed) {
+            // A broker that is not active leads nothing, so no second witness is needed.
+            boolean overdue = !session.timedOut && isOverdue(session, nowMs);
+            if (session.lost != null
+                    || session.draining
+                    || (!CommandContext.isActive(image, id) && (session.disconnected || overdue))) {
                 expired.add(id);
             }
         });
         return expired;
     }
 
+    /** The brokers for which another controller should take over. */
+    public SortedSet<Integer> reasonsToHandOver(ClusterImage image, long nowMs) {
+        return judge(image, nowMs).handOverFor();
+    }
+
+    private LivenessRule.Verdict judge(ClusterImage image, long nowMs) {
+        if (nowMs - lastCheckMs > PAUSE_MS) {
+            awakeSinceMs = nowMs;
+        }
+        lastCheckMs = nowMs;
+        List<Evidence> brokers = new ArrayList<>();
+        byBroker.forEach((id, session) -> {
+            @Nullable BrokerImage broker = image.brokers().get(id);
+            if (broker != null && CommandContext.isActive(image, id)) {
+                var timeouts = new BrokerSessionTimeouts(session.sessionTimeouts.sessionMs(), session.suspectMs);
+                brokers.add(new Evidence(
+                        id,
+                        broker.rack(),
+                        contact(session, nowMs),
+                        timeouts,
+                        nowMs - session.lastHeartbeatMs,
+                        witnesses.about(id)));
+            }
+        });
+        witnessedSinceMs = brokers.stream().allMatch(Evidence::isAbsent) ? nowMs : witnessedSinceMs;
+        majoritySinceMs = LivenessRule.hasLostMost(brokers) ? nowMs : majoritySinceMs;
+        return new LivenessRule(brokers, nowMs - witnessedSinceMs, nowMs - majoritySinceMs).decide(canHandOver);
+    }
+
+    private Contact contact(TrackedSession session, long nowMs) {
+        if (session.lost != null || session.draining) {
+            return Contact.GONE;
+        }
+        if (isOverdue(session, nowMs)) {
+            return Contact.OVERDUE;
+        }
+        if (session.disconnected) {
+            return Contact.DISCONNECTED;
+        }
+        return isResponsive(session, nowMs) ? Contact.RESPONSIVE : Contact.LATE;
+    }
+
+    private static boolean isResponsive(TrackedSession session, long nowMs) {
+        return session.isAttached() && 2 * (nowMs - session.lastHeartbeatMs) <= session.suspectMs;
+    }
+
     /** Unfenced brokers that have no stream, or that have missed heartbeats. */
     public Set<Integer> unresponsive(long nowMs) {
         Set<Integer> unresponsive = new HashSet<>();
         byBroker.forEach((id, session) -> {
-            if (!session.timedOut
-                    && (!session.isAttached() || 2 * (nowMs - session.lastHeartbeatMs) > session.suspectMs)) {
+            if (!session.timedOut && !isResponsive(session, nowMs)) {
                 unresponsive.add(id);
             }
         });
         return unresponsive;
     }
 
+    /**
+     * Gives witnesses to the brokers that are missed, and to those of {@code leaderCandidates} that are newcomers.
+     *
+     * @param leaderCandidates the brokers that are to regain leaderships
+     */
+    public void assignWitnesses(ClusterImage image, Set<Integer> leaderCandidates, long nowMs) {
+        List<BrokerImage> available = new ArrayList<>();
+        List<Integer> absent = new ArrayList<>();
+        List<Integer> newcomers = new ArrayList<>();
+        byBroker.forEach((id, session) -> {
+            @Nullable BrokerImage broker = image.brokers().get(id);
+            if (broker == null || !CommandContext.isActive(image, id) || session.lost != null || session.draining) {
+                return;
+            }
+            if (!isResponsive(session, nowMs)) {
+                // After an election most brokers reconnect in a moment.
+                if (session.disconnected || 2 * (nowMs - session.lastHeartbeatMs) > session.suspectMs) {
+                    absent.add(id);
+                }
+            } else if (!health.isUnreachable(id)) {
+                if (broker.supports(BrokerFeature.WITNESS)) {
+                    available.add(broker);
+                }
+                if (leaderCandidates.contains(id) && !session.reachedByAll) {
+                    newcomers.add(id);
+                }
+            }
+        });
+        Set<Integer> confirmed = witnesses.assign(available, absent, newcomers);
+        byBroker.forEach((id, session) -> session.reachedByAll |= confirmed.contains(id));
+    }
+
+    public Witnesses witnesses() {
+        return witnesses;
+    }
+
     /** Whether a broker has sent no heartbeat for its suspect timeout, not counting pauses of this controller. */
     public boolean isOverdue(int brokerId, long nowMs) {
-        @Nullable SessionState session = byBroker.get(brokerId);
+        @Nullable TrackedSession session = byBroker.get(brokerId);
         return session == null || isOverdue(session, nowMs);
     }
 
-    private boolean isOverdue(SessionState session, long nowMs) {
+    private boolean isOverdue(TrackedSession session, long nowMs) {
         return nowMs - Math.max(session.lastHeartbeatMs, awakeSinceMs) >= session.suspectMs;
     }
 
@@ -373,25 +430,6 @@ public final class BrokerSessionTracker {
 
     public ReportedReplicas reported() {
         return reported;
-    }
-
-    private boolean isSuspect(SessionState suspect, long nowMs) {
-        if (!isOverdue(suspect, nowMs)) {
-            return false;
-        }
-        int others = 0;
-        int responsive = 0;
-        for (SessionState session : byBroker.values()) {
-            if (session != suspect && !session.timedOut && !session.draining) {
-                others++;
-                responsive += session.isAttached() && isOnTime(session, nowMs) ? 1 : 0;
-            }
-        }
-        return 2 * responsive > others;
-    }
-
-    private static boolean isOnTime(SessionState session, long nowMs) {
-        return nowMs - session.lastHeartbeatMs < session.sessionTimeouts.suspectMs();
     }
 
     /** A connected broker's metadata offset and the time since its last heartbeat. */

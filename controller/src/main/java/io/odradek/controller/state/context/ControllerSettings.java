@@ -2,6 +2,7 @@ package io.odradek.controller.state.context;
 
 import com.google.protobuf.ByteString;
 import io.odradek.config.LimitKeys;
+import io.odradek.config.NodeKeys;
 import io.odradek.config.ReplicationKeys;
 import io.odradek.config.security.SecurityKeys;
 import io.odradek.controller.image.AccessImage.ScramCredential;
@@ -92,6 +93,11 @@ public record ControllerSettings(
 
     public int replicationFactor() {
         return ReplicationKeys.REPLICATION_FACTOR.in(staticConfigs);
+    }
+
+    /** This node's {@code broker.rack}; empty if it has none. */
+    public String rack() {
+        return staticConfigs.getOrDefault(NodeKeys.RACK.name(), "");
     }
 
     public int fencingBatchPartitions() {

@@ -9,7 +9,6 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 
@@ -35,9 +34,10 @@ final class HealthComparison {
         this.openingLogs = openingLogs;
     }
 
-    Map<Integer, Demotion> outliers() {
+    /** @param dropped the brokers that lose in a {@link RackSplit}, whose links no longer matter */
+    Map<Integer, Demotion> outliers(Set<Integer> dropped) {
         Map<Integer, Demotion> outliers = new HashMap<>();
-        disconnected().forEach(id -> outliers.put(id, Demotion.UNREACHABLE));
+        disconnected(dropped).forEach(id -> outliers.put(id, Demotion.UNREACHABLE));
         reports.forEach((id, report) -> {
             // To recover, a disk must get well below the limit that it exceeded.
             long ms = demoted.contains(id) ? 2 * report.getFsyncMs() : report.getFsyncMs();
@@ -50,10 +50,6 @@ final class HealthComparison {
         return outliers;
     }
 
-    boolean hasBrokenLinks() {
-        return !brokenLinks().isEmpty();
-    }
-
     private boolean mostOthers(int id, Predicate<HealthReport> healthy) {
         long count = reports.entrySet().stream()
                 .filter(other -> other.getKey() != id && healthy.test(other.getValue()))
@@ -61,24 +57,34 @@ final class HealthComparison {
         return 2 * count > reports.size() - 1;
     }
 
-    /** A minority without which all brokers reach each other (a greedy vertex cover), or none. */
-    private Set<Integer> disconnected() {
+    /** A minority without which all brokers but the {@code dropped} ones reach each other, or none. */
+    private Set<Integer> disconnected(Set<Integer> dropped) {
         Set<Set<Integer>> links = brokenLinks();
-        Set<Integer> cover = new HashSet<>();
+        links.removeIf(link -> !Collections.disjoint(link, dropped));
+        Set<Integer> cover = cover(
+                links,
+                Comparator.<Integer, Boolean>comparing(demoted::contains).thenComparing(Comparator.reverseOrder()));
+        return 2 * cover.size() < reports.size() - dropped.size() ? cover : Set.of();
+    }
+
+    /** A greedy vertex cover. Among ends of equally many links, it takes the last by {@code keepFirst}. */
+    static <T> Set<T> cover(Set<Set<T>> brokenLinks, Comparator<T> keepFirst) {
+        Set<Set<T>> links = new HashSet<>(brokenLinks);
+        Set<T> cover = new HashSet<>();
         while (!links.isEmpty()) {
-            Map<Integer, Integer> degrees = new TreeMap<>();
-            links.forEach(link -> link.forEach(id -> degrees.merge(id, 1, Integer::sum)));
-            int worst = Collections.max(
+            Map<T, Integer> degrees = new HashMap<>();
+            links.forEach(link -> link.forEach(end -> degrees.merge(end, 1, Integer::sum)));
+            T worst = Collections.max(
                     degrees.keySet(),
-                    Comparator.<Integer>comparingInt(id -> degrees.getOrDefault(id, 0))
-                            .thenComparing(demoted::contains));
+                    Comparator.<T>comparingInt(end -> degrees.getOrDefault(end, 0))
+                            .thenComparing(keepFirst));
             cover.add(worst);
             links.removeIf(link -> link.contains(worst));
         }
-        return 2 * cover.size() < reports.size() ? cover : Set.of();
+        return cover;
     }
 
-    private Set<Set<Integer>> brokenLinks() {
+    Set<Set<Integer>> brokenLinks() {
         Set<Set<Integer>> links = new HashSet<>();
         reports.forEach((from, report) -> {
             for (int to : report.getUnreachableBrokersList()) {

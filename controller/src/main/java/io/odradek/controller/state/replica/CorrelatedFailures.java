@@ -20,7 +20,7 @@ public final class CorrelatedFailures {
      * decides that.
      */
     public static SortedSet<Integer> toFence(CommandContext context) {
-        SortedSet<Integer> failed = context.sessions().expired(context.nowMs());
+        SortedSet<Integer> failed = context.sessions().expired(context.image(), context.nowMs());
         while (true) {
             Set<Integer> possiblyFailed = possiblyFailedSuccessors(context, failed);
             if (possiblyFailed.isEmpty()) {
@@ -40,6 +40,7 @@ public final class CorrelatedFailures {
             return successors;
         }
         Set<Integer> unresponsive = context.sessions().unresponsive(context.nowMs());
+        unresponsive.removeIf(context.sessions().witnesses()::vouchFor);
         if (leaving.containsAll(unresponsive)) {
             return successors;
         }

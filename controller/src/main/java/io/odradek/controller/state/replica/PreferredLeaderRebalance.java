@@ -1,6 +1,7 @@
 package io.odradek.controller.state.replica;
 
 import io.odradek.controller.image.Demotions;
+import io.odradek.controller.state.context.BrokerSessionTracker;
 import io.odradek.controller.state.context.CommandContext;
 import io.odradek.controller.state.context.ControllerSettings;
 import io.odradek.controller.state.context.Decision;
@@ -16,7 +17,7 @@ import java.util.Set;
 
 /**
  * Automatic preferred leader election ({@code auto.leader.rebalance.enable}). A broker qualifies once it has been
- * unfenced long enough not to be flapping, and other brokers lead more than
+ * unfenced long enough not to be flapping, all other brokers have reached it, and other brokers lead more than
  * {@code leader.imbalance.per.broker.percentage} of its preferred partitions. It then regains, in small batches, all of
  * them for which it is in the ISR. Not replicated; confined to its owner.
  */
@@ -33,16 +34,22 @@ public final class PreferredLeaderRebalance {
         Set<Integer> candidates = index.preferredElectable();
         brokersToRestore.retainAll(candidates);
         for (int id : candidates) {
-            boolean stable = context.sessions().unfencedMs(id, context.nowMs()) >= settings.preferredElectionDelayMs();
             boolean imbalanced =
                     index.ledByOthers(id) * 100L > (long) index.preferredCount(id) * settings.leaderImbalancePercent();
-            if (!stable || !hasHealthyCandidate(context, id)) {
+            if (!isStable(context, id) || !hasHealthyCandidate(context, id)) {
                 brokersToRestore.remove(id);
             } else if (imbalanced) {
                 brokersToRestore.add(id);
             }
         }
         return !brokersToRestore.isEmpty();
+    }
+
+    /** Whether a broker may get leaderships that need not move. */
+    static boolean isStable(CommandContext context, int id) {
+        BrokerSessionTracker sessions = context.sessions();
+        return sessions.unfencedMs(id, context.nowMs()) >= context.settings().preferredElectionDelayMs()
+                && !sessions.witnesses().isInDoubt(id);
     }
 
     private static boolean hasHealthyCandidate(CommandContext context, int id) {

@@ -58,7 +58,7 @@ final class FencingTest {
     void theEndOfAnOldStreamDoesNotFenceABrokerThatHasANewOne() {
         long old = harness.stream(1);
         harness.reattach(1);
-        assertFalse(harness.state.streamEnded(1, old));
+        assertFalse(harness.killStream(1, old));
         assertFalse(harness.state.hasExpired(harness.nowMs));
     }
 
@@ -66,10 +66,10 @@ final class FencingTest {
     void anAbandonedExtraStreamLeavesTheBrokerUnfencedAndMonitored() {
         long kept = harness.stream(1);
         harness.reattach(1);
-        assertFalse(harness.state.streamEnded(1, harness.stream(1)));
+        assertFalse(harness.killStream(1, harness.stream(1)));
         assertFalse(harness.state.hasExpired(harness.nowMs));
         assertFalse(harness.heartbeatOn(1, kept).fenced());
-        assertTrue(harness.state.streamEnded(1, kept));
+        assertTrue(harness.killStream(1, kept));
         assertEquals(Set.of(1), harness.run(ControllerState.fenceExpired()));
     }
 
@@ -78,7 +78,7 @@ final class FencingTest {
         long old = harness.stream(1);
         harness.reattach(1);
         assertFalse(harness.heartbeatOn(1, old).fenced());
-        assertFalse(harness.state.streamEnded(1, old));
+        assertFalse(harness.killStream(1, old));
         assertFalse(harness.heartbeatOn(1, harness.stream(1)).fenced());
     }
 
@@ -86,7 +86,7 @@ final class FencingTest {
     void anOldStreamWhoseEndNeverCameDoesNotHideADeath() {
         harness.reattach(1);
         harness.heartbeat(1);
-        assertTrue(harness.state.streamEnded(1, harness.stream(1)));
+        assertTrue(harness.killStream(1, harness.stream(1)));
     }
 
     @Test
@@ -102,16 +102,23 @@ final class FencingTest {
     }
 
     @Test
-    void theSessionTimeoutFencesOnlyBrokersWithoutHeartbeats() {
-        harness.nowMs += 8_999;
+    void theEndOfAStreamAloneFencesNobodyButAGoodbyeDoes() {
+        assertTrue(harness.state.sessions().detach(1, harness.stream(1), false));
+        assertFalse(harness.state.hasExpired(harness.nowMs));
+        harness.state.sessions().detach(2, harness.stream(2), true);
+        assertEquals(Set.of(2), harness.run(ControllerState.fenceExpired()));
+    }
+
+    @Test
+    void theTimeWithoutAnyResponsiveBrokerCountsAgainstNone() {
+        advanceWithHeartbeats(60_000);
         assertFalse(harness.state.hasExpired(harness.nowMs));
         harness.heartbeat(2);
-        harness.nowMs += 1;
-        assertEquals(Set.of(1, 3), harness.run(ControllerState.fenceExpired()));
-        assertTrue(harness.broker(1).fenced());
-        assertFalse(harness.broker(2).fenced());
-        assertTrue(harness.broker(3).fenced());
+        advanceWithHeartbeats(8_900, 2);
         assertFalse(harness.state.hasExpired(harness.nowMs));
+        advanceWithHeartbeats(100, 2);
+        assertEquals(Set.of(1, 3), harness.run(ControllerState.fenceExpired()));
+        assertFalse(harness.broker(2).fenced());
     }
 
     @Test
@@ -176,7 +183,7 @@ final class FencingTest {
         advanceWithHeartbeats(1_600, 2, 3);
         harness.run(ControllerState.fenceExpired());
         harness.heartbeat(1);
-        assertTrue(harness.state.streamEnded(1, harness.stream(1)));
+        assertTrue(harness.killStream(1, harness.stream(1)));
         assertEquals(Set.of(1), harness.run(ControllerState.fenceExpired()));
         assertTrue(harness.broker(1).fenced());
     }
@@ -199,8 +206,8 @@ final class FencingTest {
     @Test
     void brokersThatDieTogetherAreFencedInOneBatch() {
         harness.create("t", 1, 2, 3);
-        harness.state.streamEnded(1, harness.stream(1));
-        harness.state.streamEnded(2, harness.stream(2));
+        harness.killStream(1, harness.stream(1));
+        harness.killStream(2, harness.stream(2));
         harness.run(ControllerState.fenceExpired());
         assertEquals(3, harness.partition("t").leader());
         assertEquals(1, harness.partition("t").partitionEpoch());
@@ -215,10 +222,9 @@ final class FencingTest {
         assertEquals(
                 List.of(1, 3),
                 harness.state.unattached().stream().map(b -> b.id()).sorted().toList());
-        harness.nowMs += 8_999;
+        advanceWithHeartbeats(8_950, 2);
         assertFalse(harness.state.hasExpired(harness.nowMs));
-        harness.heartbeat(2);
-        harness.nowMs += 1;
+        advanceWithHeartbeats(50, 2);
         harness.run(ControllerState.fenceExpired());
         assertEquals(2, harness.partition("t").leader());
         assertEquals(List.of(2), harness.partition("t").isr());

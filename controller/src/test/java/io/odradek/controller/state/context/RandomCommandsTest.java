@@ -11,6 +11,7 @@ import io.odradek.controller.image.ImageDelta;
 import io.odradek.controller.image.ImageRecords;
 import io.odradek.controller.image.PartitionImage;
 import io.odradek.controller.image.TopicImage;
+import io.odradek.controller.image.event.Cause;
 import io.odradek.controller.state.AlterConfigs.Kind;
 import io.odradek.controller.state.ControllerHarness;
 import io.odradek.controller.state.ControllerState;
@@ -172,15 +173,15 @@ final class RandomCommandsTest {
         private void endStreams(int id) {
             if (random.nextInt(4) > 0) {
                 harness.die(id);
-            } else if (harness.state.streamEnded(id, harness.stream(id))) {
+            } else if (harness.killStream(id, harness.stream(id))) {
                 harness.run(ControllerState.fenceExpiredGradually());
             }
         }
 
-        /** Stops all heartbeats, which must fence every broker. */
+        /** Ends every session, which must fence every broker. */
         private void expireAllSessions() {
             ClusterImage before = harness.image();
-            harness.nowMs += 10_000;
+            before.brokers().keySet().forEach(id -> harness.state.sessions().markLost(id, Cause.UNKNOWN));
             harness.run(ControllerState.fenceExpired());
             for (BrokerImage broker : harness.image().brokers().values()) {
                 assertTrue(

@@ -99,12 +99,11 @@ final class BrokerRegistrationTest {
         harness.join(1, "");
         harness.takeover();
         harness.reattach(1);
-        assertFalse(harness.state.streamEnded(1, harness.stream(1)));
+        harness.state.sessions().detach(1, harness.stream(1), false);
         assertFalse(harness.state.hasExpired(harness.nowMs));
 
         harness.reattach(1);
-        harness.heartbeat(1);
-        assertTrue(harness.state.streamEnded(1, harness.stream(1)));
+        assertFalse(harness.heartbeat(1).fenced());
     }
 
     @Test

@@ -59,7 +59,7 @@ final class GradualFencingTest {
     }
 
     private void kill(int id) {
-        harness.state.streamEnded(id, harness.stream(id));
+        harness.killStream(id, harness.stream(id));
     }
 
     /** Returns the number of records. */

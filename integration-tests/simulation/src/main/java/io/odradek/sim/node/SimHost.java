@@ -485,7 +485,12 @@ public final class SimHost {
                     new ControllerCore.ControllerContext(
                             ioThreads.pausing(world.bugs().disk(id(), disk)),
                             raftShard,
-                            io(1, () -> Math.max(0, metadataStallEndNanos - world.scheduler().nowNanos())),
+                            io(
+                                    1,
+                                    () -> Math.max(
+                                            0,
+                                            metadataStallEndNanos
+                                                    - world.scheduler().nowNanos())),
                             random.split(),
                             HistorySink.NONE,
                             this::fatal),
@@ -557,6 +562,7 @@ public final class SimHost {
             }
 
             var port = new SimKafkaPort(AccessControl.around(opened, config, control::nanoTime), shards);
+            opened.liveness().onOutdated(() -> world.streams().reset(id(), SimKafkaPort.SERVICE));
             var caughtUp = MetadataCatchUp.of(opened.view(), id(), opened.incarnationId());
             opened.view().addListener((image, _) -> {
                 if (caughtUp.isDone()) {
@@ -632,8 +638,9 @@ public final class SimHost {
         private Executor io(int threads, LongSupplier stallNanos) {
             List<Executor> lanes = new ArrayList<>();
             for (int i = 0; i < threads; i++) {
-                lanes.add(ioThreads.newThread(() ->
-                        stallNanos.getAsLong() + ioDelayNanos + random.nextLong(FASTEST_IO_NANOS, Math.max(ioNanosMax, FASTEST_IO_NANOS) + 1)));
+                lanes.add(ioThreads.newThread(() -> stallNanos.getAsLong()
+                        + ioDelayNanos
+                        + random.nextLong(FASTEST_IO_NANOS, Math.max(ioNanosMax, FASTEST_IO_NANOS) + 1)));
             }
             int[] next = {0};
             return task -> {

@@ -4,6 +4,7 @@ import io.odradek.log.shard.Shard;
 import io.odradek.wire.codec.Request;
 import io.odradek.wire.codec.Response;
 import java.util.ArrayDeque;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -61,7 +62,15 @@ public final class InterBrokerRequestSender {
     }
 
     public void close() {
-        List.copyOf(channels.values()).forEach(BrokerChannel::fail);
+        closeAllBut(List.of());
+    }
+
+    /** Closes the connections to all other brokers, which fails their requests. */
+    public void closeAllBut(Collection<Integer> brokers) {
+        channels.values().stream()
+                .filter(channel -> !brokers.contains(channel.broker))
+                .toList()
+                .forEach(BrokerChannel::fail);
     }
 
     /** The connection to one broker, from its first request until it fails. */
@@ -80,7 +89,7 @@ public final class InterBrokerRequestSender {
         }
 
         void connect() {
-            link = peers.connect(address.host(), address.port(), shard, this);
+            link = peers.connectToBroker(broker, address.host(), address.port(), shard, this);
         }
 
         void add(Call call) {

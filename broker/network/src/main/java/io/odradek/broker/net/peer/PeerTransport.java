@@ -12,6 +12,11 @@ public interface PeerTransport {
     /** Starts connecting. Must be called on {@code shard}, which also runs the callbacks. */
     PeerLink connect(String host, int port, Shard shard, PeerLink.Events events);
 
+    /** The same for a broker of this cluster. A transport that checks who answers closes the link if it is another node. */
+    default PeerLink connectToBroker(int brokerId, String host, int port, Shard shard, PeerLink.Events events) {
+        return connect(host, port, shard, events);
+    }
+
     /** Returns a transport whose requests name this identity. A transport without request headers returns itself. */
     default PeerTransport as(Identity identity) {
         return this;

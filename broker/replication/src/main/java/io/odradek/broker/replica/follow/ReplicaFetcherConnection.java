@@ -105,7 +105,8 @@ final class ReplicaFetcherConnection implements PeerLink.Events {
         }
         connectedBroker = broker;
         lastActivityNanos = context.now();
-        link = peers.connect(endpoint.get().host(), endpoint.get().port(), context.loop(), this);
+        link = peers.connectToBroker(
+                leader, endpoint.get().host(), endpoint.get().port(), context.loop(), this);
     }
 
     void send(FetchRequest request) {

@@ -289,7 +289,11 @@ public final class HostedPartition extends ManagedReplica
     public void apply(PartitionImage image, int minIsr) {
         PartitionReplica.RoleChange roleChange = replica.apply(image, minIsr, context.now());
         if (roleChange != PartitionReplica.RoleChange.NONE) {
+            boolean wasInSync = inSync;
             inSync = image.isr().contains(context.rules().brokerId());
+            if (wasInSync && !inSync) {
+                watches.wakeConsumers();
+            }
         }
         if (roleChange == PartitionReplica.RoleChange.NEW_EPOCH) {
             onRoleEnded();

@@ -195,7 +195,7 @@ final class PartitionReader implements IdleReplicaSweeper.Part {
 
     /** Null while the validation waits for the remote log. */
     private @Nullable FetchValidation validateConsumer(FetchWatch.ReadRequest request, @Nullable PartitionTier tier) {
-        boolean anyReplica = request.watch().rack() != null;
+        boolean anyReplica = request.watch().rack() != null && !replica.mayStrandConsumerAt(request.offset());
         return tier == null
                 ? replica.consumerFetch(request.leaderEpoch(), request.lastFetchedEpoch(), request.offset(), anyReplica)
                 : TieredFetchValidator.validate(

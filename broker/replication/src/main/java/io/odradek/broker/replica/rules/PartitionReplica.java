@@ -150,6 +150,11 @@ public final class PartitionReplica {
         return isFollower() && inSync;
     }
 
+    /** Whether it is a follower outside the ISR with no record at {@code offset}, for which a consumer could wait here without end. */
+    public boolean mayStrandConsumerAt(long offset) {
+        return isFollower() && !inSync && offset >= highWatermark;
+    }
+
     /** -1 if the partition has no leader. */
     public int leader() {
         return leader;
