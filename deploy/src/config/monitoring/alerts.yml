@@ -59,6 +59,14 @@ groups:
           summary: "The loss of one rack would stop or lose {{ $value }} partitions."
           action: "kafka-explain.sh names them, and kafka-balance.sh spreads their replicas."
 
+      - alert: KafkaRackFallback
+        expr: sum(odradek_rack_fallback_partitions) > 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $value }} partitions acknowledge writes in fewer racks than min.insync.racks."
+          action: "A rack is down or cut off: bring it back. kafka-explain.sh names its brokers."
+
       - alert: KafkaLogDirectoryFailed
         expr: kafka_log_logmanager_offlinelogdirectorycount > 0
         labels: {severity: warning}

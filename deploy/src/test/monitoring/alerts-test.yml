@@ -223,6 +223,16 @@ tests:
           - {labels: '{alertname="KafkaMirrorFailed", mirror="broken"}', value: 1}
           - {labels: '{alertname="KafkaMirrorFailed", mirror="acls"}', value: 1}
 
+  - name: a rack is excused
+    interval: 15s
+    input_series:
+      - {series: 'odradek_rack_fallback_partitions{instance="a"}', values: '0x20 2x20'}
+    promql_expr_test:
+      - {eval_time: 6m, expr: 'sum by (severity) (ALERTS{alertname="KafkaRackFallback", alertstate="firing"})'}
+      - eval_time: 8m
+        expr: 'sum by (severity) (ALERTS{alertname="KafkaRackFallback", alertstate="firing"})'
+        exp_samples: [{labels: '{severity="critical"}', value: 1}]
+
   - name: a partition's replicas share a rack
     interval: 15s
     input_series:

@@ -59,6 +59,7 @@ public final class BrokerKeys {
         sections.put("Logs", LogKeys.ALL);
         sections.put("Compaction", CleanerKeys.ALL);
         sections.put("Topics and replication", ReplicationKeys.ALL);
+        sections.put("Racks", RackKeys.ALL);
         sections.put("Deleted topics", DeletedTopicKeys.ALL);
         sections.put("Object store of tiered storage", ObjectStoreKeys.ALL);
         sections.put("Tiered storage", TieredStorageKeys.ALL);

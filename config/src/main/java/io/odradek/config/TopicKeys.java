@@ -1,5 +1,6 @@
 package io.odradek.config;
 
+import io.odradek.common.rack.LeaderPreference;
 import io.odradek.config.key.ConfigKey;
 import io.odradek.config.key.ConfigKey.Trait;
 import io.odradek.config.key.ConfigType;
@@ -43,6 +44,10 @@ public final class TopicKeys {
             withSynonym("cleanup.policy", LogKeys.CLEANUP_POLICY);
     public static final ResourceKey<Integer> MIN_INSYNC =
             withSynonym("min.insync.replicas", ReplicationKeys.MIN_INSYNC);
+    public static final ResourceKey<Integer> MIN_INSYNC_RACKS = withSynonym("min.insync.racks", RackKeys.MIN_INSYNC);
+    public static final ResourceKey<Boolean> RACK_FALLBACK =
+            withSynonym("min.insync.racks.fallback", RackKeys.FALLBACK);
+    public static final ResourceKey<LeaderPreference> LEADERS = withSynonym("leaders.preference", RackKeys.LEADERS);
     public static final ResourceKey<Boolean> UNCLEAN_ELECTION =
             withSynonym("unclean.leader.election.enable", ReplicationKeys.UNCLEAN_ELECTION);
     public static final ResourceKey<Long> DELETE_DELAY_MS =

@@ -33,6 +33,7 @@ public final class BrokerLivenessMonitor implements ControllerLoop.LeadershipLis
     private @Nullable DisconnectedBrokerProbes probes;
     private int activeTerm = -1;
     private boolean rebalancing;
+    private boolean reviewingRacks;
     private Shard.@Nullable Timer tick;
 
     public BrokerLivenessMonitor(Shard shard, ControllerLoop loop, LivenessProbe probe) {
@@ -159,6 +160,7 @@ public final class BrokerLivenessMonitor implements ControllerLoop.LeadershipLis
                         recoverReplicas();
                         moveOffDemotedBrokers();
                         rebalance();
+                        reviewRackRules();
                         schedule(term);
                     }
                 },
@@ -235,6 +237,14 @@ public final class BrokerLivenessMonitor implements ControllerLoop.LeadershipLis
                 && state.preferredElectionDue(loop.nowMs())) {
             rebalancing = true;
             loop.submit(ControllerState.rebalanceLeaders(MAX_PREFERRED_ELECTIONS), _ -> rebalancing = false);
+        }
+    }
+
+    private void reviewRackRules() {
+        @Nullable ControllerState state = loop.state();
+        if (state != null && !reviewingRacks && state.rackReviewDue(loop.nowMs())) {
+            reviewingRacks = true;
+            loop.submit(ControllerState.reviewRackRules(), _ -> reviewingRacks = false);
         }
     }
 }

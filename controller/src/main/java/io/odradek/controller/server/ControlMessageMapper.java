@@ -102,6 +102,8 @@ final class ControlMessageMapper {
                     .setLeader(result.state().leader())
                     .setLeaderEpoch(result.state().leaderEpoch())
                     .addAllIsr(result.state().isr())
+                    .setHasEligibleReplicas(
+                            !result.state().eligibleLeaderReplicas().isEmpty())
                     .setPartitionEpoch(result.state().partitionEpoch())
                     .setLeaderRecoveryState(result.state().recovering() ? 1 : 0));
         }

@@ -8,6 +8,7 @@ import io.odradek.controller.image.ImageRecords;
 import io.odradek.controller.image.MetadataHistory;
 import io.odradek.controller.image.SecurityLevel;
 import io.odradek.controller.record.MetadataRecords;
+import io.odradek.controller.state.config.RackRulesFeature;
 import io.odradek.controller.state.context.CommandContext;
 import io.odradek.controller.state.context.Decision;
 import io.odradek.controller.state.context.MetadataBatchBuilder;
@@ -84,6 +85,7 @@ final class ClusterBootstrap {
         String minIsr = Integer.toString(context.configs().minInsyncReplicas(""));
         records.add(MetadataRecords.config(ConfigResource.brokerDefault(), ReplicationKeys.MIN_INSYNC.name(), minIsr));
         records.addAll(DeletedTopicRetention.onBootstrap(context));
+        records.addAll(RackRulesFeature.onBootstrap(context.settings().staticConfigs()));
         context.settings().users().forEach((user, credential) -> records.add(AccessRecords.scram(user, credential)));
         return Decision.of(records, true);
     }

@@ -34,6 +34,7 @@ import io.odradek.controller.state.replica.DemotedReplicas;
 import io.odradek.controller.state.replica.ElectLeaders;
 import io.odradek.controller.state.replica.GradualFencing;
 import io.odradek.controller.state.replica.PreferredLeaderRebalance;
+import io.odradek.controller.state.replica.RackRuleReview;
 import io.odradek.controller.state.replica.ReplicaRecovery;
 import io.odradek.controller.state.replica.UnregisterBroker;
 import io.odradek.controller.state.topic.CreatePartitions;
@@ -69,6 +70,7 @@ public final class ControllerState {
     private final PartitionIndex index;
     private final PreferredLeaderRebalance rebalance = new PreferredLeaderRebalance();
     private final GradualFencing gradualFencing = new GradualFencing();
+    private final RackRuleReview rackRules;
 
     /** By broker: the offset of the last batch that changed its registration, or took partitions from it while it was draining. */
     private final Map<Integer, Long> changedAt = new HashMap<>();
@@ -102,6 +104,7 @@ public final class ControllerState {
         this.random = random;
         this.sessions = BrokerSessionTracker.forNewLeader(committed, settings.sessionTimeouts(), nowMs);
         this.index = index;
+        this.rackRules = new RackRuleReview(settings);
     }
 
     CommandContext context(long nowMs, long nextOffset) {
@@ -151,6 +154,7 @@ public final class ControllerState {
     public void accept(Decision<?> decision, ImageDelta delta) {
         image = delta.after();
         index.update(delta);
+        rackRules.onChange(delta);
         MetadataInvariants.checkLeftIsrs(delta, index);
         decision.onAccepted().accept(sessions);
         for (int id : sessions.anyDraining() ? image.brokers().keySet() : delta.brokers()) {
@@ -356,6 +360,11 @@ public final class ControllerState {
         return (state, now, next) -> DemotedReplicas.moveOff(state.context(now, next));
     }
 
+    /** Applies the rack rules where {@link #rackReviewDue} has found a change; replies with the number of partitions changed. */
+    public static Command<Integer> reviewRackRules() {
+        return (state, now, next) -> state.rackRules.decide(state.context(now, next));
+    }
+
     /** The continuation of a multi-batch decision, to run once this batch is accepted; null if there is none. */
     public static <R> @Nullable Command<R> continuation(Decision<R> decision) {
         Decision.@Nullable Continuation<R> continuation = decision.continuation();
@@ -380,6 +389,11 @@ public final class ControllerState {
         return rebalance.isDue(context(nowMs, image.offset() + 1));
     }
 
+    /** Whether {@link #reviewRackRules} may have work to do. */
+    public boolean rackReviewDue(long nowMs) {
+        return rackRules.isDue(context(nowMs, image.offset() + 1));
+    }
+
     /** Whether {@link #electMissingLeaders} may have work to do. */
     public boolean electionsDue() {
         return sessions.electionsDue() && !index.leaderless().isEmpty();
@@ -392,7 +406,9 @@ public final class ControllerState {
 
     /** Decides which brokers probe which others. */
     public void assignWitnesses(long nowMs) {
-        sessions.assignWitnesses(image, settings.autoLeaderRebalance() ? index.preferredElectable() : Set.of(), nowMs);
+        // With a leader preference, any replica may be elected for its rack.
+        Set<Integer> candidates = rackRules.isInUse(image) ? image.brokers().keySet() : index.preferredElectable();
+        sessions.assignWitnesses(image, settings.autoLeaderRebalance() ? candidates : Set.of(), nowMs);
     }
 
     /** Notes that the broker's process is dead; the next {@link #fenceExpired} fences it for {@code cause}. */

@@ -1,6 +1,7 @@
 package io.odradek.sim;
 
 import io.odradek.broker.app.BrokerCore;
+import io.odradek.controller.image.ConfigResource;
 import io.odradek.controller.image.PartitionImage;
 import io.odradek.sim.check.AcknowledgedIsKept;
 import io.odradek.sim.check.ClusterChecker;
@@ -17,6 +18,8 @@ import io.odradek.sim.client.TopicAdmin;
 import io.odradek.sim.node.BugHooks;
 import io.odradek.sim.node.HostPlan;
 import io.odradek.sim.node.SimHost;
+import io.odradek.wire.message.IncrementalAlterConfigsRequest;
+import io.odradek.wire.message.IncrementalAlterConfigsResponse;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -131,6 +134,30 @@ final class ScriptedCluster {
         new TopicAdmin(client(), history).create(name, partitions, replicas, configs, () -> created[0] = true);
         await(name + " is created", 10_000, () -> created[0]);
         awaitInSync();
+    }
+
+    /** Retries until the change is acknowledged. */
+    void setTopicConfig(String topic, String key, String value) {
+        var resource = new IncrementalAlterConfigsRequest.AlterConfigsResource(
+                (byte) ConfigResource.Type.TOPIC.code(),
+                topic,
+                List.of(new IncrementalAlterConfigsRequest.AlterableConfig(key, (byte) 0, value)));
+        SimClient admin = client();
+        boolean[] done = {false};
+        for (int attempt = 0; attempt < 50 && !done[0]; attempt++) {
+            admin.call(
+                    admin.anyBroker(),
+                    new IncrementalAlterConfigsRequest(List.of(resource), false),
+                    1,
+                    response -> done[0] |= ((IncrementalAlterConfigsResponse) response)
+                                    .responses()
+                                    .getFirst()
+                                    .errorCode()
+                            == 0,
+                    _ -> {});
+            run(300);
+        }
+        await(key + " is set", 0, () -> done[0]);
     }
 
     /** Produces with acks=all for {@code ms}, then waits until everything is acknowledged. */

@@ -229,6 +229,9 @@ public final class Simulation implements SimEnvironment {
         properties.putAll(plan.tier().properties());
         properties.putAll(mixed.properties());
         properties.putAll(layout.properties(id));
+        if (layout.hasRacks()) {
+            properties.putAll(ZoneRules.draw(Stress.ZONES.random(~seed)).properties());
+        }
         properties.put("log.flush.policy", swarm.syncFlush() ? "sync" : "page-cache");
         // Small enough to wrap around many times. One host in eight has no journal.
         properties.put("log.journal.bytes", String.valueOf(random.nextInt(8) == 0 ? 0 : 64 << 10));

@@ -5,6 +5,7 @@ import io.odradek.sim.check.ClusterChecker.Violation;
 import io.odradek.sim.client.SimPartition;
 import io.odradek.sim.client.TopicAdmin;
 import io.odradek.sim.node.BugHooks;
+import io.odradek.sim.node.SimHost;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -16,7 +17,8 @@ import java.util.stream.Stream;
 /**
  * A cluster in racks, with default timeouts, gets one lasting {@link ZoneFault}. Consecutive seeds go through all faults.
  * Besides {@link ControlFaultMovesNoLeader}, {@link ClientsProgress} and {@link ReplacedLeaderStops}, it checks that the cluster
- * converges afterwards, and that no acknowledged record is lost, even if a lost rack never returns.
+ * converges afterwards, and that no acknowledged record is lost, even if a lost rack never returns. With
+ * {@code min.insync.racks=2}, the rack of a leader is also lost for good at the end of a cut.
  */
 final class ZoneSimulation {
     private static final long MS = 1_000_000;
@@ -33,6 +35,7 @@ final class ZoneSimulation {
 
     private final long seed;
     private final ZoneLayout layout;
+    private final ZoneRules rules;
     private final ZoneFault fault;
     private final ScriptedCluster cluster;
     private final ZoneFaultInjector faults;
@@ -43,14 +46,16 @@ final class ZoneSimulation {
         this(
                 seed,
                 ZoneLayout.draw(new SplittableRandom(seed)),
+                ZoneRules.draw(new SplittableRandom(~seed)),
                 List.of(ZoneFault.values()).get(Math.floorMod(seed, ZoneFault.values().length)));
     }
 
-    ZoneSimulation(long seed, ZoneLayout layout, ZoneFault fault) {
+    ZoneSimulation(long seed, ZoneLayout layout, ZoneRules rules, ZoneFault fault) {
+        this.rules = rules;
         this.seed = seed;
         this.layout = layout;
         this.fault = fault;
-        this.cluster = new ScriptedCluster(seed, Map.of(), BugHooks.NONE, layout, 1);
+        this.cluster = new ScriptedCluster(seed, rules.properties(), BugHooks.NONE, layout, 1);
         this.faults = new ZoneFaultInjector(cluster.world, layout, cluster.hosts);
         this.partitions = IntStream.range(0, layout.brokers().size())
                 .mapToObj(partition -> new SimPartition(TOPIC, partition))
@@ -68,7 +73,12 @@ final class ZoneSimulation {
         } catch (RuntimeException e) {
             String property = e instanceof Violation violation ? violation.property() : "Convergence";
             throw new ClusterFailure(
-                    seed, "--zones --replay", property, String.valueOf(e.getMessage()), fault + " in " + layout, e);
+                    seed,
+                    "--zones --replay",
+                    property,
+                    String.valueOf(e.getMessage()),
+                    fault + " in " + layout + " with " + rules,
+                    e);
         }
     }
 
@@ -82,28 +92,52 @@ final class ZoneSimulation {
         }
         cluster.run(RECOVERY_MS + OBSERVED_MS);
         leaders.check();
-        new ClientsProgress(cluster, layout, clients).check(faultMs + (fault.scope == Scope.DATA_PLANE ? RECOVERY_MS : 0), separated);
-        long outageMs = Math.max(0, Objects.requireNonNull(clients.get(OUTSIDE)).writeOutageEndMs() - faultMs);
+        boolean hasSufficientSide = separated.isEmpty() || layout.racks().size() > 2 || !rules.survivesLossOfRack();
+        long outageMs = 0;
+        if (hasSufficientSide) {
+            new ClientsProgress(cluster, layout, clients)
+                    .check(faultMs + (fault.scope == Scope.DATA_PLANE ? RECOVERY_MS : 0), separated);
+            outageMs = Math.max(0, Objects.requireNonNull(clients.get(OUTSIDE)).writeOutageEndMs() - faultMs);
+        }
         if (separated.size() == 2) {
             new ReplacedLeaderStops(cluster, layout, UNUSED_TOPIC).check();
         }
         clients.values().forEach(place -> place.producer().end());
+        boolean losesRack =
+                rules.survivesLossOfRack() && fault.scope == Scope.DATA_PLANE && fault != ZoneFault.RACK_LOST;
+        if (losesRack) {
+            faults.hostsIn(layout.rackOf(cluster.partitions(TOPIC).getFirst().leader()))
+                    .forEach(SimHost::cutPower);
+        }
         cluster.world.raftNetwork().heal();
         cluster.world.streams().heal();
-        if (fault != ZoneFault.RACK_LOST) {
+        if (losesRack || fault == ZoneFault.RACK_LOST) {
+            acceptLossOfRack();
+        } else {
             cluster.awaitInSync();
             cluster.run(2_000);
             leaders.check();
         }
-        cluster.await("every write is acknowledged", RECOVERY_MS, () -> clients.values().stream()
-                .allMatch(place -> place.producer().isDone()));
+        cluster.await(
+                "every write is acknowledged",
+                RECOVERY_MS,
+                () -> clients.values().stream()
+                        .allMatch(place -> place.producer().isDone()));
         cluster.verify(partitions);
         return outageMs;
     }
 
+    /** An operator lets the remaining racks commit what they have. No election may be unclean. */
+    private void acceptLossOfRack() {
+        cluster.run(RECOVERY_MS);
+        cluster.setTopicConfig(TOPIC, "min.insync.racks", "1");
+    }
+
     private void start() {
         cluster.world.streams().delay(50_000, cluster.random.nextLong(1, 10) * MS);
-        int replicas = layout.racks().size() == 2 ? 4 : 3;
+        int replicas = layout.racks().size() == 2 || rules.minRacks() > 1
+                ? Math.min(4, layout.brokers().size())
+                : 3;
         cluster.createTopic(TOPIC, partitions.size(), replicas, Map.of());
         cluster.createTopic(UNUSED_TOPIC, partitions.size(), replicas, Map.of());
         Stream.concat(Stream.of(OUTSIDE), layout.racks().stream())

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.broker.health.GrayFailureStatus;
 import io.odradek.broker.health.ReplicaHealth;
+import io.odradek.common.rack.IsrRequirement;
 import io.odradek.controller.image.PartitionImage;
 import io.odradek.log.io.FlakyDisk.Errno;
 import io.odradek.sim.client.SimPartition;
@@ -61,7 +62,8 @@ final class GrayFailureTest {
         assertEquals(List.of(), status(degraded).livenessProblems());
         assertEquals(
                 List.of(),
-                new ReplicaHealth(LatestMetadata.of(cluster.hosts).orElseThrow(), degraded.id()).stopProblems(_ -> 2));
+                new ReplicaHealth(LatestMetadata.of(cluster.hosts).orElseThrow(), degraded.id())
+                        .stopProblems(_ -> IsrRequirement.ofReplicas(2)));
 
         SimHost active = activeController();
         Objects.requireNonNull(active.controller()).raft().transferLeadership(() -> {});

@@ -27,7 +27,16 @@ final class ZoneSimulationTest {
     void theClusterServesWhileTheFaultLasts(ZoneFault fault, boolean dedicated, String sizes, long outageMsMax) {
         var layout =
                 ZoneLayout.of(dedicated, sizes.chars().map(digit -> digit - '0').toArray());
-        long outageMs = new ZoneSimulation(1, layout, fault).run();
+        long outageMs = new ZoneSimulation(1, layout, ZoneRules.NONE, fault).run();
         assertTrue(outageMs <= outageMsMax, outageMs + " ms");
+    }
+
+    /** Without the fallback, the site that has the leaders is lost for good after the cut. */
+    @ParameterizedTest
+    @CsvSource({"RACKS_CUT, false", "RACKS_CUT, true", "RACK_LOST, true"})
+    void twoSitesLoseNoRecordOrGoOnWithOne(ZoneFault fault, boolean fallback) {
+        var rules = new ZoneRules(2, fallback, "ordered_racks:b,a");
+        long outageMs = new ZoneSimulation(1, ZoneLayout.of(true, 2, 2, 0), rules, fault).run();
+        assertTrue(outageMs <= 7_000, outageMs + " ms");
     }
 }

@@ -19,7 +19,10 @@ public enum BrokerFeature {
     STORAGE_LEVEL_1,
 
     /** It serves ProbeBroker, and probes other brokers when the controller asks. */
-    WITNESS;
+    WITNESS,
+
+    /** Without it, a leader ignores {@code min.insync.racks}. */
+    RACK_RULES;
 
     /** Those of this release. */
     public static final List<String> NAMES = Stream.of(values()).map(Enum::name).toList();

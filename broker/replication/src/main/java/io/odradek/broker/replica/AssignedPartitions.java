@@ -236,7 +236,7 @@ final class AssignedPartitions implements SuspendableReplicas {
         boolean usable = integrity.onAssignment(assigned, hosted) && outdatedLogs.admit(assigned, hosted);
         boolean fetches = restarts.admit(assigned, hosted, usable) && usable;
         rewinds.admit(assigned, hosted);
-        hosted.apply(assigned.image, assigned.settings.minInsyncReplicas());
+        hosted.apply(assigned.image, assigned.settings.isrRequirement());
         if (fetches) {
             fetchers.assign(hosted);
         } else {

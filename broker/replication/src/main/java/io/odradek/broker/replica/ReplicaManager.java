@@ -37,6 +37,7 @@ import io.odradek.broker.replica.store.StartupRecovery;
 import io.odradek.broker.replica.throttle.ReplicationQuotas;
 import io.odradek.broker.validation.SchemaValidation;
 import io.odradek.common.history.HistorySink;
+import io.odradek.common.rack.IsrRequirement;
 import io.odradek.common.runtime.Futures;
 import io.odradek.config.LogKeys;
 import io.odradek.config.ReplicationKeys;
@@ -415,6 +416,11 @@ public final class ReplicaManager implements MetadataListener {
         return topics.configs().effective(image, topic, key);
     }
 
+    /** Thread-safe. */
+    public IsrRequirement isrRequirement(ClusterImage image, String topic) {
+        return topics.configs().isrRequirement(image, topic);
+    }
+
     /** The recent rate of throttled replication sent by this broker, in bytes per second. Thread-safe. */
     public double leaderThrottledRate() {
         return throttles.leader().bytesPerSecond();
@@ -494,7 +500,11 @@ public final class ReplicaManager implements MetadataListener {
                                         update.topic(),
                                         key.partition(),
                                         RecoveryPriority.of(
-                                                image, self, update.settings().minInsyncReplicas()));
+                                                image,
+                                                self,
+                                                update.settings()
+                                                        .isrRequirement()
+                                                        .minReplicas()));
                         shardReplicas.add(update);
                     }
                 });

@@ -3,6 +3,7 @@ package io.odradek.broker.replica;
 import io.odradek.broker.remote.TopicTierSettings;
 import io.odradek.broker.replica.throttle.ThrottledReplicas;
 import io.odradek.broker.validation.TopicValidation;
+import io.odradek.common.rack.IsrRequirement;
 import io.odradek.config.LogKeys;
 import io.odradek.config.ReplicationKeys;
 import io.odradek.config.TopicKeys;
@@ -35,7 +36,7 @@ record TopicSettings(
         Packing compression,
         boolean compressionValidationEnabled,
         int decompressedRecordBytesMax,
-        int minInsyncReplicas,
+        IsrRequirement isrRequirement,
         Retention retention,
         @Nullable CleanRules compaction,
         ThrottledReplicas leaderThrottled,
@@ -93,7 +94,7 @@ record TopicSettings(
                     compression(image, topic, rules.maxMessageBytes()),
                     value(image, topic, TopicKeys.COMPRESSION_VALIDATION),
                     value(image, topic, TopicKeys.DECOMPRESSED_BYTES),
-                    value(image, topic, TopicKeys.MIN_INSYNC),
+                    configs.isrRequirement(image, topic),
                     retention,
                     compaction,
                     ThrottledReplicas.of(value(image, topic, TopicKeys.LEADER_THROTTLED)),

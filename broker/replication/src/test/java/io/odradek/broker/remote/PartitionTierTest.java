@@ -13,6 +13,7 @@ import io.odradek.broker.replica.rules.PartitionKey;
 import io.odradek.broker.replica.rules.PartitionReplica;
 import io.odradek.broker.replica.rules.ReplicationPolicy;
 import io.odradek.broker.support.ManualShard;
+import io.odradek.common.rack.IsrRequirement;
 import io.odradek.controller.image.BrokerImage;
 import io.odradek.controller.image.ConfigResource;
 import io.odradek.controller.image.ImageDelta;
@@ -158,7 +159,7 @@ final class PartitionTierTest {
                         epoch,
                         epoch,
                         false),
-                1,
+                IsrRequirement.ofReplicas(1),
                 0);
         tier.publish();
         loop.run();

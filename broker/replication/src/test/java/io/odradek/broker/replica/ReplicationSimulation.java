@@ -8,6 +8,7 @@ import io.odradek.broker.replica.rules.IsrProposal;
 import io.odradek.broker.replica.rules.PartitionReplica;
 import io.odradek.broker.replica.rules.ReplicationPolicy;
 import io.odradek.broker.replica.rules.SimLog;
+import io.odradek.common.rack.IsrRequirement;
 import io.odradek.controller.image.PartitionImage;
 import io.odradek.wire.api.ErrorCode;
 import java.util.ArrayList;
@@ -240,7 +241,7 @@ final class ReplicationSimulation {
         }
         node.seen = image;
         PartitionReplica replica = node.replica();
-        if (replica.apply(image, minIsr, now) == PartitionReplica.RoleChange.NEW_EPOCH) {
+        if (replica.apply(image, IsrRequirement.ofReplicas(minIsr), now) == PartitionReplica.RoleChange.NEW_EPOCH) {
             node.waiting.clear();
             fetch(node, replica.leaderEpoch());
         }

@@ -134,6 +134,6 @@ final class SimController {
             elr.clear();
         }
         partitionEpoch++;
-        return new AlterIsrResult.Accepted(proposal, isr, partitionEpoch);
+        return new AlterIsrResult.Accepted(proposal, isr, partitionEpoch, !elr.isEmpty());
     }
 }

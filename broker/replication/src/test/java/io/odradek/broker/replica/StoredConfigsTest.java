@@ -65,7 +65,7 @@ final class StoredConfigsTest {
             try {
                 TopicSettings settings = new TopicSettings.Source(configs).of(image, "t");
                 assertTrue(settings.log().segmentBytes() > 0);
-                assertTrue(settings.minInsyncReplicas() > 0);
+                assertTrue(settings.isrRequirement().minReplicas() > 0);
                 assertTrue(CleanerSettings.of(configs, image).threads() >= 0);
             } catch (RuntimeException e) {
                 throw new AssertionError("seed " + seed + ": " + stored, e);

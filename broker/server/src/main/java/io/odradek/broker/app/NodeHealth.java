@@ -4,7 +4,6 @@ import io.odradek.broker.health.HealthCheck;
 import io.odradek.broker.health.QuorumHealth;
 import io.odradek.broker.health.ReplicaHealth;
 import io.odradek.broker.replica.ReplicaManager;
-import io.odradek.config.TopicKeys;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -108,8 +107,7 @@ public final class NodeHealth {
         if (broker != null) {
             ReplicaHealth local = replicas(broker);
             ReplicaManager replicas = broker.replicas();
-            reasons.addAll(
-                    local.stopProblems(topic -> replicas.topicConfig(local.image(), topic, TopicKeys.MIN_INSYNC)));
+            reasons.addAll(local.stopProblems(topic -> replicas.isrRequirement(local.image(), topic)));
         }
         return reasons;
     }

@@ -1,5 +1,6 @@
 package io.odradek.broker.health;
 
+import io.odradek.common.rack.IsrRequirement;
 import io.odradek.controller.image.BrokerImage;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.PartitionImage;
@@ -7,7 +8,7 @@ import io.odradek.controller.image.TopicImage;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.BiPredicate;
-import java.util.function.ToIntFunction;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Evaluates the health checks of one broker from the state of its replicas in the metadata. */
@@ -52,10 +53,10 @@ public record ReplicaHealth(ClusterImage image, int broker) {
      * Reports partitions that depend on this broker until another replica catches up. Ignores partitions that depend on
      * it even with all replicas in sync, because waiting would not help them.
      *
-     * @param minInSync {@code min.insync.replicas} by topic
+     * @param required by topic
      */
-    public List<String> stopProblems(ToIntFunction<String> minInSync) {
-        return Stream.concat(
+    public List<String> stopProblems(Function<String, IsrRequirement> required) {
+        return Stream.of(
                         count(
                                 "Partitions that would have no leader",
                                 (_, partition) -> dependsOnThisBroker(partition)
@@ -64,8 +65,23 @@ public record ReplicaHealth(ClusterImage image, int broker) {
                                 "Partitions that would have fewer in-sync replicas than min.insync.replicas",
                                 (topic, partition) -> dependsOnThisBroker(partition)
                                         && partition.isr().size() > 1
-                                        && partition.isr().size() <= minInSync.applyAsInt(topic)))
+                                        && partition.isr().size()
+                                                <= required.apply(topic).minReplicas()),
+                        count(
+                                "Partitions that would have in-sync replicas in fewer racks than min.insync.racks",
+                                (topic, partition) -> dependsOnThisBroker(partition)
+                                        && !hasRacksWithoutThisBroker(required.apply(topic), partition.isr(), partition)
+                                        && hasRacksWithoutThisBroker(
+                                                required.apply(topic), partition.replicas(), partition)))
+                .flatMap(Function.identity())
                 .toList();
+    }
+
+    private boolean hasRacksWithoutThisBroker(IsrRequirement required, List<Integer> inSync, PartitionImage partition) {
+        return required.hasRacks(
+                inSync.stream().filter(id -> id != broker).toList(),
+                partition.replicas().size(),
+                image::rackOf);
     }
 
     private boolean dependsOnThisBroker(PartitionImage partition) {

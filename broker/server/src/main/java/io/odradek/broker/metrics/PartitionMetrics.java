@@ -2,7 +2,6 @@ package io.odradek.broker.metrics;
 
 import io.odradek.broker.metadata.MetadataView;
 import io.odradek.broker.replica.ReplicaManager;
-import io.odradek.config.TopicKeys;
 import io.odradek.config.node.ConfiguredLogDirs;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.PartitionImage;
@@ -44,8 +43,7 @@ public final class PartitionMetrics implements MultiCollector {
             cached = new CachedCounts(
                     image,
                     failed,
-                    PartitionCounts.of(
-                            image, broker, topic -> replicas.topicConfig(image, topic, TopicKeys.MIN_INSYNC), failed));
+                    PartitionCounts.of(image, broker, topic -> replicas.isrRequirement(image, topic), failed));
             last = cached;
         }
         return cached.counts;
@@ -64,7 +62,7 @@ public final class PartitionMetrics implements MultiCollector {
                 now.underReplicated());
         metrics.gauge(
                 "kafka_server_replicamanager_underminisrpartitioncount",
-                "Partitions led by this broker with fewer in-sync replicas than min.insync.replicas",
+                "Partitions led by this broker with fewer in-sync replicas than min.insync.replicas, or racks than min.insync.racks",
                 now.underMinIsr());
         metrics.gauge(
                 "kafka_server_replicamanager_atminisrpartitioncount",
@@ -78,6 +76,10 @@ public final class PartitionMetrics implements MultiCollector {
                 "odradek_rack_dependent_partitions",
                 "Partitions led by this broker that the loss of one rack would stop or lose",
                 now.rackDependent());
+        metrics.gauge(
+                "odradek_rack_fallback_partitions",
+                "Partitions led by this broker that acknowledge writes in fewer racks than min.insync.racks",
+                now.rackFallback());
         metrics.gauge(
                 "kafka_server_replicamanager_offlinereplicacount",
                 "Replicas in offline log directories of this broker",

@@ -1,5 +1,6 @@
 package io.odradek.broker.metrics;
 
+import io.odradek.common.rack.IsrRequirement;
 import io.odradek.controller.image.BrokerImage;
 import io.odradek.controller.image.ClusterImage;
 import io.prometheus.metrics.model.registry.MultiCollector;
@@ -56,7 +57,7 @@ public final class QuorumMetrics implements MultiCollector {
     /** Recomputed only when the metadata changes. */
     private synchronized PartitionCounts partitions(ClusterImage image) {
         if (counted == null || countedOffset != image.offset()) {
-            counted = PartitionCounts.of(image, NO_BROKER, _ -> 1, Set.of());
+            counted = PartitionCounts.of(image, NO_BROKER, _ -> IsrRequirement.ofReplicas(1), Set.of());
             countedOffset = image.offset();
         }
         return counted;

@@ -80,6 +80,7 @@ final class MetricsReference {
             kafka_server_replicamanager_underminisrpartitioncount | partitions | Above 0: produce requests with `acks=all` are rejected.
             kafka_server_replicamanager_atminisrpartitioncount | partitions | Above 0: if one more replica fails, produce requests with `acks=all` are rejected.
             odradek_rack_dependent_partitions | partitions | Above 0: `kafka-explain.sh` names them and their racks.
+            odradek_rack_fallback_partitions | partitions | Above 0: a rack is out, and the loss of another can lose acknowledged records.
             kafka_server_replicamanager_isrshrinks_total | times | Rising while no broker stops: followers are intermittently slow.
             kafka_server_replicamanager_isrexpands_total | times | Follows the ISR shrinks as followers catch up.
             kafka_controller_controllerstats_uncleanleaderelections_total | elections | Rising: acknowledged records may be lost. The log reports how many.

@@ -3,6 +3,7 @@ package io.odradek.broker.health;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.odradek.common.rack.IsrRequirement;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.ImageRecords;
 import io.odradek.controller.image.PartitionImage;
@@ -42,7 +43,7 @@ final class HealthTest {
         var topic = new TopicImage(new UUID(0, 9), "spool", TreePVector.singleton(partition));
         var health = new ReplicaHealth(ClusterImage.EMPTY.apply(1, 1, ImageRecords.topic(topic)), 1);
         assertEquals(caughtUp, health.catchUpProblems().isEmpty());
-        List<String> problems = health.stopProblems(_ -> 2);
+        List<String> problems = health.stopProblems(_ -> IsrRequirement.ofReplicas(2));
         assertEquals(reason.isEmpty() ? 0 : 1, problems.size(), problems::toString);
         assertTrue(problems.toString().contains(reason), problems::toString);
     }

@@ -2,6 +2,7 @@ package io.odradek.broker.metrics;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.odradek.common.rack.IsrRequirement;
 import io.odradek.controller.image.BrokerImage;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.ImageRecords;
@@ -57,10 +58,10 @@ final class PartitionCountsTest {
         partition(2, List.of(2, 1), List.of(2), List.of(), FAILED);
         partition(-1, List.of(3, 2), List.of(), List.of(), GOOD); // No leader.
 
-        PartitionCounts here = PartitionCounts.of(image(), 1, _ -> 2, Set.of(FAILED));
-        assertEquals(new PartitionCounts(6, 5, 2, 1, 2, 1, 0, 1, 7, 1, 2), here);
-        PartitionCounts elsewhere = PartitionCounts.of(image(), 4, _ -> 2, Set.of());
-        assertEquals(new PartitionCounts(1, 0, 0, 0, 0, 0, 0, 0, 7, 1, 2), elsewhere);
+        PartitionCounts here = PartitionCounts.of(image(), 1, _ -> IsrRequirement.ofReplicas(2), Set.of(FAILED));
+        assertEquals(new PartitionCounts(6, 5, 2, 1, 2, 1, 0, 0, 1, 7, 1, 2), here);
+        PartitionCounts elsewhere = PartitionCounts.of(image(), 4, _ -> IsrRequirement.ofReplicas(2), Set.of());
+        assertEquals(new PartitionCounts(1, 0, 0, 0, 0, 0, 0, 0, 0, 7, 1, 2), elsewhere);
     }
 
     @Test
@@ -76,6 +77,9 @@ final class PartitionCountsTest {
                                 .map(id -> ImageRecords.broker(new BrokerImage(
                                         id, id, GOOD, List.of(), id < 3 ? "east" : "west", false, false, List.of())))
                                 .toList());
-        assertEquals(2, PartitionCounts.of(image, 1, _ -> 1, Set.of()).rackDependent());
+        assertEquals(
+                2,
+                PartitionCounts.of(image, 1, _ -> IsrRequirement.ofReplicas(1), Set.of())
+                        .rackDependent());
     }
 }

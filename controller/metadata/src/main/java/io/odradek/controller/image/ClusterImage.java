@@ -109,4 +109,10 @@ public record ClusterImage(
                 .sorted()
                 .toList();
     }
+
+    /** Empty for a broker that has no rack or is not registered. */
+    public String rackOf(int brokerId) {
+        BrokerImage broker = brokers.get(brokerId);
+        return broker == null ? "" : broker.rack();
+    }
 }

@@ -7,8 +7,10 @@ public final class ControllerLevel {
 
     public static final int MIRRORING = 3;
 
+    public static final int RACK_RULES = 4;
+
     /** The level of this release. */
-    public static final int CURRENT = MIRRORING;
+    public static final int CURRENT = RACK_RULES;
 
     private ControllerLevel() {}
 }

@@ -31,7 +31,9 @@ public final class FeatureLevels {
             // Specific to Odradek: see SchemaValidationLevel.
             Map.entry(SchemaValidationLevel.FEATURE, new Range(0, SchemaValidationLevel.LEVEL)),
             // 1: cluster mirrors (KIP-1279).
-            Map.entry(MirrorImage.FEATURE, new Range(0, 1))));
+            Map.entry(MirrorImage.FEATURE, new Range(0, 1)),
+            // Specific to Odradek. 1: min.insync.racks and leaders.preference.
+            Map.entry(GatedFeature.RACK_RULES.feature(), new Range(0, 1))));
 
     public static boolean hasTieredStorage(ClusterImage image) {
         return image.features().getOrDefault(TieringImage.FEATURE, 0) >= TieringImage.LEVEL;

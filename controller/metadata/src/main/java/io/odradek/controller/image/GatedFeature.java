@@ -8,7 +8,8 @@ import java.util.stream.Stream;
 public enum GatedFeature {
     TIERED_STORAGE(TieringImage.FEATURE, ControllerLevel.TIERED_STORAGE, "tiered storage"),
     SCHEMA_VALIDATION(SchemaValidationLevel.FEATURE, ControllerLevel.SCHEMA_VALIDATION, "schema validation"),
-    MIRRORING(MirrorImage.FEATURE, ControllerLevel.MIRRORING, "cluster mirrors");
+    MIRRORING(MirrorImage.FEATURE, ControllerLevel.MIRRORING, "cluster mirrors"),
+    RACK_RULES("rack.rules.version", ControllerLevel.RACK_RULES, "rack rules");
 
     private final String feature;
     private final int controllerLevel;

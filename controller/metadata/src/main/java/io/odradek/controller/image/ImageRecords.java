@@ -134,6 +134,7 @@ public final class ImageRecords {
                 .setPartitionEpoch(partition.partitionEpoch())
                 .setLeaderRecoveryState(partition.recovering() ? 1 : 0)
                 .setUncleanLeaderEpoch(partition.uncleanLeaderEpoch())
+                .addAllExcusedRacks(partition.excusedRacks())
                 .addAllDirectories(toProto(partition.directories()));
         if (partition.unverifiedLeaderEpoch() > 0) {
             record.setUnverifiedLeaderEpoch(partition.unverifiedLeaderEpoch());

@@ -12,6 +12,7 @@ import java.util.UUID;
  * @param uncleanLeaderEpoch the leader epoch of the last unclean election; 0 if there was none
  * @param unverifiedLeaderEpoch that of the last leader that was elected after a crash without every replica's report,
  *     and so may lack acknowledged records; 0 if there was none
+ * @param excusedRacks racks that are out, and count for {@code min.insync.racks} until they are in the ISR again
  */
 public record PartitionImage(
         int partition,
@@ -27,7 +28,8 @@ public record PartitionImage(
         boolean recovering,
         List<UUID> directories,
         int uncleanLeaderEpoch,
-        int unverifiedLeaderEpoch) {
+        int unverifiedLeaderEpoch,
+        List<String> excusedRacks) {
 
     public static final int NO_LEADER = -1;
 
@@ -65,7 +67,8 @@ public record PartitionImage(
                 recovering,
                 directories,
                 0,
-                0);
+                0,
+                List.of());
     }
 
     /** A partition without directory assignments. */

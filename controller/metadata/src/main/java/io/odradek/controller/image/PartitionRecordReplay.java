@@ -16,6 +16,7 @@ import java.util.UUID;
 final class PartitionRecordReplay {
     private final Map<List<Integer>, List<Integer>> brokerLists = new HashMap<>();
     private final Map<List<UUID>, List<UUID>> directoryLists = new HashMap<>();
+    private final Map<List<String>, List<String>> rackLists = new HashMap<>();
 
     PartitionImage of(PartitionRecord record) {
         return new PartitionImage(
@@ -32,7 +33,8 @@ final class PartitionRecordReplay {
                 record.getLeaderRecoveryState() != 0,
                 directories(record.getDirectoriesList()),
                 record.getUncleanLeaderEpoch(),
-                record.getUnverifiedLeaderEpoch());
+                record.getUnverifiedLeaderEpoch(),
+                racks(record.getExcusedRacksList()));
     }
 
     PartitionImage change(PartitionImage old, PartitionChangeRecord change) {
@@ -56,7 +58,8 @@ final class PartitionRecordReplay {
                 change.hasLeaderRecoveryState() ? change.getLeaderRecoveryState() != 0 : old.recovering(),
                 change.hasDirectories() ? directories(change.getDirectories().getValuesList()) : old.directories(),
                 change.getLeaderRecoveryState() != 0 ? leaderEpoch : old.uncleanLeaderEpoch(),
-                change.getUnverifiedElection() ? leaderEpoch : old.unverifiedLeaderEpoch());
+                change.getUnverifiedElection() ? leaderEpoch : old.unverifiedLeaderEpoch(),
+                change.hasExcusedRacks() ? racks(change.getExcusedRacks().getValuesList()) : old.excusedRacks());
     }
 
     private List<Integer> or(boolean present, IntList changed, List<Integer> old) {
@@ -65,6 +68,10 @@ final class PartitionRecordReplay {
 
     private List<Integer> brokers(List<Integer> ids) {
         return ids.isEmpty() ? List.of() : brokerLists.computeIfAbsent(List.copyOf(ids), list -> list);
+    }
+
+    private List<String> racks(List<String> names) {
+        return names.isEmpty() ? List.of() : rackLists.computeIfAbsent(List.copyOf(names), list -> list);
     }
 
     private List<UUID> directories(List<Uuid> ids) {

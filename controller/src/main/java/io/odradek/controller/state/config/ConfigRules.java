@@ -3,6 +3,7 @@ package io.odradek.controller.state.config;
 import io.odradek.config.BrokerKeys;
 import io.odradek.config.DeletedTopicKeys;
 import io.odradek.config.PerGroupKeys;
+import io.odradek.config.RackKeys;
 import io.odradek.config.ReplicationKeys;
 import io.odradek.config.StreamsKeys;
 import io.odradek.config.TieredStorageKeys;
@@ -15,6 +16,7 @@ import io.odradek.config.node.SecurityKeyRules;
 import io.odradek.config.node.UnknownConfigKeys;
 import io.odradek.config.security.TlsKeys;
 import io.odradek.controller.image.ClusterImage;
+import io.odradek.controller.image.ConfigResource;
 import io.odradek.controller.state.context.CommandContext;
 import io.odradek.controller.state.context.ItemRejectedException;
 import io.odradek.wire.api.ErrorCode;
@@ -32,6 +34,9 @@ public final class ConfigRules {
 
     private static final Set<String> CLUSTER_WIDE_KEYS = Set.of(
             DeletedTopicKeys.RETENTION_MS.name(),
+            RackKeys.MIN_INSYNC.name(),
+            RackKeys.FALLBACK.name(),
+            RackKeys.LEADERS.name(),
             TieredStorageKeys.DEFAULT_ENABLE.name(),
             TieredStorageKeys.BACKUP_INTERVAL_MS.name());
 
@@ -121,6 +126,7 @@ public final class ConfigRules {
             throws ItemRejectedException {
         List<MetadataRecord> features = new ArrayList<>(TieredTopicRules.validate(context, image, topic, configs));
         features.addAll(SchemaValidationFeature.validateTopic(context, image, topic, configs));
+        features.addAll(RackRulesFeature.validate(context, image, ConfigResource.topic(topic), configs));
         requireNotGreater(topic, configs, TopicKeys.LOCAL_RETENTION_MS, TopicKeys.RETENTION_MS);
         requireNotGreater(topic, configs, TopicKeys.LOCAL_RETENTION_BYTES, TopicKeys.RETENTION_BYTES);
         requireNotGreater(topic, configs, TopicKeys.COMPACTION_LAG_MIN_MS, TopicKeys.COMPACTION_LAG_MAX_MS);

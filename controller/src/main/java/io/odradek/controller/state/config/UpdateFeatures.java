@@ -3,6 +3,7 @@ package io.odradek.controller.state.config;
 import io.odradek.config.security.AuthorizerKeys;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.FeatureLevels;
+import io.odradek.controller.image.GatedFeature;
 import io.odradek.controller.image.ImageRecords;
 import io.odradek.controller.image.SchemaValidationLevel;
 import io.odradek.controller.image.SecurityLevel;
@@ -62,6 +63,8 @@ public record UpdateFeatures(List<Item> features, boolean validateOnly) {
                         SchemaValidationFeature.validateUpdate(context, item.level());
                     } else if (item.name().equals(MirrorImage.FEATURE)) {
                         MirrorFeature.validateUpdate(context, item.level());
+                    } else if (item.name().equals(GatedFeature.RACK_RULES.feature())) {
+                        RackRulesFeature.validateUpdate(context, item.level());
                     }
                     records.addAll(
                             item.name().equals(TieringImage.FEATURE)

@@ -147,7 +147,7 @@ public final class BrokerHealth {
         return true;
     }
 
-    /** A choice stands while the split lasts. The controller first keeps its own rack, and otherwise the larger. */
+    /** A choice stands while the split lasts. The controller first keeps the preferred rack, then its own, and otherwise the larger. */
     private RackSplit rackSplit(CommandContext context, Set<Integer> reporters) {
         Map<Integer, String> racks = new TreeMap<>();
         context.image().brokers().forEach((id, broker) -> racks.put(id, broker.rack()));
@@ -159,6 +159,7 @@ public final class BrokerHealth {
         return new RackSplit(
                 racks,
                 Comparator.<String, Boolean>comparing(rack -> !kept.contains(rack))
+                        .thenComparing(context.configs().leaderPreference("")::rank)
                         .thenComparing(rack -> !rack.equals(context.settings().rack()))
                         .thenComparing(rack -> -Collections.frequency(racks.values(), rack))
                         .thenComparing(Comparator.naturalOrder()));

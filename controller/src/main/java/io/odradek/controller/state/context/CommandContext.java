@@ -3,8 +3,10 @@ package io.odradek.controller.state.context;
 import io.odradek.controller.image.BrokerImage;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.PartitionImage;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
@@ -54,6 +56,17 @@ public record CommandContext(
         return broker == null || broker.logDirs().isEmpty()
                 ? PartitionImage.UNASSIGNED
                 : broker.logDirs().getFirst();
+    }
+
+    /** The racks in which every broker is inactive, or demoted for broken links. */
+    public Set<String> racksOut() {
+        Map<String, Boolean> out = new HashMap<>();
+        image.brokers()
+                .forEach((id, broker) -> out.merge(
+                        broker.rack(), !isActive(id) || sessions.health().isUnreachable(id), Boolean::logicalAnd));
+        out.remove("");
+        out.values().removeIf(isOut -> !isOut);
+        return out.keySet();
     }
 
     public EffectiveConfigs configs() {

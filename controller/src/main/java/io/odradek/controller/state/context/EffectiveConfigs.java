@@ -1,5 +1,6 @@
 package io.odradek.controller.state.context;
 
+import io.odradek.common.rack.LeaderPreference;
 import io.odradek.config.TopicKeys;
 import io.odradek.config.key.ConfigKey.Trait;
 import io.odradek.config.key.ResourceKey;
@@ -19,6 +20,18 @@ public record EffectiveConfigs(ClusterImage image, TopicConfigs configs) {
 
     public int minInsyncReplicas(String topic) {
         return configs.effective(image, topic, TopicKeys.MIN_INSYNC);
+    }
+
+    public ReplicationRules replicationRules(String topic) {
+        return new ReplicationRules(
+                configs.isrRequirement(image, topic),
+                configs.effective(image, topic, TopicKeys.RACK_FALLBACK),
+                leaderPreference(topic));
+    }
+
+    /** @param topic empty for the cluster's default */
+    public LeaderPreference leaderPreference(String topic) {
+        return configs.effective(image, topic, TopicKeys.LEADERS);
     }
 
     public boolean uncleanElection(String topic) {

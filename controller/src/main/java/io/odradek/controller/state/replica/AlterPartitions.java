@@ -89,7 +89,7 @@ public record AlterPartitions(int brokerId, long brokerEpoch, List<Item> partiti
                             context,
                             item.topicId(),
                             current,
-                            context.configs().minInsyncReplicas(topic),
+                            context.configs().replicationRules(topic),
                             context::isActive)
                     .isr(inReplicaOrder(current, item.newIsr()));
             if (!item.recovering()) {
@@ -216,7 +216,9 @@ public record AlterPartitions(int brokerId, long brokerEpoch, List<Item> partiti
                     && !current.isr().contains(id)) {
                 String topic =
                         context.image().topic(item.topicId()).orElseThrow().name();
-                if (current.isr().size() >= context.configs().minInsyncReplicas(topic)) {
+                if (context.configs()
+                        .replicationRules(topic)
+                        .isSufficient(context, current, current.replicas(), current.isr())) {
                     throw new ItemRejectedException(
                             ErrorCode.INELIGIBLE_REPLICA,
                             "Broker %d is demoted and cannot join the ISR of %s.".formatted(id, name));

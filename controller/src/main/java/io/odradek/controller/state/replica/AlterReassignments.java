@@ -8,6 +8,7 @@ import io.odradek.controller.state.context.Decision;
 import io.odradek.controller.state.context.DraftBatch;
 import io.odradek.controller.state.context.ItemRejectedException;
 import io.odradek.controller.state.context.MetadataBatchBuilder;
+import io.odradek.controller.state.context.ReplicationRules;
 import io.odradek.controller.state.topic.LogDirPlacement;
 import io.odradek.controller.state.topic.ManualAssignment;
 import io.odradek.controller.state.topic.PartitionLimit;
@@ -16,6 +17,7 @@ import io.odradek.wire.api.ErrorCode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -87,13 +89,9 @@ public record AlterReassignments(boolean allowReplicationFactorChange, List<Item
         }
         PartitionImage current = topic.get().partitions().get(item.partition());
         boolean unclean = context.configs().uncleanElection(item.topic());
-        PartitionEdit edit = new PartitionEdit(
-                        context,
-                        topic.get().id(),
-                        current,
-                        context.configs().minInsyncReplicas(item.topic()),
-                        context::isActive)
-                .uncleanAllowed(unclean);
+        ReplicationRules rules = context.configs().replicationRules(item.topic());
+        PartitionEdit edit =
+                new PartitionEdit(context, topic.get().id(), current, rules, context::isActive).uncleanAllowed(unclean);
         List<Integer> original = Reassignments.original(current);
         @Nullable List<Integer> target = item.replicas();
         if (target == null) {
@@ -105,6 +103,14 @@ public record AlterReassignments(boolean allowReplicationFactorChange, List<Item
             return edit.replicas(original, List.of(), List.of());
         }
         validate(context, name, current, target);
+        IntFunction<String> rackOf = context.image()::rackOf;
+        if (!rules.isr().hasRacks(target, target.size(), rackOf)
+                && rules.isr().hasRacks(original, original.size(), rackOf)) {
+            throw new ItemRejectedException(
+                    ErrorCode.INVALID_REPLICA_ASSIGNMENT,
+                    "Brokers %s are in too few racks for %s, which has min.insync.racks=%d: it would reject writes with acks=all."
+                            .formatted(target, name, rules.isr().minRacks()));
+        }
         List<Integer> adding =
                 target.stream().filter(id -> !original.contains(id)).toList();
         List<Integer> removing =

@@ -84,7 +84,7 @@ public record AssignReplicasToDirs(int brokerId, long brokerEpoch, List<Item> re
                         context,
                         topic.id(),
                         current,
-                        context.configs().minInsyncReplicas(topic.name()),
+                        context.configs().replicationRules(topic.name()),
                         context::isActive)
                 .uncleanAllowed(context.configs().uncleanElection(topic.name()))
                 .assign(brokerId, item.directory());

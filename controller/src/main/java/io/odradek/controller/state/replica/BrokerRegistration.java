@@ -6,6 +6,7 @@ import io.odradek.controller.image.MetadataHistory;
 import io.odradek.controller.image.event.Cause;
 import io.odradek.controller.image.event.CauseCode;
 import io.odradek.controller.state.config.MirrorFeature;
+import io.odradek.controller.state.config.RackRulesFeature;
 import io.odradek.controller.state.config.SchemaValidationFeature;
 import io.odradek.controller.state.config.TieringFeature;
 import io.odradek.controller.state.context.ApiError;
@@ -127,6 +128,7 @@ public record BrokerRegistration(
             TieringFeature.validateRegistration(context.image(), brokerId, hasStore);
             SchemaValidationFeature.validateRegistration(context.image(), image(-1, Map.of()));
             MirrorFeature.validateRegistration(context.image(), image(-1, Map.of()));
+            RackRulesFeature.validateRegistration(context.image(), image(-1, Map.of()));
         } catch (ItemRejectedException rejection) {
             return Decision.reply(new Reply(rejection.error(), -1, -1, List.of()));
         }

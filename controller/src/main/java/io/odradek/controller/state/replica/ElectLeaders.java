@@ -87,8 +87,12 @@ public record ElectLeaders(boolean unclean, boolean all, List<Target> partitions
                     "%s-%d is led by broker %d; no election is needed."
                             .formatted(target.topic(), i, partition.leader()));
         }
-        int minIsr = context.configs().minInsyncReplicas(target.topic());
-        PartitionEdit edit = new PartitionEdit(context, topic.get().id(), partition, minIsr, context::isActive);
+        PartitionEdit edit = new PartitionEdit(
+                context,
+                topic.get().id(),
+                partition,
+                context.configs().replicationRules(target.topic()),
+                context::isActive);
         return (unclean
                         ? edit.electUncleanly(context::firstDirectory)
                         : edit.election(PartitionEdit.Election.PREFERRED))

@@ -5,6 +5,7 @@ import io.odradek.controller.image.PartitionImage;
 import io.odradek.controller.image.TopicImage;
 import io.odradek.controller.state.context.CommandContext;
 import io.odradek.controller.state.context.EffectiveConfigs;
+import io.odradek.controller.state.context.ReplicationRules;
 import io.odradek.controller.state.context.TopicPartition;
 import io.odradek.wire.control.metadata.MetadataRecord;
 import java.util.ArrayList;
@@ -16,7 +17,7 @@ public final class EligibleLeaders {
     private EligibleLeaders() {}
 
     /**
-     * With a lower min.insync.replicas a leader may advance the high watermark alone, so replicas outside its ISR leave
+     * With a lower minimum of replicas or racks a leader may advance the high watermark, so replicas outside its ISR leave
      * the ELR in the same batch. Where unclean elections have just been enabled, leaderless partitions get a leader.
      *
      * @param after the image with the new configs
@@ -38,17 +39,11 @@ public final class EligibleLeaders {
             if (topic == null) {
                 continue;
             }
-            boolean minIsrChanged =
-                    before.minInsyncReplicas(topic.name()) != newConfigs.minInsyncReplicas(topic.name());
+            ReplicationRules rules = newConfigs.replicationRules(topic.name());
             boolean uncleanNow = !before.uncleanElection(topic.name()) && newConfigs.uncleanElection(topic.name());
-            if (minIsrChanged || uncleanNow) {
+            if (!rules.equals(before.replicationRules(topic.name())) || uncleanNow) {
                 PartitionImage partition = topic.partitions().get(tp.partition());
-                new PartitionEdit(
-                                context,
-                                tp.topicId(),
-                                partition,
-                                newConfigs.minInsyncReplicas(topic.name()),
-                                context::isActive)
+                new PartitionEdit(context, tp.topicId(), partition, rules, context::isActive)
                         .uncleanAllowed(newConfigs.uncleanElection(topic.name()))
                         .record()
                         .ifPresent(records::add);

@@ -9,10 +9,12 @@ import io.odradek.controller.image.ReplicaReport;
 import io.odradek.controller.record.MetadataRecords;
 import io.odradek.controller.state.context.CommandContext;
 import io.odradek.controller.state.context.LogComparison;
+import io.odradek.controller.state.context.ReplicationRules;
 import io.odradek.controller.state.topic.LogDirPlacement;
 import io.odradek.controller.state.topic.RestoreTopic;
 import io.odradek.wire.control.metadata.MetadataRecord;
 import io.odradek.wire.control.metadata.PartitionChangeRecord;
+import io.odradek.wire.control.metadata.StringList;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -30,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * Apache Kafka's PartitionChangeBuilder. Confined to one decision.
  *
  * <p>Only active brokers are in the ISR, so a partition has a leader exactly when its ISR is not empty. While the ISR
- * is smaller than min.insync.replicas the leader must not advance the high watermark, so a replica that leaves the ISR
+ * lacks the minimum of replicas or racks, the leader must not advance the high watermark, so a replica that leaves the ISR
  * then still has every committed record and joins the ELR. When ISR and ELR are empty, the last known leader may lead
  * again, because no replica has more data, unless its disk is known to be stale. Any other replica needs an unclean
  * election.
@@ -48,6 +50,8 @@ final class PartitionEdit {
         KEEP,
         /** Elects the first replica if possible; otherwise like KEEP. */
         PREFERRED,
+        /** Elects the first stable replica whose rack {@code leaders.preference} ranks higher; otherwise like KEEP. */
+        BETTER_RACK,
         /** Elects any replica as a last resort, on an operator's request. */
         UNCLEAN
     }
@@ -55,7 +59,7 @@ final class PartitionEdit {
     private final CommandContext context;
     private final UUID topicId;
     private final PartitionImage old;
-    private final int minInsyncReplicas;
+    private final ReplicationRules rules;
     private final ActiveReplicaFilter activeReplicas;
     private Set<Integer> lostData = Set.of();
     private Set<Integer> staleDisk = Set.of();
@@ -82,12 +86,12 @@ final class PartitionEdit {
             CommandContext context,
             UUID topicId,
             PartitionImage old,
-            int minInsyncReplicas,
+            ReplicationRules rules,
             ActiveReplicaFilter activeReplicas) {
         this.context = context;
         this.topicId = topicId;
         this.old = old;
-        this.minInsyncReplicas = minInsyncReplicas;
+        this.rules = rules;
         this.activeReplicas = activeReplicas;
         this.replicas = old.replicas();
         this.adding = old.addingReplicas();
@@ -125,7 +129,7 @@ final class PartitionEdit {
 
     /** Shrinks the ISR, unless the partition would then reject writes. */
     PartitionEdit isrIfSufficient(List<Integer> smaller) {
-        return smaller.size() >= minInsyncReplicas ? isr(smaller) : this;
+        return rules.isSufficient(context, old, replicas, smaller) ? isr(smaller) : this;
     }
 
     /** Assigns the replica of {@code brokerId} to {@code directory}. */
@@ -204,6 +208,7 @@ final class PartitionEdit {
 
     /** The change record; empty if nothing changes. */
     Optional<MetadataRecord> record() {
+        sortReplicas();
         List<Integer> inSync = trustedAndActive(isr);
         int leader = elect(inSync);
         if (leader == NO_LEADER) {
@@ -215,13 +220,25 @@ final class PartitionEdit {
             replicas = target();
             adding = List.of();
             removing = List.of();
+            sortReplicas();
             inSync = retainReplicas(inSync);
             leader = elect(inSync);
         }
-        boolean meetsMinIsr = inSync.size() >= Math.min(minInsyncReplicas, replicas.size());
+        boolean sufficient = rules.isSufficient(context, old, replicas, inSync);
         // After an unclean election, the logs of the other replicas may diverge.
-        List<Integer> elr = meetsMinIsr || unclean ? List.of() : eligible(inSync);
+        List<Integer> elr = sufficient || unclean ? List.of() : eligible(inSync);
         return toChangeRecord(leader, inSync, elr, lastKnown(leader));
+    }
+
+    /** Puts the preferred racks first, which every election follows. A reassignment needs its own order until it ends. */
+    private void sortReplicas() {
+        if (adding.isEmpty() && removing.isEmpty()) {
+            replicas = rules.leaders().sort(replicas, context.image()::rackOf);
+        }
+    }
+
+    private int rank(int brokerId) {
+        return rules.leaders().rank(context.image().rackOf(brokerId));
     }
 
     /** A reassignment is complete once all target replicas are in the ISR. */
@@ -243,6 +260,14 @@ final class PartitionEdit {
         int preferred = replicas.getFirst();
         if (election == Election.PREFERRED && candidates.contains(preferred)) {
             return preferred;
+        }
+        if (election == Election.BETTER_RACK) {
+            int better = firstActive(candidates.stream()
+                    .filter(id -> rank(id) < rank(old.leader()) && PreferredLeaderRebalance.isStable(context, id))
+                    .toList());
+            if (better != NO_LEADER) {
+                return better;
+            }
         }
         if (candidates.contains(old.leader())) {
             return old.leader();
@@ -422,6 +447,11 @@ final class PartitionEdit {
         }
         if (!elr.equals(old.eligibleLeaderReplicas())) {
             change.setEligibleLeaderReplicas(MetadataRecords.ints(elr));
+        }
+        // Without a leader nothing is committed, and every rack may be out.
+        List<String> excused = leader == NO_LEADER ? List.of() : rules.excusedRacks(context, old, replicas, inSync);
+        if (!excused.equals(old.excusedRacks())) {
+            change.setExcusedRacks(StringList.newBuilder().addAllValues(excused));
         }
         if (!lastKnown.equals(old.lastKnownElr())) {
             change.setLastKnownElr(MetadataRecords.ints(lastKnown));

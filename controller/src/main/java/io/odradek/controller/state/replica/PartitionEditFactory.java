@@ -4,6 +4,7 @@ import io.odradek.controller.image.PartitionImage;
 import io.odradek.controller.image.TopicImage;
 import io.odradek.controller.state.context.CommandContext;
 import io.odradek.controller.state.context.EffectiveConfigs;
+import io.odradek.controller.state.context.ReplicationRules;
 import io.odradek.controller.state.context.TopicPartition;
 import io.odradek.controller.state.topic.RestoreTopic;
 import java.util.HashMap;
@@ -22,7 +23,7 @@ final class PartitionEditFactory {
     private final EffectiveConfigs configs;
     private final Map<UUID, ElectionConfig> electionConfig = new HashMap<>();
 
-    private record ElectionConfig(int minInsyncReplicas, boolean uncleanAllowed) {}
+    private record ElectionConfig(ReplicationRules replication, boolean uncleanAllowed) {}
 
     /**
      * @param activeReplicas which replicas are active once the decision is applied
@@ -36,7 +37,7 @@ final class PartitionEditFactory {
     PartitionEdit of(TopicPartition tp) {
         ElectionConfig topicRules = electionConfig.computeIfAbsent(tp.topicId(), this::rulesOf);
         PartitionImage partition = BrokerStateChanges.partition(context, tp);
-        return new PartitionEdit(context, tp.topicId(), partition, topicRules.minInsyncReplicas(), activeReplicas)
+        return new PartitionEdit(context, tp.topicId(), partition, topicRules.replication(), activeReplicas)
                 .uncleanAllowed(topicRules.uncleanAllowed() && !awaitsFirstLeader(tp, partition));
     }
 
@@ -54,6 +55,6 @@ final class PartitionEditFactory {
     private ElectionConfig rulesOf(UUID topicId) {
         @Nullable TopicImage topic = context.image().topics().get(topicId);
         String name = Objects.requireNonNull(topic, "indexed topic").name();
-        return new ElectionConfig(configs.minInsyncReplicas(name), configs.uncleanElection(name));
+        return new ElectionConfig(configs.replicationRules(name), configs.uncleanElection(name));
     }
 }

@@ -86,7 +86,11 @@ public record CreatePartitions(List<Item> topics, boolean validateOnly) {
         int factor = Reassignments.target(topic.partitions().get(0)).size();
         List<List<Integer>> replicas = item.assignments().isEmpty()
                 ? placement.place(
-                        topic.partitions(), added, factor, context.configs().minInsyncReplicas(topic.name()))
+                        topic.partitions(),
+                        added,
+                        factor,
+                        context.configs().minInsyncReplicas(topic.name()),
+                        context.configs().leaderPreference(topic.name()))
                 : manual(context, item, existing, added, factor);
         limit.reserve(replicas);
         List<MetadataRecord> records = new ArrayList<>();

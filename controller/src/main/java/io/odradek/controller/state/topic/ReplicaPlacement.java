@@ -1,5 +1,6 @@
 package io.odradek.controller.state.topic;
 
+import io.odradek.common.rack.LeaderPreference;
 import io.odradek.controller.image.BrokerImage;
 import io.odradek.controller.image.PartitionImage;
 import io.odradek.controller.state.context.CommandContext;
@@ -22,7 +23,8 @@ import java.util.random.RandomGenerator;
  * get none. Confined to one decision.
  */
 final class ReplicaPlacement {
-    private static final Comparator<Candidate> FOR_LEADER = Comparator.<Candidate>comparingInt(one -> one.topicLeaders)
+    private static final Comparator<Candidate> FOR_LEADER = Comparator.<Candidate>comparingInt(one -> one.rank)
+            .thenComparingInt(one -> one.topicLeaders)
             .thenComparingInt(one -> one.leaders)
             .thenComparingInt(one -> one.topicReplicas)
             .thenComparingInt(one -> one.replicas);
@@ -31,6 +33,7 @@ final class ReplicaPlacement {
     private static final Comparator<Candidate> BY_RACK = Comparator.<Candidate, Boolean>comparing(
                     one -> !one.active && one.rack.isEmpty())
             .thenComparingInt(one -> one.replicasInRack)
+            .thenComparingInt(one -> one.rank)
             .thenComparing(one -> !one.active);
 
     private static final Comparator<Candidate> FOR_FOLLOWER = BY_RACK.thenComparingInt(one -> one.topicReplicas);
@@ -51,6 +54,9 @@ final class ReplicaPlacement {
         int replicas;
         int topicLeaders;
         int topicReplicas;
+
+        /** That of its rack in the topic's leader preference. */
+        int rank;
 
         /** Of the partition that is being placed. */
         int replicasInRack;
@@ -114,11 +120,13 @@ final class ReplicaPlacement {
      *
      * @param minIsr this many replicas are active if possible, even in one rack, so that the topic accepts writes
      */
-    List<List<Integer>> place(List<PartitionImage> existing, int count, int replicationFactor, int minIsr)
+    List<List<Integer>> place(
+            List<PartitionImage> existing, int count, int replicationFactor, int minIsr, LeaderPreference preference)
             throws ItemRejectedException {
         validate(replicationFactor);
         for (Candidate broker : brokers) {
             broker.topicSuccessors.clear();
+            broker.rank = preference.rank(broker.rack);
             broker.topicLeaders = 0;
             broker.topicReplicas = 0;
             for (PartitionImage partition : existing) {
@@ -143,7 +151,10 @@ final class ReplicaPlacement {
         }
         placed.reversed().forEach(this::evenOut);
         return placed.stream()
-                .map(replicas -> replicas.stream().map(one -> one.id).toList())
+                .map(replicas -> replicas.stream()
+                        .sorted(Comparator.comparingInt(one -> one.rank))
+                        .map(one -> one.id)
+                        .toList())
                 .toList();
     }
 
@@ -210,6 +221,7 @@ final class ReplicaPlacement {
             Candidate from = replicas.get(i);
             Candidate to = brokers.stream()
                     .filter(one -> one.active && one.topicReplicas + 1 < from.topicReplicas && !replicas.contains(one))
+                    .filter(one -> one.rank <= from.rank)
                     .filter(one -> one.rack.equals(from.rack)
                             || replicas.stream().noneMatch(replica -> replica.rack.equals(one.rack)))
                     .min(Comparator.<Candidate>comparingInt(one -> one.topicReplicas)

@@ -209,7 +209,8 @@ public final class RestoreTopic {
                         .map(broker -> directory(old, broker, complete))
                         .toList(),
                 old.uncleanLeaderEpoch(),
-                old.unverifiedLeaderEpoch());
+                old.unverifiedLeaderEpoch(),
+                List.of());
     }
 
     /** An older copy can lead only if no complete replica is left. Otherwise the replica waits for its original disk. */

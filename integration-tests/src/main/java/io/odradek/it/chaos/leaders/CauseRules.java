@@ -60,7 +60,7 @@ record CauseRules(List<TimedFault> faults) {
             // A broker also closes its stream when an overloaded controller does not respond, and then registers again.
             case "heartbeat-timeout", "session-closed", "broker-request", "demoted-slow-disk", "demoted-unreachable" ->
                 true;
-            case "auto-preferred-election" -> old >= 0 && change.newLeader() >= 0;
+            case "auto-preferred-election", "rack-rules" -> old >= 0 && change.newLeader() >= 0;
             case "broker-returned", "log-comparison" -> change.newLeader() >= 0;
             case "controlled-shutdown" -> follows(change, Set.of(TERMINATE, TERMINATE_ALL), old);
             case "broker-restarted", "broker-started" -> follows(change, RESTARTS, -1);

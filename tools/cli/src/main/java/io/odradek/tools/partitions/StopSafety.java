@@ -1,7 +1,10 @@
 package io.odradek.tools.partitions;
 
+import io.odradek.common.rack.IsrRequirement;
 import java.util.Collection;
+import java.util.List;
 import java.util.Set;
+import java.util.function.IntFunction;
 
 /**
  * Decides whether a set of nodes can stop now without losing a partition's or the quorum's availability. Shared by
@@ -23,8 +26,19 @@ public record StopSafety(Set<Integer> nodes) {
     /**
      * @param inSync the ISR, without fenced brokers
      */
-    public Verdict ofPartition(Collection<Integer> replicas, Collection<Integer> inSync, long minInSync) {
-        Verdict verdict = of(replicas.size(), inSync, Math.min(minInSync, replicas.size()));
+    public Verdict ofPartition(
+            Collection<Integer> replicas,
+            Collection<Integer> inSync,
+            IsrRequirement required,
+            IntFunction<String> rackOf) {
+        Verdict verdict = of(replicas.size(), inSync, Math.min(required.minReplicas(), replicas.size()));
+        List<Integer> remaining =
+                inSync.stream().filter(id -> !nodes.contains(id)).toList();
+        if (verdict == Verdict.SAFE
+                && remaining.size() < inSync.size()
+                && !required.hasRacks(remaining, replicas.size(), rackOf)) {
+            return remaining.size() == replicas.size() - 1 ? Verdict.NO_REDUNDANCY : Verdict.UNSAFE;
+        }
         // Even if writes need every replica, reads need only one.
         return verdict == Verdict.NO_REDUNDANCY && replicas.size() > 1 && survivors(inSync) == 0
                 ? Verdict.UNSAFE

@@ -69,6 +69,23 @@ public record ClusterReader(Admin admin) {
         return all;
     }
 
+    /** By topic name. */
+    public Map<String, RackSettings> rackSettings(Collection<String> topics) {
+        Map<String, RackSettings> all = new HashMap<>();
+        ConfigView broker = brokers().stream()
+                .findFirst()
+                .map(node -> new ConfigResource(ConfigResource.Type.BROKER, node.idString()))
+                .map(resource -> ConfigView.ofBroker(
+                        AdminResults.of(admin.describeConfigs(List.of(resource)).all())
+                                .values()
+                                .iterator()
+                                .next()))
+                .orElse(ConfigView.UNKNOWN);
+        topicConfigs(topics, RackSettings.KEYS::contains)
+                .forEach((topic, config) -> all.put(topic, RackSettings.of(config, broker)));
+        return all;
+    }
+
     public List<LogDirView> logDirs(int broker) {
         return logDirs(List.of(broker)).getOrDefault(broker, List.of());
     }

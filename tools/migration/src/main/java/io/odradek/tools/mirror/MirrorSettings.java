@@ -28,6 +28,8 @@ record MirrorSettings(Properties file) {
             "message.timestamp.type",
             "unclean.leader.election.enable",
             "min.insync.replicas",
+            "min.insync.racks.*",
+            "leaders.preference",
             "message.format.version",
             "message.downconversion.enable",
             "remote.storage.enable",

@@ -2,6 +2,7 @@ package io.odradek.tools.balance;
 
 import static java.util.Objects.requireNonNull;
 
+import io.odradek.common.rack.LeaderPreference;
 import io.odradek.tools.balance.plan.BalancePlan;
 import io.odradek.tools.balance.plan.BalancePlanner;
 import io.odradek.tools.balance.plan.BrokerModel;
@@ -40,7 +41,8 @@ record ClusterSnapshot(
         List<BrokerModel> brokers,
         SortedMap<TopicPartition, PartitionView> placements,
         Map<TopicPartition, Long> sizes,
-        Set<TopicPartition> moving) {
+        Set<TopicPartition> moving,
+        Map<String, LeaderPreference> preferences) {
 
     /** The fraction of a disk that a plan always leaves free. */
     private static final double RESERVED_FRACTION = 0.1;
@@ -69,7 +71,14 @@ record ClusterSnapshot(
             }
             brokers.add(new BrokerModel(node.id(), Objects.toString(node.rack(), ""), directories));
         }
-        return new ClusterSnapshot(brokers, placements, sizes, moving);
+        Map<String, LeaderPreference> preferences = new HashMap<>();
+        if (nodes.stream().anyMatch(Node::hasRack)) {
+            reader.rackSettings(placements.keySet().stream()
+                            .map(TopicPartition::topic)
+                            .collect(Collectors.toSet()))
+                    .forEach((topic, settings) -> preferences.put(topic, settings.leaders()));
+        }
+        return new ClusterSnapshot(brokers, placements, sizes, moving, preferences);
     }
 
     /**
@@ -125,7 +134,13 @@ record ClusterSnapshot(
                         || !balanceOptions.topics().matches(id.topic())
                         || (uncordoned && inCooldown.test(id));
                 partitions.add(new PartitionModel(
-                        id, at.replicas(), at.leader(), sizes.getOrDefault(id, 0L), rates.of(id), pinned));
+                        id,
+                        at.replicas(),
+                        at.leader(),
+                        sizes.getOrDefault(id, 0L),
+                        rates.of(id),
+                        pinned,
+                        preferences.getOrDefault(id.topic(), LeaderPreference.NONE)));
             }
         });
         return BalancePlanner.plan(brokers, partitions, balanceOptions.tolerancePercent(), balanceOptions.maxMoves());

@@ -4,14 +4,17 @@ import io.odradek.common.rack.RackLayout;
 import io.odradek.tools.explain.facts.BrokerFacts;
 import io.odradek.tools.explain.facts.ClusterFacts;
 import io.odradek.tools.state.PartitionView;
+import io.odradek.tools.state.RackSettings;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** Finds the partitions that the loss of one rack would stop or lose, because of where their replicas are assigned. Pure. */
+/** Finds the partitions that are in sync in too few racks, and those whose assignment lets the loss of one rack stop or lose them. Pure. */
 record RackRules(ClusterFacts facts, SuggestedCommands commands) {
     List<Finding> findings() {
         var layout =
@@ -26,9 +29,37 @@ record RackRules(ClusterFacts facts, SuggestedCommands commands) {
                             .computeIfAbsent(found, _ -> new ArrayList<>())
                             .add(partition));
         }
-        return dependent.entrySet().stream()
-                .map(entry -> finding(entry.getKey(), FindingFormat.partitions(entry.getValue())))
+        return Stream.concat(
+                        Stream.of(false, true).flatMap(fallback -> underMinRacks(fallback).stream()),
+                        dependent.entrySet().stream()
+                                .map(entry -> finding(entry.getKey(), FindingFormat.partitions(entry.getValue()))))
                 .toList();
+    }
+
+    private Optional<Finding> underMinRacks(boolean fallback) {
+        List<PartitionView> partitions = facts.where(one -> {
+            RackSettings settings = facts.rackSettings(one);
+            return one.hasLeader()
+                    && settings.fallback() == fallback
+                    && !settings.isr().hasRacks(one.isr(), one.replicas().size(), facts::rackOf);
+        });
+        if (partitions.isEmpty()) {
+            return Optional.empty();
+        }
+        List<Integer> outOfSync = partitions.stream()
+                .flatMap(one -> one.outOfSync().stream())
+                .distinct()
+                .toList();
+        String effect = fallback
+                ? "If a whole rack is out, writes are acknowledged without it; otherwise those with acks=all fail."
+                : "Writes with acks=all fail with NOT_ENOUGH_REPLICAS.";
+        return Optional.of(Finding.problem(
+                "under-min-racks",
+                "The in-sync replicas of %s are in fewer racks than min.insync.racks. %s"
+                        .formatted(FindingFormat.partitions(partitions), effect),
+                outOfSync.isEmpty()
+                        ? "Reassign the replicas to more racks."
+                        : "Bring %s back in sync.".formatted(FindingFormat.ids("broker", outOfSync))));
     }
 
     private Finding finding(RackLayout.Dependence dependence, String partitions) {

@@ -79,7 +79,11 @@ record StopRules(ClusterFacts facts, SuggestedCommands commands, Set<Integer> no
 
     private Impact impact(PartitionView partition) {
         return switch (new StopSafety(nodes)
-                .ofPartition(partition.replicas(), inSync(partition), facts.minIsr(partition))) {
+                .ofPartition(
+                        partition.replicas(),
+                        inSync(partition),
+                        facts.rackSettings(partition).isr(),
+                        facts::rackOf)) {
             case SAFE -> Impact.UNHARMED;
             case NO_REDUNDANCY -> remainingInSync(partition) == 0 ? Impact.ONLY_REPLICA : Impact.ALL_NEEDED;
             case UNSAFE -> remainingInSync(partition) == 0 ? Impact.OFFLINE : Impact.READ_ONLY;
@@ -108,8 +112,11 @@ record StopRules(ClusterFacts facts, SuggestedCommands commands, Set<Integer> no
             case READ_ONLY ->
                 Optional.of(Finding.problem(
                         "would-block-writes",
-                        "Not safe: %s would fall below min.insync.replicas, so writes with acks=all would fail. %s needs %d in sync and would have %d."
-                                .formatted(names, first, facts.minIsr(first), remainingInSync(first)),
+                        remainingInSync(first) < facts.minIsr(first)
+                                ? "Not safe: %s would fall below min.insync.replicas, so writes with acks=all would fail. %s needs %d in sync and would have %d."
+                                        .formatted(names, first, facts.minIsr(first), remainingInSync(first))
+                                : "Not safe: %s would be in sync in fewer racks than min.insync.racks, so writes with acks=all would fail."
+                                        .formatted(names),
                         wait,
                         commands.explain("")));
             case ONLY_REPLICA ->

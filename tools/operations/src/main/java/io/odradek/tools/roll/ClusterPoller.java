@@ -1,5 +1,6 @@
 package io.odradek.tools.roll;
 
+import io.odradek.common.rack.IsrRequirement;
 import io.odradek.tools.cluster.NodeSecurity;
 import io.odradek.tools.partitions.AdminResults;
 import io.odradek.tools.partitions.ReplicationThrottles;
@@ -32,7 +33,6 @@ import org.apache.kafka.common.errors.SecurityDisabledException;
 final class ClusterPoller {
     private static final int SHORT_TIMEOUT_MS = 2_000;
     private static final int CONFIG_TIMEOUT_MS = 5_000;
-    private static final String MIN_ISR = "min.insync.replicas";
 
     private final Admin admin;
     private final ClusterReader reader;
@@ -48,12 +48,11 @@ final class ClusterPoller {
      */
     RollSnapshot snapshot(boolean withConfigs) {
         Set<String> topics = reader.topics();
-        Map<String, Integer> minInSync = new HashMap<>();
+        Map<String, IsrRequirement> required = new HashMap<>();
         if (withConfigs) {
-            reader.topicConfigs(topics, MIN_ISR::equals)
-                    .forEach((topic, config) -> minInSync.put(topic, Integer.valueOf(config.text(MIN_ISR))));
+            reader.rackSettings(topics).forEach((topic, settings) -> required.put(topic, settings.isr()));
         }
-        return nodes(reader.partitions(topics), minInSync);
+        return nodes(reader.partitions(topics), required);
     }
 
     /** Returns a snapshot without partitions. */
@@ -61,7 +60,7 @@ final class ClusterPoller {
         return nodes(Map.of(), Map.of());
     }
 
-    private RollSnapshot nodes(Map<TopicPartition, PartitionView> partitions, Map<String, Integer> minInSync) {
+    private RollSnapshot nodes(Map<TopicPartition, PartitionView> partitions, Map<String, IsrRequirement> required) {
         QuorumInfo described = AdminResults.of(admin.describeMetadataQuorum().quorumInfo());
         QuorumView quorum = QuorumView.of(described);
         Map<Integer, RollNode> members = new TreeMap<>();
@@ -75,7 +74,9 @@ final class ClusterPoller {
                             .orElseGet(() -> new RollNode(id, "", 0, false, true)));
         }
         Set<Integer> serving = new TreeSet<>();
+        Map<Integer, String> racks = new HashMap<>();
         for (Node broker : reader.registeredBrokers()) {
+            racks.put(broker.id(), broker.hasRack() ? broker.rack() : "");
             members.put(
                     broker.id(),
                     new RollNode(
@@ -88,7 +89,7 @@ final class ClusterPoller {
                 serving.add(broker.id());
             }
         }
-        return new RollSnapshot(members, serving, quorum, partitions, minInSync);
+        return new RollSnapshot(members, serving, quorum, partitions, required, racks);
     }
 
     /** Unlike {@link #snapshotNodes}, needs no controller. */

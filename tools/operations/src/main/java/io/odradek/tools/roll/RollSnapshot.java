@@ -1,5 +1,6 @@
 package io.odradek.tools.roll;
 
+import io.odradek.common.rack.IsrRequirement;
 import io.odradek.tools.partitions.StopSafety;
 import io.odradek.tools.partitions.StopSafety.Verdict;
 import io.odradek.tools.state.PartitionView;
@@ -17,14 +18,16 @@ import org.apache.kafka.common.TopicPartition;
  * The cluster's state at one moment, with the safety checks of a rolling restart. Pure.
  *
  * @param serving the unfenced brokers
- * @param minInSync {@code min.insync.replicas} by topic
+ * @param required by topic
+ * @param racks by broker; empty text for one without
  */
 record RollSnapshot(
         Map<Integer, RollNode> members,
         Set<Integer> serving,
         QuorumView quorum,
         Map<TopicPartition, PartitionView> partitions,
-        Map<String, Integer> minInSync) {
+        Map<String, IsrRequirement> required,
+        Map<Integer, String> racks) {
 
     int activeController() {
         return quorum.leader();
@@ -60,10 +63,10 @@ record RollSnapshot(
             return Optional.of("a quorum of %d has no majority without it"
                     .formatted(quorum.voters().size()));
         }
-        return summarize(select((p, at) -> safety.ofPartition(at.replicas(), at.replicas(), minIsr(p)) != Verdict.SAFE))
+        return summarize(select((p, at) -> verdict(safety, p, at, at.replicas()) != Verdict.SAFE))
                 .map(partitionList ->
-                        "%s would reject acks=all writes, having no more replicas than min.insync.replicas"
-                                .formatted(partitionList));
+                        "%s would reject acks=all writes, having no more replicas than min.insync.replicas%s"
+                                .formatted(partitionList, orRacks()));
     }
 
     /**
@@ -77,15 +80,16 @@ record RollSnapshot(
             List<Integer> behind = quorum.lagging(StopSafety.VOTER_BEHIND_MS_MAX);
             return Optional.of("controllers %s to catch up, or the quorum would lose its majority".formatted(behind));
         }
-        var atRisk = select((p, at) -> safety.ofPartition(
-                        at.replicas(),
-                        at.isr().stream().filter(serving::contains).toList(),
-                        minIsr(p))
+        var atRisk = select((p, at) -> verdict(
+                        safety,
+                        p,
+                        at,
+                        at.isr().stream().filter(serving::contains).toList())
                 == Verdict.UNSAFE);
         return summarize(atRisk)
                 .map(partitionList ->
-                        "more replicas of %s to be in sync, or too few would be left for min.insync.replicas"
-                                .formatted(partitionList));
+                        "more replicas of %s to be in sync, or too few would be left for min.insync.replicas%s"
+                                .formatted(partitionList, orRacks()));
     }
 
     /**
@@ -117,8 +121,16 @@ record RollSnapshot(
                 at.replicas().getFirst() == node.id() && at.isr().contains(node.id()) && at.leader() != node.id());
     }
 
-    private int minIsr(TopicPartition partition) {
-        return minInSync.getOrDefault(partition.topic(), 1);
+    private String orRacks() {
+        return required.values().stream().anyMatch(one -> one.minRacks() > 1) ? " or min.insync.racks" : "";
+    }
+
+    private Verdict verdict(StopSafety safety, TopicPartition partition, PartitionView at, List<Integer> inSync) {
+        return safety.ofPartition(
+                at.replicas(),
+                inSync,
+                required.getOrDefault(partition.topic(), IsrRequirement.ofReplicas(1)),
+                id -> racks.getOrDefault(id, ""));
     }
 
     private List<TopicPartition> select(BiPredicate<TopicPartition, PartitionView> test) {

@@ -36,8 +36,8 @@ final class BalancePartsTest {
         var brokers = Stream.of(1, 2)
                 .map(id -> new BrokerModel(id, "", List.of(new BrokerModel.Directory("/a", 1L << 40, false, Set.of()))))
                 .toList();
-        var snapshot =
-                new ClusterSnapshot(brokers, new TreeMap<>(PartitionJson.ORDER), new HashMap<>(), new HashSet<>());
+        var snapshot = new ClusterSnapshot(
+                brokers, new TreeMap<>(PartitionJson.ORDER), new HashMap<>(), new HashSet<>(), Map.of());
         for (int p = 0; p < 4; p++) {
             var id = new TopicPartition("t", p);
             snapshot.placements().put(id, new PartitionView(id, 1, List.of(1), List.of(1)));

@@ -44,6 +44,19 @@ final class ClusterRulesTest {
     }
 
     @Test
+    void anIsrInTooFewRacksIsReported() {
+        ALL.forEach(id -> fixture.broker(
+                id,
+                false,
+                Reachability.ANSWERS,
+                Map.of("broker.rack", id < 3 ? "east" : "west", "min.insync.racks", "2")));
+        fixture.partition("t", 1, ALL, 1, 2, 3);
+        assertEquals("", alarms());
+        fixture.partition("u", 1, ALL, 1, 2);
+        assertTrue(alarms().contains("under-min-racks!"), this::alarms);
+    }
+
+    @Test
     void tenThousandBrokenPartitionsFitOnAScreen() {
         fixture.broker(3, true, Reachability.REFUSED, Map.of());
         for (int i = 0; i < 5_000; i++) {

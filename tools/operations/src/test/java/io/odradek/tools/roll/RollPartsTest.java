@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.odradek.common.rack.IsrRequirement;
 import io.odradek.testing.FreePort;
 import io.odradek.tools.cli.CommandResult;
 import io.odradek.tools.state.PartitionView;
@@ -30,6 +31,8 @@ final class RollPartsTest {
     private final Set<Integer> serving = new HashSet<>(ALL);
     private final Map<Integer, Long> voters = new HashMap<>(Map.of(1, NOW, 2, NOW, 3, NOW));
 
+    private IsrRequirement required = IsrRequirement.ofReplicas(2);
+
     private static RollNode node(int id) {
         return new RollNode(id, "", 0, true, true);
     }
@@ -41,7 +44,8 @@ final class RollPartsTest {
                 serving,
                 new QuorumView(1, voters),
                 Map.of(P, new PartitionView(P, isr.getFirst(), replicas, isr)),
-                Map.of("t", 2));
+                Map.of("t", required),
+                Map.of(1, "a", 2, "a", 3, "b", 4, "b"));
     }
 
     @Test
@@ -57,6 +61,16 @@ final class RollPartsTest {
         assertTrue(with(ALL, List.of(1, 2)).blocker(node(3)).isEmpty());
         serving.remove(3);
         assertTrue(with(ALL, ALL).blocker(node(2)).isPresent(), "a fenced broker does not count");
+    }
+
+    @Test
+    void aNodeWaitsWhileItIsItsRacksOnlyInSyncReplica() {
+        List<Integer> four = List.of(1, 2, 3, 4);
+        assertTrue(with(four, ALL).blocker(node(3)).isEmpty());
+        required = new IsrRequirement(2, 2);
+        assertTrue(with(four, ALL).blocker(node(3)).orElseThrow().endsWith("min.insync.racks"));
+        assertTrue(with(four, ALL).blocker(node(2)).isEmpty());
+        assertTrue(with(ALL, ALL).downtime(node(3)).isPresent());
     }
 
     @Test

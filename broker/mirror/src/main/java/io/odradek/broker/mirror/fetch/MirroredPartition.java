@@ -518,7 +518,8 @@ final class MirroredPartition {
         }
         String message = problem != null ? problem.getMessage() : "";
         if (open != null && !open.hosted().replica().hasMinIsr()) {
-            message = "It has fewer in-sync replicas than min.insync.replicas.";
+            message =
+                    "It has fewer in-sync replicas than min.insync.replicas, or in fewer racks than min.insync.racks.";
         }
         boolean failed = mirrored.isRunning() && (state().hasFailure() || (problem != null && problem.needsOperator()));
         return new PartitionProgress(

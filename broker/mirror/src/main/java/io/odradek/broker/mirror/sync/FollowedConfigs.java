@@ -23,7 +23,7 @@ record FollowedConfigs(SyncContext context) {
 
     /** These describe a cluster's own replication and storage. */
     private static final Pattern OWN = Pattern.compile(
-            "min[.]insync[.]replicas|unclean[.].*|.*[.]throttled[.]replicas|remote[.].*|local[.].*|flush[.].*|internal[.].*");
+            "min[.]insync[.].*|leaders[.]preference|unclean[.].*|.*[.]throttled[.]replicas|remote[.].*|local[.].*|flush[.].*|internal[.].*");
 
     /** These decide which records a topic keeps and accepts, so they are copied even if the source inherits them. */
     private static final List<ResourceKey<?>> INHERITED = List.of(

@@ -134,7 +134,11 @@ public final class AlterPartitionManager {
         ErrorCode error = ErrorCode.forCode(result.getErrorCode());
         return switch (error) {
             case NONE ->
-                new AlterIsrResult.Accepted(proposal, List.copyOf(result.getIsrList()), result.getPartitionEpoch());
+                new AlterIsrResult.Accepted(
+                        proposal,
+                        List.copyOf(result.getIsrList()),
+                        result.getPartitionEpoch(),
+                        result.getHasEligibleReplicas());
             case INVALID_UPDATE_VERSION,
                     NEW_LEADER_ELECTED,
                     FENCED_LEADER_EPOCH,

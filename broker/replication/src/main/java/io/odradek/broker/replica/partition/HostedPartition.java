@@ -21,6 +21,7 @@ import io.odradek.broker.replica.stats.ReplicaStats;
 import io.odradek.broker.replica.stats.TopicTraffic;
 import io.odradek.broker.replica.store.LogCheckpoint;
 import io.odradek.broker.replica.throttle.ThrottledReplicas;
+import io.odradek.common.rack.IsrRequirement;
 import io.odradek.controller.image.CoordinatorTopics;
 import io.odradek.controller.image.PartitionImage;
 import io.odradek.log.clean.CleanRules;
@@ -286,8 +287,8 @@ public final class HostedPartition extends ManagedReplica
         }
     }
 
-    public void apply(PartitionImage image, int minIsr) {
-        PartitionReplica.RoleChange roleChange = replica.apply(image, minIsr, context.now());
+    public void apply(PartitionImage image, IsrRequirement required) {
+        PartitionReplica.RoleChange roleChange = replica.apply(image, required, context.now());
         if (roleChange != PartitionReplica.RoleChange.NONE) {
             boolean wasInSync = inSync;
             inSync = image.isr().contains(context.rules().brokerId());

@@ -321,7 +321,8 @@ public final class LeaderAppender implements IdleReplicaSweeper.Part {
     private PartitionAppendResult errorResult(ErrorCode error) {
         @Nullable
         String message = error == ErrorCode.NOT_ENOUGH_REPLICAS
-                ? "The in-sync replicas " + replica.isr() + " are fewer than min.insync.replicas."
+                ? "The in-sync replicas " + replica.isr()
+                        + " are fewer than min.insync.replicas, or in fewer racks than min.insync.racks."
                 : null;
         return PartitionAppendResult.failed(error, message, replica.leader(), replica.leaderEpoch());
     }

@@ -84,9 +84,10 @@ final class PendingAcks implements IdleReplicaSweeper.Part {
     void completeCommitted() {
         awaitingCommit.release(replica.highWatermark(), PendingAck::succeed);
         if (!awaitingCommit.isEmpty() && replica.isLeader() && !replica.hasMinIsr()) {
-            awaitingCommit.releaseAll(failing(
-                    ErrorCode.NOT_ENOUGH_REPLICAS_AFTER_APPEND,
-                    "The records are in the leader's log, but the ISR has since shrunk below min.insync.replicas."));
+            awaitingCommit.releaseAll(
+                    failing(
+                            ErrorCode.NOT_ENOUGH_REPLICAS_AFTER_APPEND,
+                            "The records are in the leader's log, but the ISR has since shrunk below min.insync.replicas or min.insync.racks."));
         }
     }
 

@@ -46,6 +46,11 @@ public final class ShardBrokerView implements IsrEligibility {
     }
 
     @Override
+    public String rackOf(int id) {
+        return image.rackOf(id);
+    }
+
+    @Override
     public boolean hasLease() {
         return leaseCheck.test(shard.nanoTime());
     }

@@ -6,7 +6,8 @@ import java.util.List;
 public sealed interface AlterIsrResult {
     IsrProposal proposal();
 
-    record Accepted(IsrProposal proposal, List<Integer> isr, int partitionEpoch) implements AlterIsrResult {}
+    record Accepted(IsrProposal proposal, List<Integer> isr, int partitionEpoch, boolean othersEligible)
+            implements AlterIsrResult {}
 
     /** Nothing changed: a member is fenced, or this broker's registration is stale. The proposal may succeed later. */
     record Rejected(IsrProposal proposal) implements AlterIsrResult {}

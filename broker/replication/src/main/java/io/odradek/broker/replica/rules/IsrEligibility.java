@@ -20,6 +20,11 @@ public interface IsrEligibility {
         return true;
     }
 
+    /** Empty for a broker without a rack. It does not change while the broker is in an ISR. */
+    default String rackOf(int brokerId) {
+        return "";
+    }
+
     default Demotions demotions() {
         return Demotions.NONE;
     }

@@ -1,5 +1,6 @@
 package io.odradek.broker.replica.rules;
 
+import io.odradek.common.rack.IsrRequirement;
 import io.odradek.controller.image.PartitionImage;
 import io.odradek.log.io.Invariants;
 import java.util.ArrayList;
@@ -12,8 +13,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The high watermark is the minimum offset over the maximal ISR: the committed ISR plus any replica that a pending
  * change would add, because the controller may already have added it. It does not advance while the committed ISR is
- * smaller than {@code min.insync.replicas} (KIP-966), so that a replica that leaves the ISR then is still known to hold
- * every committed record.
+ * insufficient (KIP-966), so that a replica that leaves the ISR then is still known to hold every committed record. Nor
+ * does it while the controller lists such a replica, because the controller may know a stricter config than this broker.
  */
 final class LeaderReplica {
     /** A rejection means that the controller's metadata or ours is stale, so an immediate retry would fail too. */
@@ -42,9 +43,10 @@ final class LeaderReplica {
 
     private PartitionImage partition;
     private List<FollowerState> followers = List.of();
-    private int isrSize;
     private int partitionEpoch;
-    private int minIsr;
+    private IsrRequirement required;
+    private boolean othersEligible;
+    private boolean sufficient;
     private long logEnd;
     private long durable;
     private long highWatermark;
@@ -58,7 +60,7 @@ final class LeaderReplica {
             IsrEligibility isrEligibility,
             StartCheck starts,
             PartitionImage image,
-            int minIsr,
+            IsrRequirement required,
             long highWatermark,
             ReplicaLog log,
             long now) {
@@ -77,7 +79,9 @@ final class LeaderReplica {
         this.epochStart = logEnd;
         this.sinceNanos = now;
         this.highWatermark = highWatermark;
-        updateFollowers(image, minIsr, now);
+        this.required = required;
+        updateFollowers(image, now);
+        updateSufficiency();
     }
 
     int leaderEpoch() {
@@ -111,7 +115,15 @@ final class LeaderReplica {
     }
 
     boolean hasMinIsr() {
-        return isrSize >= minIsr;
+        return sufficient;
+    }
+
+    private void updateSufficiency() {
+        sufficient = !othersEligible && isSufficient(isr());
+    }
+
+    private boolean isSufficient(List<Integer> inSync) {
+        return required.isMetBy(inSync, followers.size() + 1, isrEligibility::rackOf, partition.excusedRacks());
     }
 
     /**
@@ -133,8 +145,8 @@ final class LeaderReplica {
         return ids;
     }
 
-    /** Applies a newer image of the same leader epoch, or a changed {@code min.insync.replicas}. */
-    void applyImage(PartitionImage image, int newMinIsr, long now) {
+    /** Applies a newer image of the same leader epoch, or a changed requirement. */
+    void applyImage(PartitionImage image, IsrRequirement newRequirement, long now) {
         Invariants.check(
                 image.leaderEpoch() == leaderEpoch,
                 "the partition image must have this leader's epoch",
@@ -143,14 +155,14 @@ final class LeaderReplica {
         partition = image;
         if (image.partitionEpoch() > partitionEpoch) {
             pending = null;
-            updateFollowers(image, newMinIsr, now);
-        } else {
-            minIsr = Math.min(newMinIsr, followers.size() + 1);
+            updateFollowers(image, now);
         }
+        required = newRequirement;
+        updateSufficiency();
         reevaluate(now);
     }
 
-    private void updateFollowers(PartitionImage image, int newMinIsr, long now) {
+    private void updateFollowers(PartitionImage image, long now) {
         Invariants.check(
                 image.isr().contains(rules.brokerId()),
                 "the ISR must contain its leader",
@@ -171,9 +183,8 @@ final class LeaderReplica {
             kept.add(known);
         }
         followers = List.copyOf(kept);
-        isrSize = image.isr().size();
+        othersEligible = !image.eligibleLeaderReplicas().isEmpty();
         partitionEpoch = image.partitionEpoch();
-        minIsr = Math.min(newMinIsr, followers.size() + 1);
     }
 
     private @Nullable FollowerState followerState(int id) {
@@ -312,8 +323,9 @@ final class LeaderReplica {
                     for (FollowerState followerState : followers) {
                         followerState.inIsr(accepted.isr().contains(followerState.id()));
                     }
-                    isrSize = accepted.isr().size();
+                    othersEligible = accepted.othersEligible();
                     partitionEpoch = accepted.partitionEpoch();
+                    updateSufficiency();
                 }
             }
             case AlterIsrResult.Rejected _ -> {
@@ -374,18 +386,31 @@ final class LeaderReplica {
 
     private boolean mayJoin(FollowerState followerState, long reached, long now) {
         return followerState.logEnd() != FollowerState.UNKNOWN
-                && !isLagging(followerState, hasMinIsr(), now)
+                && !isLagging(followerState, hasMinIsr() && mayBeDelayed(followerState), now)
                 && !(hasMinIsr() && isrEligibility.demotions().ofReplica(partition, followerState.id()))
                 && isrEligibility.mayJoin(followerState.id(), followerState.brokerEpoch())
                 && reaches(reached)
                 && !wouldLoseRecords(followerState);
     }
 
-    /** @param dispensable whether the ISR is large enough without this follower */
-    private boolean isLagging(FollowerState followerState, boolean dispensable, long now) {
-        long lagMaxNanos = dispensable && isrEligibility.demotions().mayDelay(partition, followerState.id())
-                ? Math.min(DEMOTED_LAG_MAX_NANOS, rules.lagMaxNanos())
-                : rules.lagMaxNanos();
+    private boolean mayBeDelayed(FollowerState followerState) {
+        return isrEligibility.demotions().mayDelay(partition, followerState.id());
+    }
+
+    /** Whether the ISR is sufficient without this follower, and without the earlier ones that are not {@code staying}. */
+    private boolean isDispensable(FollowerState follower, List<IsrProposal.Member> staying) {
+        List<Integer> rest = isr();
+        for (FollowerState other : followers.subList(0, followers.indexOf(follower) + 1)) {
+            if (staying.stream().noneMatch(member -> member.brokerId() == other.id())) {
+                rest.remove(Integer.valueOf(other.id()));
+            }
+        }
+        return isSufficient(rest);
+    }
+
+    /** @param shortLimit whether this follower may be delayed, and the ISR is sufficient without it */
+    private boolean isLagging(FollowerState followerState, boolean shortLimit, long now) {
+        long lagMaxNanos = shortLimit ? Math.min(DEMOTED_LAG_MAX_NANOS, rules.lagMaxNanos()) : rules.lagMaxNanos();
         return followerState.isLagging(logEnd, rules.durability(), lagMaxNanos, now);
     }
 
@@ -397,14 +422,13 @@ final class LeaderReplica {
         List<IsrProposal.Member> members = new ArrayList<>(followers.size() + 1);
         members.add(new IsrProposal.Member(rules.brokerId(), -1));
         boolean changes = false;
-        int remaining = isrSize;
         for (FollowerState followerState : followers) {
             boolean inNewIsr = followerState.inIsr()
-                    ? !isLagging(followerState, remaining > minIsr, now)
+                    ? !isLagging(
+                            followerState, mayBeDelayed(followerState) && isDispensable(followerState, members), now)
                     : mayJoin(followerState, followerState.durableOffset(rules.durability()), now)
                             && !starts.keepsDeleted(followerState.logStart());
             changes |= inNewIsr != followerState.inIsr();
-            remaining -= followerState.inIsr() && !inNewIsr ? 1 : 0;
             if (inNewIsr) {
                 members.add(new IsrProposal.Member(followerState.id(), followerState.brokerEpoch()));
             }

@@ -1,5 +1,6 @@
 package io.odradek.broker.replica.rules;
 
+import io.odradek.common.rack.IsrRequirement;
 import io.odradek.controller.image.PartitionImage;
 import io.odradek.log.io.Invariants;
 import io.odradek.wire.api.ErrorCode;
@@ -95,14 +96,14 @@ public final class PartitionReplica {
         NEW_EPOCH
     }
 
-    public RoleChange apply(PartitionImage image, int minIsr, long now) {
+    public RoleChange apply(PartitionImage image, IsrRequirement required, long now) {
         if (image.leaderEpoch() < leaderEpoch) {
             return RoleChange.NONE;
         }
         inSync = image.isr().contains(rules.brokerId());
         if (image.leaderEpoch() == leaderEpoch) {
             if (leaderState != null) {
-                leaderState.applyImage(image, minIsr, now);
+                leaderState.applyImage(image, required, now);
                 adoptWatermark();
             }
             partitionEpoch = Math.max(partitionEpoch, image.partitionEpoch());
@@ -115,8 +116,8 @@ public final class PartitionReplica {
         unverifiedLeaderEpoch = image.unverifiedLeaderEpoch();
         leaderState = null;
         if (leader == rules.brokerId()) {
-            leaderState =
-                    new LeaderReplica(rules, eligibility, new FollowerStarts(), image, minIsr, highWatermark, log, now);
+            leaderState = new LeaderReplica(
+                    rules, eligibility, new FollowerStarts(), image, required, highWatermark, log, now);
             leaderState.tick(now);
             adoptWatermark();
         }

@@ -13,6 +13,7 @@ import io.odradek.broker.replica.rules.PartitionKey;
 import io.odradek.broker.replica.rules.PartitionReplica;
 import io.odradek.broker.replica.rules.ReplicationPolicy;
 import io.odradek.broker.support.ManualShard;
+import io.odradek.common.rack.IsrRequirement;
 import io.odradek.controller.image.ConfigResource;
 import io.odradek.controller.image.ImageDelta;
 import io.odradek.controller.image.ImageRecords;
@@ -127,7 +128,7 @@ final class RemotePartitionFixture {
                         objectCount * epochStep,
                         0,
                         false),
-                1,
+                IsrRequirement.ofReplicas(1),
                 0);
         tier = new PartitionTier(services, loop, view::current, KEY, "t", replica, log, settings);
         KeyAllocator keys = keys();

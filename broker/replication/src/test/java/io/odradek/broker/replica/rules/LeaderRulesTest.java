@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.odradek.common.rack.IsrRequirement;
 import io.odradek.controller.image.Demotions;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.control.Demotion;
@@ -44,6 +45,11 @@ class LeaderRulesTest {
                     }
 
                     @Override
+                    public String rackOf(int id) {
+                        return id < 3 ? "a" : "b";
+                    }
+
+                    @Override
                     public Demotions demotions() {
                         return demotions;
                     }
@@ -53,7 +59,7 @@ class LeaderRulesTest {
     }
 
     private void lead(List<Integer> isr, int minIsr) {
-        leader.apply(PartitionImages.of(ALL, isr, 1, 5, ++partitionEpoch), minIsr, now);
+        leader.apply(PartitionImages.of(ALL, isr, 1, 5, ++partitionEpoch), IsrRequirement.ofReplicas(minIsr), now);
     }
 
     private void append(int records) {
@@ -85,7 +91,39 @@ class LeaderRulesTest {
     }
 
     private void accept(IsrProposal proposal) {
-        leader.onAlterIsrResult(new AlterIsrResult.Accepted(proposal, members(proposal), ++partitionEpoch), now);
+        leader.onAlterIsrResult(new AlterIsrResult.Accepted(proposal, members(proposal), ++partitionEpoch, false), now);
+    }
+
+    @Test
+    void anIsrInTooFewRacksCommitsNothing() {
+        var twoRacks = new IsrRequirement(2, 2);
+        leader.apply(PartitionImages.of(ALL, List.of(1, 2), 1, 5, ++partitionEpoch), twoRacks, now);
+        append(3);
+        flush();
+        fetch(2, 3, 3);
+        assertEquals(ErrorCode.NOT_ENOUGH_REPLICAS, leader.checkAppend(true));
+        assertEquals(0, leader.highWatermark());
+
+        fetch(3, 3, 3);
+        accept(Objects.requireNonNull(leader.takeProposal()));
+        assertEquals(ErrorCode.NONE, leader.checkAppend(true));
+        assertEquals(3, leader.highWatermark());
+    }
+
+    @Test
+    void aLeaderWithAnOutdatedConfigCommitsNothingThatAnEligibleReplicaLacks() {
+        lead(ALL, 1);
+        append(3);
+        flush();
+        fetch(2, 3, 3);
+        now += 31 * SECOND;
+        leader.tick(now);
+        IsrProposal shrink = Objects.requireNonNull(leader.takeProposal());
+        leader.onAlterIsrResult(new AlterIsrResult.Accepted(shrink, List.of(1, 2), ++partitionEpoch, true), now);
+        assertEquals(0, leader.highWatermark());
+
+        lead(List.of(1, 2), 1);
+        assertEquals(3, leader.highWatermark());
     }
 
     @Test
@@ -355,7 +393,7 @@ class LeaderRulesTest {
         assertEquals(ErrorCode.UNKNOWN_LEADER_EPOCH, leader.checkLeader(6));
         assertEquals(ErrorCode.NONE, leader.checkLeader(5));
         assertEquals(ErrorCode.NONE, leader.checkLeader(-1));
-        leader.apply(PartitionImages.of(ALL, ALL, 2, 6, ++partitionEpoch), 1, now);
+        leader.apply(PartitionImages.of(ALL, ALL, 2, 6, ++partitionEpoch), IsrRequirement.ofReplicas(1), now);
         assertEquals(ErrorCode.NOT_LEADER_OR_FOLLOWER, leader.checkLeader(-1));
         assertEquals(ErrorCode.FENCED_LEADER_EPOCH, leader.checkLeader(5));
         assertEquals(ErrorCode.NOT_LEADER_OR_FOLLOWER, leader.checkAppend(false));
@@ -380,7 +418,7 @@ class LeaderRulesTest {
         log.append(1, 1);
         log.append(3, 2);
         log.append(3, 3);
-        follower.apply(PartitionImages.of(ALL, ALL, 2, 6, 1), 1, now);
+        follower.apply(PartitionImages.of(ALL, ALL, 2, 6, 1), IsrRequirement.ofReplicas(1), now);
         assertEquals(1, follower.truncationTarget(new EpochEnd(1, 1)));
         assertEquals(2, follower.truncationTarget(new EpochEnd(1, 9)));
         assertEquals(2, follower.truncationTarget(new EpochEnd(2, 9)));
@@ -429,7 +467,7 @@ class LeaderRulesTest {
             log.append(5, i);
         }
         PartitionReplica follower = replica(Durability.SYNC);
-        follower.apply(PartitionImages.of(ALL, ALL, 2, 6, 1), 1, now);
+        follower.apply(PartitionImages.of(ALL, ALL, 2, 6, 1), IsrRequirement.ofReplicas(1), now);
         follower.updateLeaderWatermark(6, 3);
         assertEquals(new FetchValidation.Granted(1, 3), follower.consumerFetch(6, -1, 1, true));
         assertEquals(new FetchValidation.Granted(4, 4), follower.consumerFetch(-1, -1, 4, true));
@@ -442,7 +480,7 @@ class LeaderRulesTest {
                 new FetchValidation.Rejected(ErrorCode.NOT_LEADER_OR_FOLLOWER),
                 follower.consumerFetch(6, -1, 6, true),
                 "the leader may have it");
-        follower.apply(PartitionImages.of(ALL, ALL, -1, 7, 2), 1, now);
+        follower.apply(PartitionImages.of(ALL, ALL, -1, 7, 2), IsrRequirement.ofReplicas(1), now);
         assertEquals(
                 new FetchValidation.Rejected(ErrorCode.NOT_LEADER_OR_FOLLOWER),
                 follower.consumerFetch(7, -1, 1, true),

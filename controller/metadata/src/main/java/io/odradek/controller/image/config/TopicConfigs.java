@@ -1,5 +1,6 @@
 package io.odradek.controller.image.config;
 
+import io.odradek.common.rack.IsrRequirement;
 import io.odradek.config.BrokerKeys;
 import io.odradek.config.TopicKeys;
 import io.odradek.config.key.ConfigKey;
@@ -54,6 +55,11 @@ public final class TopicConfigs {
     /** The effective value of {@code key} for {@code topic} in {@code image}. */
     public <T> T effective(ClusterImage image, String topic, ResourceKey<T> key) {
         return key.key().parse(effectiveCandidate(image, topic, key).text());
+    }
+
+    public IsrRequirement isrRequirement(ClusterImage image, String topic) {
+        return new IsrRequirement(
+                effective(image, topic, TopicKeys.MIN_INSYNC), effective(image, topic, TopicKeys.MIN_INSYNC_RACKS));
     }
 
     /** The size at which segments of {@code topic} are rolled. */

@@ -79,7 +79,8 @@ final class TieredExport {
         return record.hasRequiredFeature()
                 || record.getFeature().getName().equals("tiered.storage.version")
                 || record.getFeature().getName().equals("schema.validation.version")
-                || record.getFeature().getName().equals("mirror.version");
+                || record.getFeature().getName().equals("mirror.version")
+                || record.getFeature().getName().equals("rack.rules.version");
     }
 
     private static boolean isMetadata(ConfigRecord setting) {

@@ -2,6 +2,7 @@ package io.odradek.tools.balance.plan;
 
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -97,8 +98,29 @@ final class AssignmentDraft {
     boolean allows(int partition, int from, int to) {
         return position(replicas[partition], to) < 0
                 && rackOverlapChange(partition, from, to) <= 0
+                && keepsPreferredRack(partition, from, to)
                 && freeBytes[to] > added(partition, to)
                 && !isCordoned(partition, to);
+    }
+
+    /** Whether some replica stays in a rack that {@code leaders.preference} ranks as high as the one that is left. */
+    private boolean keepsPreferredRack(int partition, int from, int to) {
+        return rank(partition, to) <= rank(partition, from)
+                || Arrays.stream(replicas[partition])
+                        .anyMatch(other -> other != from && rank(partition, other) == rank(partition, from));
+    }
+
+    private int rank(int partition, int broker) {
+        return partitions.get(partition).preference().rank(brokers.get(broker).rack());
+    }
+
+    /** Those of the broker's movable partitions that have no replica in a more preferred rack. */
+    BitSet leadable(int broker) {
+        var leadable = (BitSet) movable[broker].clone();
+        movable[broker].stream()
+                .filter(p -> rank(p, broker) > rank(p, replicas[p][0]))
+                .forEach(leadable::clear);
+        return leadable;
     }
 
     /** How the number of replica pairs that share a rack changes if a replica moves to the rack of {@code to}. */
@@ -125,6 +147,14 @@ final class AssignmentDraft {
 
     void move(int partition, int from, int to) {
         replicas[partition][position(replicas[partition], from)] = to;
+        if (!partitions.get(partition).preference().isNone()) {
+            // The controller would give them this order anyway.
+            replicas[partition] = Arrays.stream(replicas[partition])
+                    .boxed()
+                    .sorted(Comparator.comparingInt(broker -> rank(partition, broker)))
+                    .mapToInt(broker -> broker)
+                    .toArray();
+        }
         movable[from].clear(partition);
         movable[to].set(partition);
         freeBytes[from] += added(partition, from);

@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Queue;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -18,6 +19,7 @@ final class LeaderBalancer {
     private final AssignmentDraft draft;
     private final int[] counts;
     private final BitSet[] led;
+    private final BitSet[] leadable;
     private final double mean;
     private final double slack;
 
@@ -25,6 +27,7 @@ final class LeaderBalancer {
         this.draft = draft;
         counts = new int[draft.brokers.size()];
         led = Stream.generate(BitSet::new).limit(counts.length).toArray(BitSet[]::new);
+        leadable = IntStream.range(0, counts.length).mapToObj(draft::leadable).toArray(BitSet[]::new);
         for (int p = 0; p < draft.partitions.size(); p++) {
             int leader = draft.leader(p);
             if (leader != AssignmentDraft.FENCED) {
@@ -78,7 +81,7 @@ final class LeaderBalancer {
             int from = reached.remove();
             for (var others = unvisited.iterator(); others.hasNext(); ) {
                 int to = others.next();
-                if (led[from].intersects(draft.movable(to))) {
+                if (led[from].intersects(leadable[to])) {
                     predecessor[to] = from;
                     if (helps(source, to)) {
                         for (int at = to; at != source && !draft.isFull(); at = predecessor[at]) {
@@ -104,7 +107,7 @@ final class LeaderBalancer {
      */
     private int sharedPartition(int from, int to) {
         var both = (BitSet) led[from].clone();
-        both.and(draft.movable(to));
+        both.and(leadable[to]);
         if (both.intersects(draft.touched())) {
             both.and(draft.touched());
         }

@@ -2,6 +2,7 @@ package io.odradek.tools.explain.facts;
 
 import io.odradek.tools.state.ConfigView;
 import io.odradek.tools.state.PartitionView;
+import io.odradek.tools.state.RackSettings;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -65,6 +66,25 @@ public record ClusterFacts(
         return Math.min(
                 settings(partition).number("min.insync.replicas", 1),
                 partition.replicas().size());
+    }
+
+    public RackSettings rackSettings(PartitionView partition) {
+        return RackSettings.of(
+                settings(partition),
+                brokers.stream()
+                        .map(BrokerFacts::settings)
+                        .filter(settings -> !settings.values().isEmpty())
+                        .findFirst()
+                        .orElse(ConfigView.UNKNOWN));
+    }
+
+    /** Empty if the broker has none, or is not registered. */
+    public String rackOf(int brokerId) {
+        return brokers.stream()
+                .filter(broker -> broker.id() == brokerId)
+                .map(BrokerFacts::rack)
+                .findFirst()
+                .orElse("");
     }
 
     public List<Integer> adding(PartitionView partition) {

@@ -3,6 +3,7 @@ package io.odradek.tools.explain.gather;
 import io.odradek.tools.explain.facts.ProposedConfigChange;
 import io.odradek.tools.state.ConfigView;
 import io.odradek.tools.state.PartitionView;
+import io.odradek.tools.state.RackSettings;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -107,6 +108,7 @@ record TopicFactSource(Admin admin, HedgedAdminCalls calls) {
     private static boolean isRelevant(String key) {
         return ProposedConfigChange.TOPIC_KEYS.containsValue(key)
                 || key.endsWith(".throttled.replicas")
+                || RackSettings.KEYS.contains(key)
                 || key.startsWith("remote.")
                 || key.equals("delivery.delay.ms");
     }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.odradek.common.rack.LeaderPreference;
 import io.odradek.testing.Seeds;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -59,6 +60,21 @@ final class BalancePlannerTest {
 
     private static PartitionModel partition(int index, long bytes, double rate, List<Integer> replicas) {
         return new PartitionModel(new TopicPartition("t", index), replicas, replicas.getFirst(), bytes, rate, false);
+    }
+
+    @Test
+    void leadersStayInTheirPreferredRack() {
+        List<BrokerModel> brokers = IntStream.range(0, 6)
+                .mapToObj(id -> broker(id, "abc".substring(id / 2, id / 2 + 1), PLENTY))
+                .toList();
+        List<PartitionModel> partitions = IntStream.range(0, 12)
+                .mapToObj(i -> new PartitionModel(
+                        new TopicPartition("t", i), List.of(0, 2), 0, MIB, 0, false, LeaderPreference.parse("racks:a")))
+                .toList();
+        List<PartitionMove> moves =
+                BalancePlanner.plan(brokers, partitions, 10, 100).moves();
+        assertTrue(moves.stream().allMatch(move -> move.to().getFirst() <= 1), moves::toString);
+        assertEquals(6, moves.stream().filter(move -> move.to().getFirst() == 1).count());
     }
 
     /** Log-normal sizes and rates; with a bias above 1, brokers with low ids get more replicas. */

@@ -1,0 +1,206 @@
+package io.odradek.controller.state.replica;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.odradek.controller.image.ClusterImage;
+import io.odradek.controller.image.ConfigResource;
+import io.odradek.controller.image.GatedFeature;
+import io.odradek.controller.image.ImageRecords;
+import io.odradek.controller.image.PartitionImage;
+import io.odradek.controller.image.event.Cause;
+import io.odradek.controller.state.AlterConfigs;
+import io.odradek.controller.state.ControllerHarness;
+import io.odradek.controller.state.ControllerState;
+import io.odradek.controller.state.config.UpdateFeatures;
+import io.odradek.controller.state.context.ApiError;
+import io.odradek.controller.state.context.BrokerSessionTimeouts;
+import io.odradek.controller.state.topic.CreateTopics;
+import io.odradek.wire.api.BrokerFeature;
+import io.odradek.wire.api.ErrorCode;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+
+/** Brokers 1 and 2 are in rack a, 3 and 4 in rack b, and 5 and 6 in rack c. */
+final class RackRulesTest {
+    private static final String MIN_RACKS = "min.insync.racks";
+    private static final String LEADERS = "leaders.preference";
+
+    private final ControllerHarness harness = new ControllerHarness(Map.of("min.insync.replicas", "2"));
+    private long streams = 1_000;
+
+    RackRulesTest() {
+        for (int id = 1; id <= 6; id++) {
+            join(id);
+        }
+    }
+
+    private void join(int id) {
+        assertEquals(ApiError.NONE, register(id, BrokerFeature.NAMES));
+        assertFalse(harness.heartbeatOn(id, streams).fenced());
+    }
+
+    private ApiError register(int id, List<String> features) {
+        BrokerRegistration plain =
+                harness.registration(id, "abcc".substring((id - 1) / 2, (id + 1) / 2), new UUID(id, ++streams), -1);
+        return harness.run(ControllerState.register(new BrokerRegistration(
+                        plain.clusterId(),
+                        id,
+                        plain.incarnationId(),
+                        plain.endpoints(),
+                        plain.rack(),
+                        plain.logDirs(),
+                        new BrokerSessionTimeouts(3_600_000, 3_600_000),
+                        -1,
+                        false,
+                        List.of(),
+                        Map.of(),
+                        features,
+                        streams)))
+                .error();
+    }
+
+    private void kill(int... brokers) {
+        for (int id : brokers) {
+            harness.state.sessions().markLost(id, Cause.UNKNOWN);
+        }
+        harness.run(ControllerState.fenceExpired());
+    }
+
+    private void review() {
+        for (int round = 0; harness.state.rackReviewDue(harness.nowMs); round++) {
+            assertTrue(round < 10, "the review ends");
+            harness.run(ControllerState.reviewRackRules());
+        }
+    }
+
+    private ApiError set(ConfigResource resource, String key, String value) {
+        return harness.alterConfig(resource, key, AlterConfigs.Kind.SET, value);
+    }
+
+    private PartitionImage partition() {
+        return harness.partition("t");
+    }
+
+    @Test
+    void theLastReplicaOfASecondRackStaysEligible() {
+        harness.createWith("t", Map.of(MIN_RACKS, "2"), 1, 2, 3, 4);
+        harness.alterIsr("t", 1, 2, 3);
+        assertEquals(List.of(), partition().eligibleLeaderReplicas());
+        harness.alterIsr("t", 1, 2);
+        assertEquals(List.of(3), partition().eligibleLeaderReplicas());
+
+        set(ConfigResource.topic("t"), MIN_RACKS, "1");
+        assertEquals(List.of(), partition().eligibleLeaderReplicas());
+    }
+
+    @Test
+    void aRackIsExcusedOnlyFromWhenItIsOutUntilItIsInSync() {
+        harness.createWith("t", Map.of(MIN_RACKS, "2", "min.insync.racks.fallback", "true"), 1, 2, 3);
+        kill(3);
+        review();
+        assertEquals(List.of(), partition().excusedRacks(), "broker 4 is up");
+        kill(4);
+        review();
+        assertEquals(List.of("b"), partition().excusedRacks());
+        assertEquals(List.of(), partition().eligibleLeaderReplicas());
+        assertEquals(
+                partition(),
+                ClusterImage.EMPTY
+                        .apply(1, 1, ImageRecords.snapshot(harness.image()))
+                        .topic("t")
+                        .orElseThrow()
+                        .partitions()
+                        .getFirst());
+
+        join(3);
+        review();
+        assertEquals(List.of("b"), partition().excusedRacks(), "broker 3 has not caught up");
+        harness.alterIsr("t", 1, 2, 3);
+        harness.alterIsr("t", 1, 2);
+        review();
+        assertEquals(List.of(), partition().excusedRacks());
+        assertEquals(List.of(3), partition().eligibleLeaderReplicas());
+    }
+
+    @Test
+    void withoutTheFallbackNoRackIsExcused() {
+        harness.createWith("t", Map.of(MIN_RACKS, "2"), 1, 2, 3);
+        kill(3, 4);
+        review();
+        assertEquals(List.of(), partition().excusedRacks());
+        assertEquals(List.of(3), partition().eligibleLeaderReplicas());
+    }
+
+    @Test
+    void aReassignmentMustNotLeaveTooFewRacks() {
+        harness.createWith("t", Map.of(MIN_RACKS, "2"), 1, 3);
+        assertEquals(ErrorCode.INVALID_REPLICA_ASSIGNMENT, harness.reassign("t", 1, 2));
+        assertEquals(ErrorCode.NONE, harness.reassign("t", 1, 5));
+    }
+
+    @Test
+    void theLeaderFollowsTheBestRackThatIsInSync() {
+        harness.create("t", 1, 3, 5);
+        harness.nowMs += 5_000;
+        assertEquals(ApiError.NONE, set(ConfigResource.brokerDefault(), LEADERS, "ordered_racks:c,b"));
+        review();
+        assertEquals(List.of(5, 3, 1), partition().replicas());
+        assertEquals(5, partition().leader());
+
+        kill(5, 3);
+        assertEquals(1, partition().leader());
+        join(3);
+        harness.alterIsr("t", 1, 3);
+        review();
+        assertEquals(1, partition().leader(), "broker 3 has only just returned");
+        harness.nowMs += 5_000;
+        review();
+        assertEquals(3, partition().leader());
+    }
+
+    @Test
+    void newPartitionsAreLedByAllBrokersOfThePreferredRacks() {
+        harness.run(ControllerState.createTopics(new CreateTopics(
+                List.of(new CreateTopics.NewTopic("t", 12, 1, List.of(), Map.of(LEADERS, "racks:b,c"))), false)));
+        assertEquals(
+                Map.of(3, 3L, 4, 3L, 5, 3L, 6, 3L),
+                harness.topic("t").partitions().stream()
+                        .collect(Collectors.groupingBy(PartitionImage::leader, Collectors.counting())));
+    }
+
+    @Test
+    void rulesThatCannotHoldAreRefused() {
+        harness.create("t", 1, 3);
+        assertTrue(set(ConfigResource.topic("t"), MIN_RACKS, "4").message().endsWith("are [a, b, c]."));
+        assertTrue(set(ConfigResource.topic("t"), LEADERS, "racks:A").message().contains("a rack without brokers"));
+        assertTrue(set(ConfigResource.broker(1), MIN_RACKS, "2").message().contains("--entity-default"));
+        assertFalse(GatedFeature.RACK_RULES.isEnabled(harness.image()));
+    }
+
+    @Test
+    void rulesAndEarlierReleasesExcludeEachOther() {
+        harness.create("t", 1, 3);
+        register(7, List.of());
+        assertTrue(set(ConfigResource.topic("t"), MIN_RACKS, "2").message().contains("Brokers [7]"));
+        kill(7);
+        join(7);
+        assertEquals(ApiError.NONE, set(ConfigResource.topic("t"), MIN_RACKS, "2"));
+        assertEquals(ErrorCode.UNSUPPORTED_VERSION, register(8, List.of()).code());
+        assertTrue(disable().message().contains("topic 't'"));
+
+        set(ConfigResource.topic("t"), MIN_RACKS, "1");
+        assertEquals(ApiError.NONE, disable());
+        assertEquals(ApiError.NONE, register(8, List.of()));
+    }
+
+    private ApiError disable() {
+        var item =
+                new UpdateFeatures.Item(GatedFeature.RACK_RULES.feature(), 0, UpdateFeatures.Direction.SAFE_DOWNGRADE);
+        return harness.run(ControllerState.updateFeatures(new UpdateFeatures(List.of(item), false)));
+    }
+}
