@@ -4,10 +4,13 @@ import io.odradek.common.rack.LeaderPreference;
 import io.odradek.config.key.ConfigKey;
 import io.odradek.config.key.ConfigType;
 import io.odradek.config.key.ValueRule;
+import io.odradek.wire.api.CidrBlock;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** The rules for racks. Each is a topic config, and a cluster-wide default of the same name. */
+/** The configs of a cluster in racks. */
 public final class RackKeys {
     private RackKeys() {}
 
@@ -31,11 +34,51 @@ public final class RackKeys {
                     new ValueRule<>(LeaderPreference.FORMAT, LeaderPreference::parse, LeaderPreference::toString),
                     "The racks in which leaders should be: spread over racks, or in the first of ordered_racks that has an in-sync replica."));
 
-    public static final List<ConfigKey<?>> ALL = List.of(MIN_INSYNC, FALLBACK, LEADERS);
+    /** The clients of a subnet are in a rack. */
+    public record Subnet(String range, CidrBlock block, String rack) {
+        private static final String FORMAT = "a list of SUBNET=RACK, such as 10.0.0.0/20=a,10.0.16.0/20=b";
 
-    /** Whether one of these keys has another value than its default. */
+        private static List<Subnet> parseAll(String text) {
+            return Stream.of(text.split(",", -1))
+                    .filter(entry -> !entry.isBlank())
+                    .map(Subnet::parse)
+                    .toList();
+        }
+
+        private static Subnet parse(String entry) {
+            String[] parts = entry.split("=", 2);
+            String range = parts[0].strip();
+            if (parts.length < 2 || parts[1].isBlank() || !CidrBlock.isRange(range)) {
+                throw new IllegalArgumentException("It must be " + FORMAT + ".");
+            }
+            return new Subnet(range, CidrBlock.parse(range), parts[1].strip());
+        }
+
+        @Override
+        public String toString() {
+            return range + "=" + rack;
+        }
+    }
+
+    public static final ConfigKey<List<Subnet>> CLIENT_SUBNETS = ConfigKey.key(
+                    "client.rack.subnets",
+                    ConfigType.LIST,
+                    "",
+                    new ValueRule<List<Subnet>>(
+                            Subnet.FORMAT,
+                            Subnet::parseAll,
+                            subnets -> subnets.stream().map(Subnet::toString).collect(Collectors.joining(","))),
+                    "The racks of clients that name none, by which odradek_rack_bytes_total counts their traffic. The first match applies.")
+            .with(ConfigKey.Trait.ODRADEK_ONLY);
+
+    /** Each is a topic config, and a cluster-wide default of the same name. */
+    public static final List<ConfigKey<?>> RULES = List.of(MIN_INSYNC, FALLBACK, LEADERS);
+
+    static final List<ConfigKey<?>> ALL = List.of(MIN_INSYNC, FALLBACK, LEADERS, CLIENT_SUBNETS);
+
+    /** Whether one of the {@link #RULES} has another value than its default. */
     public static boolean anyIn(Map<String, String> configs) {
-        return ALL.stream()
+        return RULES.stream()
                 .anyMatch(key ->
                         configs.containsKey(key.name()) && !key.in(configs).equals(key.byDefault()));
     }

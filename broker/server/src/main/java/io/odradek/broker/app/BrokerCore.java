@@ -6,6 +6,7 @@ import io.odradek.broker.api.OwnApi;
 import io.odradek.broker.api.SchemasTopicCreator;
 import io.odradek.broker.api.StandingHandler;
 import io.odradek.broker.api.data.DataApis;
+import io.odradek.broker.api.data.RackTraffic;
 import io.odradek.broker.api.data.SchemasAppender;
 import io.odradek.broker.app.security.AuthorizerSetup;
 import io.odradek.broker.coordinator.CoordinatorBudgets;
@@ -75,6 +76,7 @@ import io.odradek.config.LimitKeys;
 import io.odradek.config.NetKeys;
 import io.odradek.config.NodeKeys;
 import io.odradek.config.OperationKeys;
+import io.odradek.config.RackKeys;
 import io.odradek.config.TieredStorageKeys;
 import io.odradek.config.node.BrokerConfig;
 import io.odradek.config.node.ConfiguredLogDirs;
@@ -136,6 +138,7 @@ public final class BrokerCore {
     private final UsageTracker usage = new UsageTracker();
     private final HealthMonitor health;
     private final BrokerLiveness liveness;
+    private final RackTraffic rackTraffic;
     private final HostedCoordinators<GroupCoordinator> groups;
     private final GroupEventCounters groupEventCounters = new GroupEventCounters();
     private final HostedCoordinators<TransactionCoordinator> transactions;
@@ -257,7 +260,10 @@ public final class BrokerCore {
         this.sharePartitions = openSharePartitions(controllers);
         this.mirrors = openMirrors();
         view.addListener(mirrors);
-        this.handlers = StandingHandler.around(withOwnApis(handlers(controllers), budgets), liveness::standing);
+        this.rackTraffic = new RackTraffic(config.get(RackKeys.CLIENT_SUBNETS));
+        view.addListener(rackTraffic);
+        this.handlers = StandingHandler.around(
+                withOwnApis(rackTraffic.around(handlers(controllers)), budgets), liveness::standing);
     }
 
     /**
@@ -495,6 +501,10 @@ public final class BrokerCore {
         apis.add(new OwnApi<ProbeBrokerRequest>(
                 ApiKey.PROBE_BROKER, liveness::answer, (code, _) -> new ProbeBrokerResponse(code, false, -1)));
         return OwnApi.addTo(all, apis);
+    }
+
+    public RackTraffic rackTraffic() {
+        return rackTraffic;
     }
 
     public BrokerLiveness liveness() {

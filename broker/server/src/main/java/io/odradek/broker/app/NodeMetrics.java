@@ -24,6 +24,7 @@ import io.odradek.broker.metrics.PartitionMetrics;
 import io.odradek.broker.metrics.ProcessMetrics;
 import io.odradek.broker.metrics.QuorumMetrics;
 import io.odradek.broker.metrics.QuotaMetrics;
+import io.odradek.broker.metrics.RackTrafficMetrics;
 import io.odradek.broker.metrics.RaftActivityMetrics;
 import io.odradek.broker.metrics.RemoteTopicMetrics;
 import io.odradek.broker.metrics.ReplicaMetrics;
@@ -88,6 +89,7 @@ final class NodeMetrics {
                     new MirrorMetrics(core.mirrors()),
                     new GrayFailureMetrics(core.health()),
                     new SchemaRegistryMetrics(broker.schemas()),
+                    new RackTrafficMetrics(core.rackTraffic()),
                     new QuotaMetrics(broker.quotas().throttled()),
                     new ShareGroupMetrics(core.sharePartitions().stats()),
                     new ClientMetrics(core.clientTelemetryStore()));

@@ -46,6 +46,7 @@ final class MetricsReference {
             kafka_network_requestmetrics_errors_total | errors | Brief `NOT_LEADER_OR_FOLLOWER`: leadership moved. `NOT_ENOUGH_REPLICAS`, `KAFKA_STORAGE_ERROR`: produce requests are being rejected.
             kafka_network_socketserver_busy_seconds_total | s | Rate near 1: raise `num.network.threads`, or add CPUs.
             kafka_server_quota_throttle_time_seconds_total | s | Rising: that client exceeds its quota. A label is empty if the quota is not keyed by it. The latest 1,000 series are kept.
+            odradek_rack_bytes_total | bytes | A `peer_rack` other than the broker's own is traffic between racks. Much `fetch` traffic of that kind: set `client.rack` on the consumers. Only clusters with racks have series.
             ## Topics
             kafka_server_brokertopicmetrics_messagesin_total | records | The series without `topic` is the total, including deleted topics. The same holds for the next six metrics.
             kafka_server_brokertopicmetrics_bytesin_total | bytes | Near the disks' write throughput: add brokers, or use compression.

@@ -27,6 +27,7 @@ final class MetricsReferenceTest {
         String scraped;
         Map<String, String> properties = TestNode.propertiesWithTls(directory);
         properties.put("remote.log.storage.system.enable", "true");
+        properties.put("broker.rack", "a");
         try (Node node = TestNode.start(properties)) {
             Map<String, Object> settings = Map.of("bootstrap.servers", "127.0.0.1:" + node.kafkaPort("PLAINTEXT"));
             try (Admin admin = Admin.create(settings);

@@ -58,7 +58,12 @@ public record ImageDelta(
     public record PartitionDelta(
             int index,
             @Nullable PartitionImage before,
-            @Nullable PartitionImage after) {}
+            @Nullable PartitionImage after) {
+        /** Whether the partition is new, gone or reassigned. */
+        public boolean changesReplicas() {
+            return before == null || after == null || !before.replicas().equals(after.replicas());
+        }
+    }
 
     /** Whether a topic that could be restored no longer can, because it was purged or restored. */
     public boolean endsRetention() {

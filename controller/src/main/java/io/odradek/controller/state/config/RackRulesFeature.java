@@ -21,7 +21,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** The rules of the feature {@code rack.rules.version}. Nodes of an earlier release would ignore the configs of {@link RackKeys}. */
+/** The rules of the feature {@code rack.rules.version}. Nodes of an earlier release would ignore the {@link RackKeys#RULES}. */
 public final class RackRulesFeature {
     private static final GatedFeature FEATURE = GatedFeature.RACK_RULES;
 
@@ -32,7 +32,7 @@ public final class RackRulesFeature {
         List<MetadataRecord> records = new ArrayList<>();
         if (RackKeys.anyIn(staticConfigs)) {
             records.add(ImageRecords.feature(FEATURE.feature(), 1));
-            RackKeys.ALL.stream()
+            RackKeys.RULES.stream()
                     .filter(key -> staticConfigs.containsKey(key.name()))
                     .forEach(key -> records.add(ImageRecords.config(
                             ConfigResource.brokerDefault(),

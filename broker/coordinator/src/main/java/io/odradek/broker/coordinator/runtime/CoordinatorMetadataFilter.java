@@ -1,14 +1,10 @@
 package io.odradek.broker.coordinator.runtime;
 
-import io.odradek.controller.image.BrokerImage;
-import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.ConfigResource;
 import io.odradek.controller.image.ImageDelta;
 import io.odradek.controller.image.ImageDelta.Kind;
 import io.odradek.controller.image.ImageDelta.PartitionDelta;
 import io.odradek.controller.image.ImageDelta.TopicDelta;
-import io.odradek.controller.image.PartitionImage;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Selects the metadata changes that may affect a coordinator: created, deleted and purged topics, added or reassigned
@@ -35,25 +31,10 @@ final class CoordinatorMetadataFilter {
     }
 
     private static boolean affectsCoordinators(TopicDelta topic) {
-        if (topic.kind() != Kind.CHANGED) {
-            return true;
-        }
-        for (PartitionDelta partition : topic.partitions()) {
-            @Nullable PartitionImage before = partition.before();
-            @Nullable PartitionImage after = partition.after();
-            if (before == null || after == null || !before.replicas().equals(after.replicas())) {
-                return true;
-            }
-        }
-        return false;
+        return topic.kind() != Kind.CHANGED || topic.partitions().stream().anyMatch(PartitionDelta::changesReplicas);
     }
 
     private static boolean rackChanged(ImageDelta delta, int broker) {
-        return !rack(delta.before(), broker).equals(rack(delta.after(), broker));
-    }
-
-    private static String rack(ClusterImage image, int broker) {
-        @Nullable BrokerImage found = image.brokers().get(broker);
-        return found == null ? "" : found.rack();
+        return !delta.before().rackOf(broker).equals(delta.after().rackOf(broker));
     }
 }

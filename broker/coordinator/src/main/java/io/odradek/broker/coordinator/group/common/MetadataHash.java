@@ -9,8 +9,8 @@ import java.util.SortedSet;
  * A 64-bit hash that detects changes to a group's subscribed topics (KIP-1101): their existence, ids and partition
  * counts.
  *
- * <p>Racks are deliberately excluded. No assignor here uses them, so a rebalance after each replica move would disturb
- * every member and change nothing.
+ * <p>Racks are excluded. A group adds {@link PartitionRacks#hash} only if a member has a rack, so that a replica move
+ * disturbs no other group.
  */
 public final class MetadataHash {
     private static final long GOLDEN = 0x9E3779B97F4A7C15L;

@@ -118,20 +118,16 @@ public final class ConsumerProtocol {
     public void onMetadata(ClusterImage now, ImageDelta delta) {
         image = now;
         for (ImageDelta.TopicDelta topic : delta.topics().values()) {
-            if (topic.kind() != ImageDelta.Kind.CHANGED || hasMorePartitions(topic, delta)) {
+            if (topic.kind() != ImageDelta.Kind.CHANGED || hasOtherReplicas(topic)) {
                 index.subscribersOf(topic.name()).forEach(ConsumerGroup::metadataChanged);
             }
         }
         regexes.onMetadata(now, delta.topics().values());
     }
 
-    /** Leader and replica changes are irrelevant here; only the partition count matters. */
-    private static boolean hasMorePartitions(ImageDelta.TopicDelta topic, ImageDelta delta) {
-        return partitions(delta.before(), topic) != partitions(delta.after(), topic);
-    }
-
-    private static int partitions(ClusterImage image, ImageDelta.TopicDelta topic) {
-        return image.topic(topic.id()).map(t -> t.partitions().size()).orElse(0);
+    /** Leader and ISR changes are irrelevant here; only added partitions and the replicas' racks matter. */
+    private static boolean hasOtherReplicas(ImageDelta.TopicDelta topic) {
+        return topic.partitions().stream().anyMatch(ImageDelta.PartitionDelta::changesReplicas);
     }
 
     public void heartbeat(

@@ -4,12 +4,14 @@ import io.odradek.broker.coordinator.group.common.AssignmentInterval;
 import io.odradek.broker.coordinator.group.common.GroupEvents;
 import io.odradek.broker.coordinator.group.common.GroupException;
 import io.odradek.broker.coordinator.group.common.MetadataHash;
+import io.odradek.broker.coordinator.group.common.PartitionRacks;
 import io.odradek.broker.coordinator.group.consumer.assignor.PartitionSet;
 import io.odradek.broker.coordinator.runtime.CoordinatorEffects;
 import io.odradek.broker.coordinator.runtime.StepTime;
 import io.odradek.controller.image.ClusterImage;
 import java.util.List;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -98,7 +100,7 @@ record ConsumerRebalancer(
             CoordinatorEffects out) {
         if (bumpEpoch || group.isMetadataDue(now.monotonicMs(), regexes.refreshIntervalMs())) {
             resolve(group, deferredRegex, image, now, out);
-            long hash = MetadataHash.of(group.subscriptions().topics(), image);
+            long hash = metadataHash(group, image);
             if (bumpEpoch || hash != group.metadataHash()) {
                 bump(group, hash, out);
             }
@@ -109,13 +111,20 @@ record ConsumerRebalancer(
         }
     }
 
+    private static long metadataHash(ConsumerGroup group, ClusterImage image) {
+        SortedSet<String> topics = group.subscriptions().topics();
+        boolean hasRacks =
+                group.members().stream().anyMatch(member -> member.metadata().rackId() != null);
+        return MetadataHash.of(topics, image) + (hasRacks ? new PartitionRacks(image, false).hash(topics) : 0);
+    }
+
     /**
      * Bumps the epoch after members were removed. The remaining members reconcile at their next heartbeats; an empty
      * group gets its assignment epoch now.
      */
     void onMembersRemoved(ConsumerGroup group, ClusterImage image, StepTime now, CoordinatorEffects out) {
         dropUnused(group, out);
-        bump(group, MetadataHash.of(group.subscriptions().topics(), image), out);
+        bump(group, metadataHash(group, image), out);
         if (group.isEmpty()) {
             out.append(ConsumerGroupRecords.assignmentEpoch(group.groupId(), group.epoch(), now.wallMs()));
         }

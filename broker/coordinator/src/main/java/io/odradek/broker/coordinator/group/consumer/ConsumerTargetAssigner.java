@@ -1,5 +1,6 @@
 package io.odradek.broker.coordinator.group.consumer;
 
+import io.odradek.broker.coordinator.group.common.PartitionRacks;
 import io.odradek.broker.coordinator.group.consumer.assignor.ConsumerGroupAssignor;
 import io.odradek.broker.coordinator.group.consumer.assignor.GroupSpec;
 import io.odradek.broker.coordinator.group.consumer.assignor.PartitionSet;
@@ -96,9 +97,14 @@ final class ConsumerTargetAssigner {
         for (ConsumerGroupMember member : group.members()) {
             Set<UUID> ids = topics.computeIfAbsent(
                     new Subscription(member.topics(), member.regex()), s -> existing(s, group, image, counts));
-            members.add(new GroupSpec.MemberSpec(member.id(), member.instanceId(), ids, member.target()));
+            members.add(new GroupSpec.MemberSpec(
+                    member.id(),
+                    member.instanceId(),
+                    ids,
+                    member.target(),
+                    member.metadata().rackId()));
         }
-        return new GroupSpec(members, counts);
+        return new GroupSpec(members, counts, new PartitionRacks(image, false)::of);
     }
 
     private static Set<UUID> existing(

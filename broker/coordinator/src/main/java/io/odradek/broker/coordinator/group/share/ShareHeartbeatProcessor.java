@@ -4,6 +4,7 @@ import io.odradek.broker.coordinator.group.common.GroupEvents;
 import io.odradek.broker.coordinator.group.common.GroupException;
 import io.odradek.broker.coordinator.group.common.GroupTable;
 import io.odradek.broker.coordinator.group.common.MetadataHash;
+import io.odradek.broker.coordinator.group.common.PartitionRacks;
 import io.odradek.broker.coordinator.group.common.RequestOrigin;
 import io.odradek.broker.coordinator.group.common.ShareGroupSettings;
 import io.odradek.broker.coordinator.runtime.CoordinatorEffects;
@@ -203,6 +204,7 @@ record ShareHeartbeatProcessor(ShareGroupSettings settings, GroupTable groups, C
     /** Also changes when an added partition becomes assignable. */
     private static long metadataHash(ShareGroup group, ClusterImage image) {
         return MetadataHash.of(group.subscriptions(), image)
+                + (SimpleAssignor.hasRacks(group) ? new PartitionRacks(image, true).hash(group.subscriptions()) : 0)
                 + group.initializing().values().stream()
                         .mapToLong(topic -> topic.partitions().size())
                         .sum();

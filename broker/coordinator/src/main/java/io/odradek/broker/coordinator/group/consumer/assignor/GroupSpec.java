@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,13 +12,29 @@ import org.jspecify.annotations.Nullable;
  *
  * @param members in a fixed order
  * @param partitionCounts for every existing topic that some member subscribes to
+ * @param racks where each partition can be read
  */
-public record GroupSpec(List<MemberSpec> members, Map<UUID, Integer> partitionCounts) {
+public record GroupSpec(
+        List<MemberSpec> members, Map<UUID, Integer> partitionCounts, BiFunction<UUID, Integer, Set<String>> racks) {
+    /** For a cluster without racks. */
+    public GroupSpec(List<MemberSpec> members, Map<UUID, Integer> partitionCounts) {
+        this(members, partitionCounts, (_, _) -> Set.of());
+    }
+
     /**
      * @param topics existing topics; members with the same subscription should share the instance, for speed
      * @param current its previous target assignment; may contain partitions that no longer exist
      */
-    public record MemberSpec(String memberId, @Nullable String instanceId, Set<UUID> topics, PartitionSet current) {}
+    public record MemberSpec(
+            String memberId,
+            @Nullable String instanceId,
+            Set<UUID> topics,
+            PartitionSet current,
+            @Nullable String rack) {
+        public MemberSpec(String memberId, @Nullable String instanceId, Set<UUID> topics, PartitionSet current) {
+            this(memberId, instanceId, topics, current, null);
+        }
+    }
 
     boolean exists(UUID topic, int partition) {
         @Nullable Integer count = partitionCounts.get(topic);
