@@ -73,6 +73,33 @@ final class LocalClusterIT {
 
     @Test
     @Soak
+    void upStartsRacksAndDedicatedControllers() throws IOException {
+        String dist = linkedDistribution().toString();
+        String port = "" + Ports.freeTen() * 10;
+        try {
+            run(
+                            "up",
+                            "--racks",
+                            "3",
+                            "--dedicated-controllers",
+                            "--dist",
+                            dist,
+                            "--base-port",
+                            port,
+                            "--console-port",
+                            "0")
+                    .ok();
+            String status = run("status").ok();
+            assertTrue(status.contains("(controller), rack-3") && status.matches("(?s).*LeaderId:\\s+[456].*"), status);
+            String refused = run("up", "--brokers", "4").err();
+            assertTrue(refused.contains("was created with other --brokers"), refused);
+        } finally {
+            run("down").ok();
+        }
+    }
+
+    @Test
+    @Soak
     void theMirrorDemoSurvivesTheLossOfItsPrimary() throws IOException {
         String demo = Command.of(
                         "../deploy/mirror-demo",

@@ -11,7 +11,7 @@ import picocli.CommandLine.Mixin;
         name = "chaos",
         mixinStandardHelpOptions = true,
         sortOptions = false,
-        description = "Injects random faults into a cluster of three brokers while clients produce and consume."
+        description = "Injects random faults into a cluster while clients produce and consume."
                 + " Exits with 0 only if no guarantee was violated and the cluster was healthy at the end."
                 + " The report is in integration-tests/target/chaos/SEED/report.md.",
         footer = {

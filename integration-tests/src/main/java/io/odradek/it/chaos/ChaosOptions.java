@@ -43,6 +43,12 @@ final class ChaosOptions {
     String image = "odradek:test";
 
     @Option(
+            names = "--racks",
+            description = "Six brokers and three dedicated controllers in three racks, with min.insync.racks=2."
+                    + " Adds the faults of whole racks.")
+    boolean racks;
+
+    @Option(
             names = "--keep-unsynced",
             description = "A killed node keeps data that it had not fsynced; by default that data is lost, as"
                     + " in a power failure.")
@@ -99,11 +105,14 @@ final class ChaosOptions {
                     + " is not a distribution: it has no bin/kafka-server-start.sh. Build it with"
                     + " 'mvn -DskipTests package', or select another with --dist.";
         }
+        if (racks && (docker || outages)) {
+            return "--racks cannot be combined with --docker or --outages.";
+        }
         if (liveness && outages) {
             return "--liveness and --outages are mutually exclusive.";
         }
         if (liveness && !faults.stream().allMatch(FaultKind::impairsMinority)) {
-            return "--liveness accepts only faults that impair one node: " + allOfMode() + ".";
+            return "--liveness accepts only faults that impair one node or rack: " + allOfMode() + ".";
         }
         if (times < 1) {
             return "--times must be 1 or more, not " + times + ".";

@@ -120,7 +120,8 @@ final class ChaosRun {
 
     private static ClusterSpec spec(ChaosOptions options) {
         // Two event loops, so that work crosses threads even on a small machine, where the default is one.
-        ClusterSpec spec = ClusterSpec.combined("cluster", NODES).with("num.network.threads", "2");
+        ClusterSpec spec =
+                (options.racks ? inRacks() : ClusterSpec.combined("cluster", NODES)).with("num.network.threads", "2");
         // A small request memory budget, which the producers' in-flight data exceeds during a fault.
         spec = spec.with("queued.max.request.bytes", "4000000");
         // The product's default instead of the tests' 5 minutes: few nodes run that long here, and their disks are
@@ -136,12 +137,19 @@ final class ChaosRun {
         return spec;
     }
 
+    private static ClusterSpec inRacks() {
+        return ClusterSpec.separate("cluster", 2 * NODES, NODES)
+                .with("broker.rack", "{rack}")
+                .with("min.insync.racks", "2")
+                .with("replica.selector.class", "org.apache.kafka.common.replica.RackAwareReplicaSelector");
+    }
+
     private ChaosResult chaos(ChaosEnvironment environment, long startNanos)
             throws IOException, ExecutionException, InterruptedException {
         Set<FaultKind> kinds = FaultKind.possible(options.kinds(), environment.capabilities());
         if (kinds.isEmpty()) {
             throw new CannotRunException("None of the faults " + options.faults
-                    + " can be injected here; network and disk faults need root.");
+                    + " can be injected here; network and disk faults need root, and rack faults also --racks.");
         }
         long start = System.nanoTime();
         var unfinished = new ArrayList<String>();
@@ -216,7 +224,8 @@ final class ChaosRun {
         }
         String bootstrap = String.valueOf(environment.client(Map.of()).get("bootstrap.servers"));
         return LeaderHistoryCheck.run(
-                new LeaderHistoryCheck.Target(dist, bootstrap, Workload.TOPIC, NODES),
+                new LeaderHistoryCheck.Target(
+                        dist, bootstrap, Workload.TOPIC, environment.brokers().size()),
                 leaders,
                 nemesis.faults(),
                 poller.views());
@@ -231,6 +240,9 @@ final class ChaosRun {
         options.faults.forEach(kind -> command.append(" --fault ").append(kind));
         if (options.docker) {
             command.append(" --docker --image ").append(options.image);
+        }
+        if (options.racks) {
+            command.append(" --racks");
         }
         if (options.liveness) {
             command.append(" --liveness");

@@ -1,7 +1,9 @@
 package io.odradek.it.cluster;
 
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /**
  * The topology and configuration of a test cluster.
@@ -12,8 +14,8 @@ import java.util.TreeMap;
  * @param quorum how the controller quorum is bootstrapped
  * @param config additional lines for every node's server.properties; {@code {node}} stands for its id, {@code
  *     {port}} for its Kafka port, {@code {port+1}} to {@code {port+9}} for the free ports after it,
- *     {@code {controller}} for its controller port, and {@code {dir}} for the directory
- *     of its configuration
+ *     {@code {controller}} for its controller port, {@code {rack}} for one of three racks, and {@code {dir}} for the
+ *     directory of its configuration
  * @param environment additional environment variables of every node
  * @param sites where the nodes run
  * @param reusesJvms whether the nodes may run in {@link ReusableJvm}s
@@ -57,6 +59,13 @@ public record ClusterSpec(
         // For every node, because only nodes with equal environments share JVMs.
         var environment = Map.of("AWS_EC2_METADATA_DISABLED", "true");
         return new ClusterSpec(name, brokers, controllers, Quorum.CONFIGURED, Map.of(), environment, Site.HERE, true);
+    }
+
+    /** The dedicated controllers, then the brokers. */
+    public List<Integer> nodeIds() {
+        return IntStream.concat(IntStream.rangeClosed(101, 100 + controllers), IntStream.rangeClosed(1, brokers))
+                .boxed()
+                .toList();
     }
 
     public ClusterSpec with(Quorum other) {

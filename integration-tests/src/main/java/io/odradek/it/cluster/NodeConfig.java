@@ -58,11 +58,9 @@ public record NodeConfig(
         boolean combined = spec.controllers() == 0;
         record NodePorts(int id, int kafkaPort, int controllerPort) {}
         var allPorts = new ArrayList<NodePorts>();
-        for (int i = 1; i <= spec.controllers(); i++) {
-            allPorts.add(new NodePorts(100 + i, 0, Ports.free()));
-        }
-        for (int i = 1; i <= spec.brokers(); i++) {
-            allPorts.add(new NodePorts(i, Ports.free(), combined ? Ports.free() : 0));
+        for (int id : spec.nodeIds()) {
+            boolean broker = id <= spec.brokers();
+            allPorts.add(new NodePorts(id, broker ? Ports.free() : 0, combined || !broker ? Ports.free() : 0));
         }
         boolean dynamic = spec.quorum() == ClusterSpec.Quorum.INITIAL || spec.quorum() == ClusterSpec.Quorum.STANDALONE;
         var controllers = allPorts.stream()
@@ -85,6 +83,7 @@ public record NodeConfig(
                             key,
                             withPorts(value, ports.kafkaPort)
                                     .replace("{node}", id)
+                                    .replace("{rack}", rackOf(ports.id))
                                     .replace("{controller}", Integer.toString(ports.controllerPort))
                                     .replace("{dir}", home.toString())));
             var node = new NodeConfig(ports.id, home, site, ports.kafkaPort, ports.controllerPort, p);
@@ -92,6 +91,16 @@ public record NodeConfig(
             nodes.add(node);
         }
         return nodes;
+    }
+
+    /** Brokers, and dedicated controllers, are dealt to the racks a, b and c in the order of their ids. */
+    private static String rackOf(int id) {
+        return List.of("a", "b", "c").get((id % 100 - 1) % 3);
+    }
+
+    /** Empty if the cluster has no racks. */
+    public String rack() {
+        return properties.getOrDefault("broker.rack", "");
     }
 
     private static String withPorts(String value, int kafkaPort) {

@@ -13,7 +13,14 @@ public interface ChaosEnvironment extends AutoCloseable {
     /** The pseudo node id of the clients in {@link #dropTraffic}. */
     int CLIENTS = 0;
 
+    /** The replication factor of the topics. */
+    int REPLICAS = 3;
+
     List<ChaosNode> nodes();
+
+    default List<ChaosNode> brokers() {
+        return nodes().stream().filter(ChaosNode::isBroker).toList();
+    }
 
     Set<FaultCapability> capabilities();
 

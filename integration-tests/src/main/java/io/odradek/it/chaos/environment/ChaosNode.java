@@ -4,6 +4,16 @@ package io.odradek.it.chaos.environment;
 public interface ChaosNode {
     int id();
 
+    /** False for a dedicated controller. */
+    default boolean isBroker() {
+        return true;
+    }
+
+    /** Empty if the cluster has no racks. */
+    default String rack() {
+        return "";
+    }
+
     /** Starts the node without waiting until it serves. */
     void start();
 

@@ -11,5 +11,7 @@ public enum FaultCapability {
     /** Disks can be full, slow or hung. */
     DISK,
     /** A node's disk can be replaced by a blank one or restored from an older copy. */
-    EXCHANGE
+    EXCHANGE,
+    /** The nodes are in racks, whose links can be cut, and the controllers are dedicated. */
+    RACKS
 }

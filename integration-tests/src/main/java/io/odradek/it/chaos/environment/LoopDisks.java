@@ -17,14 +17,14 @@ final class LoopDisks implements AutoCloseable {
     private static final String SIZE = "2G";
 
     private final Path directory;
-    private final int nodes;
+    private final List<Integer> nodes;
     private final Map<Integer, BackgroundProcess> slowing = new HashMap<>();
 
-    LoopDisks(Path directory, int nodes) {
+    LoopDisks(Path directory, List<Integer> nodes) {
         this.directory = directory;
         this.nodes = nodes;
         Reaper.runAtExit(removal());
-        for (int node = 1; node <= nodes; node++) {
+        for (int node : nodes) {
             Shell.run("""
                     mkdir -p %1$s
                     truncate -s %3$s %2$s
@@ -86,7 +86,7 @@ final class LoopDisks implements AutoCloseable {
 
     private String removal() {
         var line = new StringBuilder();
-        for (int node = 1; node <= nodes; node++) {
+        for (int node : nodes) {
             line.append("fsfreeze -u %1$s 2>/dev/null; umount -l %1$s 2>/dev/null; rmdir %1$s 2>/dev/null; rm -f %2$s; "
                     .formatted(mountPoint(node), image(node)));
         }

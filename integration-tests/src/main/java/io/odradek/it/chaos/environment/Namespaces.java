@@ -14,14 +14,14 @@ final class Namespaces implements AutoCloseable {
     /** The address range reserved for benchmarking (RFC 2544). The third byte distinguishes concurrent runs. */
     private final String subnet = "198.18." + ProcessHandle.current().pid() % 256;
 
-    private final int nodes;
+    private final List<Integer> nodes;
 
-    private Namespaces(int nodes) {
+    private Namespaces(List<Integer> nodes) {
         this.nodes = nodes;
     }
 
     /** Throws an {@link AssertionError} if the kernel does not allow creating the namespaces. */
-    static Namespaces create(int nodes) {
+    static Namespaces create(List<Integer> nodes) {
         var namespaces = new Namespaces(nodes);
         Reaper.runAtExit(namespaces.removal());
         try {
@@ -46,7 +46,7 @@ final class Namespaces implements AutoCloseable {
                 ip addr add %3$s/24 dev %1$s
                 ip link set %1$s up
                 """.formatted(hostInterface(), hub, address(ChaosEnvironment.CLIENTS)));
-        for (int node = 1; node <= nodes; node++) {
+        for (int node : nodes) {
             lines.append("""
                     ip netns add %1$s
                     ip link add eth0 netns %1$s type veth peer name node%4$d netns %2$s
@@ -81,7 +81,7 @@ final class Namespaces implements AutoCloseable {
 
     /** Drops, or passes again, what the other nodes send to one port. */
     void blockPort(int node, int port, boolean blocked) {
-        for (int from = 1; from <= nodes; from++) {
+        for (int from : nodes) {
             if (from != node) {
                 Shell.run(filter(node, blocked ? "-I" : "-D", from) + " -p tcp --dport " + port);
             }
@@ -107,7 +107,7 @@ final class Namespaces implements AutoCloseable {
 
     private String removal() {
         var line = new StringBuilder("ip netns del %s 2>/dev/null".formatted(hub()));
-        for (int node = 1; node <= nodes; node++) {
+        for (int node : nodes) {
             line.append("; ip netns del %s 2>/dev/null".formatted(name(node)));
         }
         // The kernel deletes a veth link together with its peer, but only asynchronously.

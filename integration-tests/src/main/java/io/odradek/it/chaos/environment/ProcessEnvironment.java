@@ -39,7 +39,7 @@ public final class ProcessEnvironment implements ChaosEnvironment {
         if (dropUnsynced && !dist.isOdradek()) {
             limitations.add("not Odradek: data that a killed node did not fsync survives");
         }
-        int nodes = spec.brokers();
+        List<Integer> nodes = spec.nodeIds();
         boolean root = Shell.isRoot();
         if (!root) {
             limitations.add("not root: no network faults and no full, slow or hung disks");
@@ -71,7 +71,7 @@ public final class ProcessEnvironment implements ChaosEnvironment {
         return missing.isEmpty();
     }
 
-    private @Nullable Namespaces network(int nodes) {
+    private @Nullable Namespaces network(List<Integer> nodes) {
         try {
             return Namespaces.create(nodes);
         } catch (AssertionError denied) {
@@ -80,7 +80,7 @@ public final class ProcessEnvironment implements ChaosEnvironment {
         }
     }
 
-    private @Nullable LoopDisks disks(Path directory, int nodes) {
+    private @Nullable LoopDisks disks(Path directory, List<Integer> nodes) {
         try {
             return new LoopDisks(directory, nodes);
         } catch (AssertionError noLoopDevices) {
@@ -134,6 +134,9 @@ public final class ProcessEnvironment implements ChaosEnvironment {
         }
         if (disks != null) {
             capabilities.add(FaultCapability.DISK);
+        }
+        if (network != null && machines.stream().noneMatch(node -> node.rack().isEmpty())) {
+            capabilities.add(FaultCapability.RACKS);
         }
         if (dropUnsynced) {
             capabilities.add(FaultCapability.EXCHANGE);

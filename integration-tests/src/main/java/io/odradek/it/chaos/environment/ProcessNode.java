@@ -11,6 +11,16 @@ record ProcessNode(NodeProcess node) implements ChaosNode {
     }
 
     @Override
+    public boolean isBroker() {
+        return node.config().isBroker();
+    }
+
+    @Override
+    public String rack() {
+        return node.config().rack();
+    }
+
+    @Override
     public void start() {
         node.start();
     }

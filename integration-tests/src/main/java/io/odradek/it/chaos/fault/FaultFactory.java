@@ -12,11 +12,14 @@ import io.odradek.it.chaos.fault.PartitionFaults.LeadersMoved;
 import io.odradek.it.chaos.fault.PartitionFaults.ReplicasMoved;
 import io.odradek.it.chaos.fault.ProcessFaults.Frozen;
 import io.odradek.it.chaos.fault.ProcessFaults.StopMode;
-import io.odradek.it.chaos.fault.ProcessFaults.StoppedCluster;
 import io.odradek.it.chaos.fault.ProcessFaults.StoppedNode;
+import io.odradek.it.chaos.fault.ProcessFaults.StoppedNodes;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.TopicPartition;
 
@@ -33,13 +36,12 @@ record FaultFactory(FaultTargets targets, Admin admin, List<TopicPartition> part
             case FREEZE -> targets.any(random).map(this::frozen);
             case FREEZE_LEADER -> targets.leader().map(this::frozen);
             case FREEZE_CONTROLLER -> targets.controller().map(this::frozen);
-            case KILL_ALL -> ifAllNodesFree(new StoppedCluster(targets, StopMode.KILLED, random));
-            case TERMINATE_ALL -> ifAllNodesFree(new StoppedCluster(targets, StopMode.TERMINATED, random));
+            case KILL_ALL -> ifAllNodesFree(new StoppedNodes(targets, "all", targets.all(), StopMode.KILLED, random));
+            case TERMINATE_ALL ->
+                ifAllNodesFree(new StoppedNodes(targets, "all", targets.all(), StopMode.TERMINATED, random));
             case FREEZE_ALL -> ifAllNodesFree(new Frozen(targets, targets.all()));
-            case MOVE_LEADERS ->
-                Optional.of(new LeadersMoved(admin, partitions, targets.all().size(), random));
-            case REASSIGN ->
-                Optional.of(new ReplicasMoved(admin, partitions, targets.all().size(), random));
+            case MOVE_LEADERS -> Optional.of(new LeadersMoved(admin, partitions, targets.racks(), random));
+            case REASSIGN -> Optional.of(new ReplicasMoved(admin, partitions, targets.racks(), random));
             case CUT_ONE_WAY -> targets.any(random).map(m -> link(m, other(m, random), random.nextBoolean()));
             case CUT_BOTH_WAYS -> targets.any(random).map(m -> bothWays(m, other(m, random)));
             case ISOLATE -> targets.any(random).map(m -> isolated(m, false));
@@ -49,17 +51,54 @@ record FaultFactory(FaultTargets targets, Admin admin, List<TopicPartition> part
             case STICK_DISK -> targets.any(random).map(m -> impairedDisk(m, DiskCondition.STUCK));
             case SLOW_DISK -> targets.any(random).map(m -> impairedDisk(m, DiskCondition.SLOW));
             case EXCHANGE_DISK ->
-                targets.redundantNode(random).flatMap(m -> ifAllNodesFree(new ReplacedDisk(targets, m)));
+                targets.redundantNode(targets.all(), random).flatMap(m -> ifAllNodesFree(new ReplacedDisk(targets, m)));
             case DAMAGE_FILE ->
-                targets.redundantNode(random)
-                        .flatMap(m -> ifAllNodesFree(new FileCorruptionFault(
-                                targets, m, partitions.get(random.nextInt(partitions.size())), random)));
+                targets.redundantNode(targets.environment().brokers(), random)
+                        .flatMap(m -> ifAllNodesFree(new FileCorruptionFault(targets, m, partitions, random)));
             case BLOCK_FOLLOWERS -> targets.leader().map(m -> new NetworkFaults.KafkaPortBlocked(targets, m));
             case KILL_ALL_LOSE_ONE ->
                 targets.any(random).flatMap(m -> ifAllNodesFree(new ProcessFaults.LostInPowerFailure(targets, m)));
             case SET_BACK_DISK ->
-                targets.redundantNode(random).flatMap(m -> ifAllNodesFree(new RestoredDisk(targets, m)));
+                targets.redundantNode(targets.all(), random).flatMap(m -> ifAllNodesFree(new RestoredDisk(targets, m)));
+            case KILL_RACK -> {
+                List<ChaosNode> rack = shuffledRacks(random).getFirst();
+                yield ifAllNodesFree(new StoppedNodes(targets, nameOf(rack), rack, StopMode.KILLED, random));
+            }
+            case ISOLATE_RACK -> {
+                List<ChaosNode> rack = shuffledRacks(random).getFirst();
+                yield cut(nameOf(rack), rack, allBut(rack));
+            }
+            case CUT_RACKS -> {
+                List<List<ChaosNode>> racks = shuffledRacks(random);
+                yield cut(nameOf(racks.get(0)) + " and " + nameOf(racks.get(1)), racks.get(0), racks.get(1));
+            }
+            case CUT_CONTROLLERS -> {
+                List<ChaosNode> brokers = targets.environment().brokers();
+                yield cut("all", allBut(brokers), brokers);
+            }
         };
+    }
+
+    private List<List<ChaosNode>> shuffledRacks(Random random) {
+        var racks = new ArrayList<>(targets.racks());
+        Collections.shuffle(racks, random);
+        return racks;
+    }
+
+    private static String nameOf(List<ChaosNode> rack) {
+        return "rack " + rack.getFirst().rack();
+    }
+
+    private List<ChaosNode> allBut(List<ChaosNode> nodes) {
+        return targets.all().stream().filter(node -> !nodes.contains(node)).toList();
+    }
+
+    private Optional<Fault> cut(String target, List<ChaosNode> side, List<ChaosNode> otherSide) {
+        List<Link> links = side.stream()
+                .flatMap(a ->
+                        otherSide.stream().flatMap(b -> Stream.of(new Link(a.id(), b.id()), new Link(b.id(), a.id()))))
+                .toList();
+        return ifAllNodesFree(new CutLinks(targets, side.getFirst(), target, links));
     }
 
     private Optional<Fault> ifAllNodesFree(Fault fault) {

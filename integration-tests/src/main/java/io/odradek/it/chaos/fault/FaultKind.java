@@ -31,7 +31,11 @@ public enum FaultKind {
     SET_BACK_DISK("kill -9 and an older copy of the disk", FaultCapability.EXCHANGE, 2, 4_000, 8_000),
     DAMAGE_FILE("kill -9 and one corrupt file of a replica", FaultCapability.EXCHANGE, 3, 200, 3_000),
     BLOCK_FOLLOWERS("leader unreachable by its followers only", FaultCapability.LINKS, 1, 2_000, 8_000),
-    KILL_ALL_LOSE_ONE("kill -9 of all nodes, of which one stays down", FaultCapability.PROCESS, 1, 2_000, 8_000);
+    KILL_ALL_LOSE_ONE("kill -9 of all nodes, of which one stays down", FaultCapability.PROCESS, 1, 2_000, 8_000),
+    KILL_RACK("kill -9 of all nodes of a rack", FaultCapability.RACKS, 4, 2_000, 8_000),
+    ISOLATE_RACK("rack isolated from the other racks", FaultCapability.RACKS, 4, 3_000, 12_000),
+    CUT_RACKS("link between two racks cut", FaultCapability.RACKS, 4, 3_000, 12_000),
+    CUT_CONTROLLERS("controllers cut off from the brokers", FaultCapability.RACKS, 2, 3_000, 12_000);
 
     private final String title;
     private final FaultCapability requiredCapability;
@@ -80,11 +84,12 @@ public enum FaultKind {
         return switch (this) {
             case KILL_ALL, TERMINATE_ALL, FREEZE_ALL, EXCHANGE_DISK, SET_BACK_DISK, DAMAGE_FILE, KILL_ALL_LOSE_ONE ->
                 true;
+            case KILL_RACK, ISOLATE_RACK, CUT_RACKS, CUT_CONTROLLERS -> true;
             default -> false;
         };
     }
 
-    /** Whether it impairs one node for as long as it lasts, so that the others must serve meanwhile. */
+    /** Whether it impairs one node or rack for as long as it lasts, so that the others must serve meanwhile. */
     public boolean impairsMinority() {
         return switch (this) {
             case KILL_ALL,

@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * Tracks which nodes are under a fault. A fault reserves its nodes and releases them once repaired, so that no two
@@ -42,8 +44,22 @@ final class FaultTargets {
                 .orElseThrow();
     }
 
+    /** The nodes of each rack. Without racks, every node is one. */
+    List<List<ChaosNode>> racks() {
+        return List.copyOf(all().stream()
+                .collect(Collectors.groupingBy(
+                        node -> node.rack().isEmpty() ? "" + node.id() : node.rack(),
+                        TreeMap::new,
+                        Collectors.toList()))
+                .values());
+    }
+
     Optional<ChaosNode> any(Random random) {
-        List<ChaosNode> free = environment.nodes().stream().filter(this::isFree).toList();
+        return anyOf(all(), random);
+    }
+
+    private Optional<ChaosNode> anyOf(List<ChaosNode> nodes, Random random) {
+        List<ChaosNode> free = nodes.stream().filter(this::isFree).toList();
         return free.isEmpty() ? Optional.empty() : Optional.of(free.get(random.nextInt(free.size())));
     }
 
@@ -51,8 +67,8 @@ final class FaultTargets {
      * Waits for a node whose disk is redundant: the other nodes have all its data, and the cluster has been healthy
      * long enough to have readmitted any node that lost its disk earlier.
      */
-    Optional<ChaosNode> redundantNode(Random random) {
-        return poller.awaitHealthyFor(STABLE_PERIOD, TIMEOUT) ? any(random) : Optional.empty();
+    Optional<ChaosNode> redundantNode(List<ChaosNode> among, Random random) {
+        return poller.awaitHealthyFor(STABLE_PERIOD, TIMEOUT) ? anyOf(among, random) : Optional.empty();
     }
 
     /** The free node that leads the most partitions. */

@@ -23,22 +23,22 @@ final class FileCorruptionFault implements Fault {
 
     private final FaultTargets targets;
     private final ChaosNode node;
-    private final TopicPartition partition;
+    private final List<TopicPartition> partitions;
     private final Random random;
     private final Damage damage;
     private String fileName = "";
 
-    FileCorruptionFault(FaultTargets targets, ChaosNode node, TopicPartition partition, Random random) {
+    FileCorruptionFault(FaultTargets targets, ChaosNode node, List<TopicPartition> partitions, Random random) {
         this.targets = targets;
         this.node = node;
-        this.partition = partition;
+        this.partitions = partitions;
         this.random = random;
         this.damage = Damage.values()[random.nextInt(Damage.values().length)];
     }
 
     @Override
     public String target() {
-        return "node %d, %s/%s %s".formatted(node.id(), partition, fileName, damage);
+        return "node %d, %s %s".formatted(node.id(), fileName, damage);
     }
 
     @Override
@@ -46,8 +46,16 @@ final class FileCorruptionFault implements Fault {
         targets.reserve(node);
         targets.markDown(node);
         node.kill();
-        Path file = choose(targets.environment().editDisk(node.id()).resolve(partition.toString()));
-        fileName = String.valueOf(file.getFileName());
+        Path disk = targets.environment().editDisk(node.id());
+        List<Path> replicas = partitions.stream()
+                .map(partition -> disk.resolve(partition.toString()))
+                .filter(Files::isDirectory)
+                .toList();
+        if (replicas.isEmpty()) {
+            throw new IOException("node " + node.id() + " has no replica of the topic");
+        }
+        Path file = choose(replicas.get(random.nextInt(replicas.size())));
+        fileName = disk.relativize(file).toString();
         try (var content = new RandomAccessFile(file.toFile(), "rw")) {
             long at = random.nextLong(content.length());
             switch (damage) {

@@ -29,7 +29,7 @@ public final class HealthPoller implements AutoCloseable {
 
     private final Admin admin;
     private final List<String> topics;
-    private final int nodes;
+    private final int brokerCount;
     private final List<View> views = Collections.synchronizedList(new ArrayList<>());
     private final Thread thread;
     private volatile boolean stopping;
@@ -49,12 +49,12 @@ public final class HealthPoller implements AutoCloseable {
     }
 
     /**
-     * @param topics topics whose partitions have a replica on every node
+     * @param topics topics with {@link ChaosEnvironment#REPLICAS} replicas
      */
     public HealthPoller(ChaosEnvironment environment, List<String> topics) {
         this.admin = Admin.create(environment.client(ADMIN_CONFIG));
         this.topics = List.copyOf(topics);
-        this.nodes = environment.nodes().size();
+        this.brokerCount = environment.brokers().size();
         this.thread = Thread.ofPlatform().daemon(true).name("watcher").start(this::run);
     }
 
@@ -76,7 +76,7 @@ public final class HealthPoller implements AutoCloseable {
         int controller = admin.describeMetadataQuorum().quorumInfo().get().leaderId();
         var problems = new ArrayList<String>();
         Collection<Node> brokers = admin.describeCluster().nodes().get();
-        if (brokers.size() != nodes) {
+        if (brokers.size() != brokerCount) {
             problems.add("the brokers are " + ids(brokers));
         }
         Collection<TopicDescription> described =
@@ -91,7 +91,9 @@ public final class HealthPoller implements AutoCloseable {
                 if (leader >= 0) {
                     leaders.put(name, leader);
                 }
-                if (leader < 0 || p.isr().size() != nodes || p.replicas().size() != nodes) {
+                if (leader < 0
+                        || p.isr().size() != ChaosEnvironment.REPLICAS
+                        || p.replicas().size() != ChaosEnvironment.REPLICAS) {
                     problems.add("%s has leader %d, replicas %s, ISR %s"
                             .formatted(name, leader, ids(p.replicas()), ids(p.isr())));
                 }
@@ -120,7 +122,7 @@ public final class HealthPoller implements AutoCloseable {
     /** Node ids in descending order of the partitions that they led at the last poll. */
     List<Integer> nodesByLeaderCount() {
         var counts = new HashMap<Integer, Integer>();
-        for (int node = 1; node <= nodes; node++) {
+        for (int node = 1; node <= brokerCount; node++) {
             counts.put(node, 0);
         }
         List<View> seen = views();

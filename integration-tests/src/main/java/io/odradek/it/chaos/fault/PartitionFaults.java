@@ -1,5 +1,6 @@
 package io.odradek.it.chaos.fault;
 
+import io.odradek.it.chaos.environment.ChaosNode;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -21,7 +22,8 @@ final class PartitionFaults {
     private PartitionFaults() {}
 
     /** Every partition gets another preferred replica, which is then elected. */
-    record LeadersMoved(Admin admin, List<TopicPartition> partitions, int nodes, Random random) implements Fault {
+    record LeadersMoved(Admin admin, List<TopicPartition> partitions, List<List<ChaosNode>> racks, Random random)
+            implements Fault {
         @Override
         public String target() {
             return partitions.size() + " partitions";
@@ -29,7 +31,7 @@ final class PartitionFaults {
 
         @Override
         public void begin() throws ExecutionException, InterruptedException {
-            assign(admin, partitions, nodes, random);
+            assign(admin, partitions, racks, racks.size(), random);
             elect();
         }
 
@@ -54,7 +56,8 @@ final class PartitionFaults {
     }
 
     /** Every partition loses a replica, and gets it back. */
-    record ReplicasMoved(Admin admin, List<TopicPartition> partitions, int nodes, Random random) implements Fault {
+    record ReplicasMoved(Admin admin, List<TopicPartition> partitions, List<List<ChaosNode>> racks, Random random)
+            implements Fault {
         @Override
         public String target() {
             return partitions.size() + " partitions";
@@ -62,12 +65,12 @@ final class PartitionFaults {
 
         @Override
         public void begin() throws ExecutionException, InterruptedException {
-            assign(admin, partitions, nodes - 1, random);
+            assign(admin, partitions, racks, racks.size() - 1, random);
         }
 
         @Override
         public void end() throws ExecutionException, InterruptedException {
-            assign(admin, partitions, nodes, random);
+            assign(admin, partitions, racks, racks.size(), random);
         }
 
         @Override
@@ -76,19 +79,29 @@ final class PartitionFaults {
                     partitions.stream().map(TopicPartition::topic).distinct().toList();
             return admin.describeTopics(topics).allTopicNames().get().values().stream()
                     .flatMap(topic -> topic.partitions().stream())
-                    .anyMatch(partition -> partition.replicas().size() < nodes);
+                    .anyMatch(partition -> partition.replicas().size() < racks.size());
         }
     }
 
-    /** Assigns each partition to {@code replicas} of the nodes 1, 2 and 3, in random order. */
-    private static void assign(Admin admin, List<TopicPartition> partitions, int replicas, Random random)
+    /** Assigns each partition to one broker in each of {@code replicas} racks, in random order. */
+    private static void assign(
+            Admin admin, List<TopicPartition> partitions, List<List<ChaosNode>> racks, int replicas, Random random)
             throws ExecutionException, InterruptedException {
-        var order = new ArrayList<>(List.of(1, 2, 3));
+        var order = new ArrayList<>(racks);
         Map<TopicPartition, Optional<NewPartitionReassignment>> wanted = new HashMap<>();
         for (TopicPartition partition : partitions) {
             Collections.shuffle(order, random);
-            wanted.put(partition, Optional.of(new NewPartitionReassignment(List.copyOf(order.subList(0, replicas)))));
+            List<Integer> brokers = order.stream()
+                    .limit(replicas)
+                    .map(rack -> anyBroker(rack, random))
+                    .toList();
+            wanted.put(partition, Optional.of(new NewPartitionReassignment(brokers)));
         }
         admin.alterPartitionReassignments(wanted).all().get();
+    }
+
+    private static int anyBroker(List<ChaosNode> rack, Random random) {
+        List<ChaosNode> brokers = rack.stream().filter(ChaosNode::isBroker).toList();
+        return brokers.get(random.nextInt(brokers.size())).id();
     }
 }

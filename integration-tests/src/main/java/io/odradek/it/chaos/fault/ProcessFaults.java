@@ -50,31 +50,27 @@ final class ProcessFaults {
         }
     }
 
-    /** All nodes are stopped at once and restarted in random order. */
-    record StoppedCluster(FaultTargets targets, StopMode mode, Random random) implements Fault {
-        @Override
-        public String target() {
-            return "all";
-        }
-
+    /** Several nodes are stopped at once and restarted in random order. */
+    record StoppedNodes(FaultTargets targets, String target, List<ChaosNode> nodes, StopMode mode, Random random)
+            implements Fault {
         @Override
         public void begin() {
-            for (ChaosNode node : targets.all()) {
+            for (ChaosNode node : nodes) {
                 targets.reserve(node);
                 targets.markDown(node);
             }
             switch (mode) {
-                case KILLED -> targets.all().parallelStream().forEach(ChaosNode::kill);
-                case TERMINATED -> targets.all().forEach(ChaosNode::terminate);
+                case KILLED -> nodes.parallelStream().forEach(ChaosNode::kill);
+                case TERMINATED -> nodes.forEach(ChaosNode::terminate);
             }
         }
 
         @Override
         public void end() throws InterruptedException {
             try {
-                awaitExit(targets.all());
+                awaitExit(nodes);
             } finally {
-                var order = new ArrayList<>(targets.all());
+                var order = new ArrayList<>(nodes);
                 Collections.shuffle(order, random);
                 for (ChaosNode node : order) {
                     targets.start(node);

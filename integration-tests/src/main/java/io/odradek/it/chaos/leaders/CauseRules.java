@@ -8,6 +8,7 @@ import static io.odradek.it.chaos.fault.FaultKind.KILL_ALL;
 import static io.odradek.it.chaos.fault.FaultKind.KILL_ALL_LOSE_ONE;
 import static io.odradek.it.chaos.fault.FaultKind.KILL_CONTROLLER;
 import static io.odradek.it.chaos.fault.FaultKind.KILL_LEADER;
+import static io.odradek.it.chaos.fault.FaultKind.KILL_RACK;
 import static io.odradek.it.chaos.fault.FaultKind.MOVE_LEADERS;
 import static io.odradek.it.chaos.fault.FaultKind.REASSIGN;
 import static io.odradek.it.chaos.fault.FaultKind.SET_BACK_DISK;
@@ -42,6 +43,7 @@ record CauseRules(List<TimedFault> faults) {
             KILL_CONTROLLER,
             KILL_ALL,
             KILL_ALL_LOSE_ONE,
+            KILL_RACK,
             TERMINATE,
             TERMINATE_ALL,
             EXCHANGE_DISK,

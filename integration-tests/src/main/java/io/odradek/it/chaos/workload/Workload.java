@@ -43,12 +43,14 @@ public final class Workload implements AutoCloseable {
         producer(
                 "producer-hasty",
                 Map.of("compression.type", "zstd", "request.timeout.ms", "1500", "delivery.timeout.ms", "4000"));
-        reader("reader", false, seed);
-        reader("restless-reader", true, seed + 1);
+        // Some consumers read from followers if the cluster has racks.
+        String rack = environment.nodes().getFirst().rack();
+        reader("reader", "", false, seed);
+        reader("restless-reader", rack, true, seed + 1);
         // Each new coordinator waits one session timeout for members that have gone. At the default of 45 s the next
         // fault comes first, and the group never completes a rebalance.
         group("classic-group", Map.of("group.protocol", "classic", "session.timeout.ms", "10000"), seed + 2);
-        group("consumer-group", Map.of("group.protocol", "consumer"), seed + 10);
+        group("consumer-group", Map.of("group.protocol", "consumer", "client.rack", rack), seed + 10);
         churn = new TopicChurn("churn", environment.client(Map.of()), recorder);
         mixed = new MixedSizeProducers(environment.client(Map.of()), seed + 20, recorder);
         exactlyOnce = new ExactlyOnceWorkload(environment, seed + 30, recorder);
@@ -70,8 +72,9 @@ public final class Workload implements AutoCloseable {
         producers.add(new PacedProducer(name, environment.client(settings), steady(), ROUNDS_PER_SECOND, recorder));
     }
 
-    private void reader(String name, boolean rewinds, long seed) {
-        readers.add(new SteadyReader(name, environment.client(Map.of()), steady(), rewinds, seed, recorder));
+    private void reader(String name, String rack, boolean rewinds, long seed) {
+        readers.add(new SteadyReader(
+                name, environment.client(Map.of("client.rack", rack)), steady(), rewinds, seed, recorder));
     }
 
     private void group(String name, Map<String, Object> settings, long seed) {

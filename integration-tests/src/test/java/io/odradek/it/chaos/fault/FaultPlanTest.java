@@ -24,7 +24,7 @@ final class FaultPlanTest {
     @Test
     void everyKindOccurs() {
         for (long seed = 1; seed <= 20; seed++) {
-            var kinds = kinds(FaultPlan.draw(seed, ALL, 60));
+            var kinds = kinds(FaultPlan.draw(seed, ALL, 80));
             assertEquals(EnumSet.allOf(FaultKind.class), kinds, "seed " + seed);
         }
     }

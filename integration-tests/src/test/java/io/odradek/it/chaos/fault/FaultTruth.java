@@ -71,6 +71,8 @@ record FaultTruth(Set<String> causes, Set<String> effects, Set<String> nodes) {
             case FILL_DISK -> new FaultTruth(Set.of("disk-full"), AFTER_NODE_LOSS, nodes);
             case STICK_DISK, SLOW_DISK ->
                 new FaultTruth(Set.of("broker-demoted", "disk-slow", "broker-unresponsive"), AFTER_NODE_LOSS, nodes);
+            case KILL_RACK, ISOLATE_RACK, CUT_RACKS, CUT_CONTROLLERS ->
+                throw new IllegalArgumentException("diagnoses are scored on a cluster without racks, not for " + kind);
             case MOVE_LEADERS, REASSIGN ->
                 new FaultTruth(Set.of(), Set.of("reassignment-running", "members-changing"), Set.of());
         };
