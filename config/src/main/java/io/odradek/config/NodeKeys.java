@@ -107,7 +107,7 @@ public final class NodeKeys {
             "broker.suspect.timeout.ms",
             1500,
             100,
-            "Odradek's own: how long a broker may miss heartbeats before it is fenced, provided that most"
+            "Odradek's own: how long a broker may miss heartbeats before it is fenced, if another broker cannot reach it either, or most"
                     + " other brokers' heartbeats arrive on time; at least 4 times broker.heartbeat.interval.ms. It"
                     + " detects a frozen host sooner than broker.session.timeout.ms.");
 

@@ -25,6 +25,8 @@ final class ControlFaultMovesNoLeader {
     }
 
     private List<Integer> leaderEpochs() {
-        return cluster.partitions(topic).stream().map(PartitionImage::leaderEpoch).toList();
+        return cluster.partitions(topic).stream()
+                .map(PartitionImage::leaderEpoch)
+                .toList();
     }
 }

@@ -26,7 +26,8 @@ record ReplacedLeaderStops(ScriptedCluster cluster, ZoneLayout layout, String to
     }
 
     private void requireRefusal(int broker, int partition) {
-        var records = new ByteRecords(new BatchBuilder().add(1, null, ByteBuffer.allocate(1)).build());
+        var records = new ByteRecords(
+                new BatchBuilder().add(1, null, ByteBuffer.allocate(1)).build());
         var request = ProduceRequest.builder()
                 .acks((short) 1)
                 .timeoutMs(1_000)
@@ -42,7 +43,11 @@ record ReplacedLeaderStops(ScriptedCluster cluster, ZoneLayout layout, String to
                         request,
                         11,
                         response -> {
-                            var result = ((ProduceResponse) response).responses().getFirst().partitionResponses().getFirst();
+                            var result = ((ProduceResponse) response)
+                                    .responses()
+                                    .getFirst()
+                                    .partitionResponses()
+                                    .getFirst();
                             if (result.errorCode() == 0) {
                                 throw new Violation(
                                         getClass(),

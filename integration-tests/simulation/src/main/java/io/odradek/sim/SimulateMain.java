@@ -108,7 +108,8 @@ public final class SimulateMain implements Callable<Integer> {
                         .filter(chosen -> chosen)
                         .count()
                 > 1) {
-            System.err.println("--raft, --cluster, --outages, --liveness, --zones and --mirror are mutually exclusive.");
+            System.err.println(
+                    "--raft, --cluster, --outages, --liveness, --zones and --mirror are mutually exclusive.");
             return CommandLine.ExitCode.USAGE;
         }
         if (raft) {

@@ -120,7 +120,8 @@ final class ZoneFaultInjector {
             layout.nodes().stream()
                     .filter(node -> node != broker.id())
                     .forEach(node -> broker.misdirect(node, staleHost));
-            world.scheduler().after(staleMs * MS, () -> layout.nodes().forEach(node -> broker.misdirect(node, broker.id())));
+            world.scheduler()
+                    .after(staleMs * MS, () -> layout.nodes().forEach(node -> broker.misdirect(node, broker.id())));
         });
     }
 

@@ -112,7 +112,9 @@ public final class StreamNetwork {
             return;
         }
         boolean reachable = to.host != NOWHERE
-                && !vanished.contains(to.host) && !isCut(local.host(), to.host) && !isCut(to.host, local.host());
+                && !vanished.contains(to.host)
+                && !isCut(local.host(), to.host)
+                && !isCut(to.host, local.host());
         Listener listener = listeners.get(to);
         if (!reachable || blocked.contains(local.route)) {
             scheduler.after(CONNECT_TIMEOUT_NANOS, () -> local.fail("connection timed out"));
