@@ -8,7 +8,6 @@ import io.odradek.broker.coordinator.group.consumer.Topics;
 import io.odradek.broker.coordinator.runtime.CoordinatorEvent;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.message.ShareGroupHeartbeatRequest;
-import io.odradek.wire.message.ShareGroupHeartbeatResponse;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
@@ -143,13 +142,7 @@ final class GroupEventsTest {
                 .memberEpoch(epoch)
                 .subscribedTopicNames(List.of("t"))
                 .build();
-        coordinator.<ShareGroupHeartbeatResponse>submit(
-                1,
-                (groups, from, reply, now, out) -> groups.share(
-                        (share, to, at, effects) -> effects.reply(to, share.heartbeat(from, request, at, effects)),
-                        reply,
-                        now,
-                        out));
+        coordinator.shareHeartbeat(request);
     }
 
     private void commit(long offset) {

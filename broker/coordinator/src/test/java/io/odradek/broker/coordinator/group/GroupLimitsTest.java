@@ -12,7 +12,6 @@ import io.odradek.broker.limit.HeapBudget;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.message.OffsetCommitRequest.OffsetCommitRequestPartition;
 import io.odradek.wire.message.ShareGroupHeartbeatRequest;
-import io.odradek.wire.message.ShareGroupHeartbeatResponse;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -63,15 +62,8 @@ final class GroupLimitsTest {
                         .memberId(id)
                         .subscribedTopicNames(List.of("t"))
                         .build();
-                CapturedResponse<ShareGroupHeartbeatResponse> response = coordinator.submit(
-                        1,
-                        (groups, from, reply, now, out) -> groups.share(
-                                (share, to, then, effects) ->
-                                        effects.reply(to, share.heartbeat(from, request, then, effects)),
-                                reply,
-                                now,
-                                out));
-                yield ErrorCode.forCode(response.get().errorCode());
+                yield ErrorCode.forCode(
+                        coordinator.shareHeartbeat(request).get().errorCode());
             }
         };
     }

@@ -66,15 +66,6 @@ final class LargeGroupsTest {
 
     private ShareGroupHeartbeatResponse heartbeat(int worker, int epoch) {
         var request = new ShareGroupHeartbeatRequest("crew", "worker-" + worker, epoch, null, List.of("t"));
-        return coordinator
-                .<ShareGroupHeartbeatResponse>submit(
-                        1,
-                        (groups, from, reply, now, out) -> groups.share(
-                                (share, to, then, effects) ->
-                                        effects.reply(to, share.heartbeat(from, request, then, effects)),
-                                reply,
-                                now,
-                                out))
-                .get();
+        return coordinator.shareHeartbeat(request).get();
     }
 }

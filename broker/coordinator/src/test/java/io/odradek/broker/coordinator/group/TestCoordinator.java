@@ -12,6 +12,8 @@ import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.ImageDelta;
 import io.odradek.wire.coordinator.CoordinatorKey;
 import io.odradek.wire.coordinator.CoordinatorRecord;
+import io.odradek.wire.message.ShareGroupHeartbeatRequest;
+import io.odradek.wire.message.ShareGroupHeartbeatResponse;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -84,6 +86,16 @@ final class TestCoordinator {
     /** Applies one request to the coordinator. */
     interface Request<R> {
         void run(GroupRequests to, RequestOrigin from, ReplyTo<R> reply, StepTime now, CoordinatorEffects out);
+    }
+
+    CapturedResponse<ShareGroupHeartbeatResponse> shareHeartbeat(ShareGroupHeartbeatRequest request) {
+        return submit(
+                1,
+                (groups, from, reply, now, out) -> groups.share(
+                        (share, to, at, effects) -> effects.reply(to, share.heartbeat(from, request, at, effects)),
+                        reply,
+                        now,
+                        out));
     }
 
     <R> CapturedResponse<R> submit(int version, Request<R> request) {
