@@ -221,7 +221,7 @@ final class FaultInjector {
     }
 
     private void injectZoneFault(ZoneFaultInjector zones) {
-        ZoneFault fault = ZoneFault.values()[random.nextInt(ZoneFault.values().length)];
+        ZoneFault fault = List.of(ZoneFault.values()).get(random.nextInt(ZoneFault.values().length));
         if (fault != ZoneFault.RACK_LOST || faults.powerCuts() > 0) {
             count(fault.name());
             zones.inject(fault, random);

@@ -273,7 +273,9 @@ public final class SocketServer implements AutoCloseable {
 
     /** Starts closing all open connections; new ones are still accepted. Does not block. */
     public void closeConnections() {
-        connections.forEach(Channel::close);
+        for (Channel connection : connections) {
+            var _ = connection.close();
+        }
     }
 
     @Override

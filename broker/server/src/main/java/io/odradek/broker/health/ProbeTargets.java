@@ -64,7 +64,7 @@ final class ProbeTargets {
         image.brokers().values().stream()
                 .filter(broker -> !broker.fenced() && broker.id() != self && filter.test(broker.id()))
                 .sorted(Comparator.<BrokerImage, Boolean>comparing(broker -> broker.id() < self)
-                        .thenComparing(BrokerImage::id))
+                        .thenComparingInt(BrokerImage::id))
                 .forEach(broker -> rankById.put(broker.id(), countByRack.merge(broker.rack(), 1, Integer::sum)));
         return rankById.entrySet().stream()
                 .sorted(Map.Entry.comparingByValue())

@@ -159,9 +159,9 @@ public final class BrokerHealth {
         return new RackSplit(
                 racks,
                 Comparator.<String, Boolean>comparing(rack -> !kept.contains(rack))
-                        .thenComparing(context.configs().leaderPreference("")::rank)
+                        .thenComparingInt(context.configs().leaderPreference("")::rank)
                         .thenComparing(rack -> !rack.equals(context.settings().rack()))
-                        .thenComparing(rack -> -Collections.frequency(racks.values(), rack))
+                        .thenComparingInt(rack -> -Collections.frequency(racks.values(), rack))
                         .thenComparing(Comparator.naturalOrder()));
     }
 
