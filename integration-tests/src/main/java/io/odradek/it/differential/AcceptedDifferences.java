@@ -27,6 +27,8 @@ final class AcceptedDifferences {
         }
     }
 
+    private static final String LOG_CONTENTS =
+            "(Produce|Fetch|ShareFetch|ListOffsets|OffsetForLeaderEpoch|DeleteRecords)\\..*";
     private static final int DEFAULT_SOURCE = 5;
     private static final int SHUTDOWN_APPLICATION = 4;
 
@@ -148,9 +150,10 @@ final class AcceptedDifferences {
                                         .matches("The record batch (was rejected|is inconsistent).*")
                                 && it.producesFaultyContents())
                         .diverging(),
-                rule(
-                                "Failure with acks=0",
-                                "(Produce|Fetch|ShareFetch|ListOffsets|OffsetForLeaderEpoch|DeleteRecords)\\..*")
+                rule("Several batches for a partition", LOG_CONTENTS)
+                        .when(DifferenceContext::followsSeveralBatchesWithoutAcks)
+                        .diverging(),
+                rule("Failure with acks=0", LOG_CONTENTS)
                         .when(it -> it.earlier(ApiKeys.PRODUCE)
 
                                 // The repeats can append only to partitions other than the one that failed.
@@ -182,6 +185,8 @@ final class AcceptedDifferences {
                                         < it.apache().number("logStartOffset")
                                 && it.odradek().number("lastStableOffset")
                                         == it.apache().number("logStartOffset")),
+                rule("Deletion inside an open transaction", "ListOffsets.*offset: n / n")
+                        .when(DifferenceContext::listsStableOffsetBelowLogStart),
                 rule("Fetch sessions", "Fetch.responses(.partitions)?: absent / present")
                         .when(it -> it.request().number("sessionEpoch") > 0
                                 && it.follows(ApiKeys.DELETE_TOPICS)
@@ -332,6 +337,11 @@ final class AcceptedDifferences {
                 rule(
                                 "Conversion to a classic group",
                                 "ConsumerGroupHeartbeat.assignment.topicPartitions: absent / present")
+                        .when(DifferenceContext::convertsBackBeforeRebalance)
+                        .diverging(),
+                rule(
+                                "Interrupted rebalance",
+                                "ConsumerGroupHeartbeat.assignment.topicPartitions.partitions: n / absent")
                         .when(DifferenceContext::convertsBackBeforeRebalance)
                         .diverging(),
                 rule("Offsets of a departed member", "OffsetDelete.*: GROUP_SUBSCRIBED_TO_TOPIC / NONE")

@@ -47,7 +47,18 @@ record DifferenceContext(Difference difference, List<Exchange> history) {
     }
 
     boolean producesSeveralBatches() {
-        return request().all("topicData.partitionData").stream()
+        return hasSeveralBatches(request());
+    }
+
+    /** No response shows that only one server has appended them, if the request closed both connections. */
+    boolean followsSeveralBatchesWithoutAcks() {
+        return earlier(ApiKeys.PRODUCE)
+                .map(Exchange::request)
+                .anyMatch(it -> it.number("acks") == 0 && hasSeveralBatches(it));
+    }
+
+    private static boolean hasSeveralBatches(Struct produce) {
+        return produce.all("topicData.partitionData").stream()
                 .anyMatch(it -> it.all("records").size() > 1);
     }
 
@@ -264,9 +275,19 @@ record DifferenceContext(Difference difference, List<Exchange> history) {
     }
 
     boolean followsDeletionOfRecords() {
-        return earlier(ApiKeys.DELETE_RECORDS)
-                .flatMap(it -> it.response().all("topics.partitions").stream())
-                .anyMatch(it -> it.number("lowWatermark") > 0);
+        return deletions().anyMatch(it -> it.number("lowWatermark") > 0);
+    }
+
+    /** Whether Odradek lists the log start as the last stable offset, and Apache Kafka a lower one. */
+    boolean listsStableOffsetBelowLogStart() {
+        return request().number("isolationLevel") == 1
+                && apache().number("offset") < odradek().number("offset")
+                && deletions()
+                        .anyMatch(it -> it.number("lowWatermark") == odradek().number("offset"));
+    }
+
+    private Stream<Struct> deletions() {
+        return earlier(ApiKeys.DELETE_RECORDS).flatMap(it -> it.response().all("topics.partitions").stream());
     }
 
     /** Whether the extra partitions in Odradek's incremental fetch response have neither records nor errors. */
