@@ -225,7 +225,9 @@ final class ConfigFuzzIT {
                     && entry.type() != ConfigEntry.ConfigType.LIST
                     // An unusable security key stops the start: see SecurityKeysIT.
                     && SecurityKeyRules.baseOf(entry.name()).isEmpty()
-                    && !Set.of("broker.id", "min.insync.replicas").contains(entry.name())) {
+                    // So does one that decides what an acknowledgement promises.
+                    && !entry.name().startsWith("min.insync.")
+                    && !entry.name().equals("broker.id")) {
                 lines.add(entry.name() + "=" + (random.nextBoolean() ? "1x" : "\u0001"));
             }
         }

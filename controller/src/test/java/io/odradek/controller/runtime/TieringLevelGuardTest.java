@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.controller.image.ClusterImage;
+import io.odradek.controller.image.GatedFeature;
 import io.odradek.controller.image.ImageRecords;
 import io.odradek.controller.image.SchemaValidationLevel;
 import io.odradek.controller.image.TieringRecords;
@@ -30,7 +31,7 @@ final class TieringLevelGuardTest {
                 .map(id -> new RaftStatus.Voter(id, RaftStatus.Voter.NO_DIRECTORY, "h", 1))
                 .toList();
         assertEquals(
-                Map.of(1, OptionalInt.of(3), 2, OptionalInt.of(0), 3, OptionalInt.empty()), guard.levelsOf(voters, 1));
+                Map.of(1, OptionalInt.of(4), 2, OptionalInt.of(0), 3, OptionalInt.empty()), guard.levelsOf(voters, 1));
         guard.applied(ENABLED);
         assertFalse(guard.admits(2, 0));
         assertTrue(guard.admits(2, 1));
@@ -56,6 +57,13 @@ final class TieringLevelGuardTest {
         assertEquals(
                 MirrorImage.FEATURE,
                 guard.onSnapshot().getFirst().getRequiredFeature().getName());
+    }
+
+    @Test
+    void rackRulesStopTheReleaseThatIntroducedMirroring() {
+        guard.applied(ENABLED.apply(2, 1, List.of(ImageRecords.feature(GatedFeature.RACK_RULES.feature(), 1))));
+        assertFalse(guard.admits(2, 3));
+        assertTrue(guard.admits(2, 4));
     }
 
     @Test

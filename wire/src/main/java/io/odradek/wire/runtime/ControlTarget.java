@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 public final class ControlTarget {
     /**
      * The largest response from a controller to a broker. The response to a request that creates the maximum number of
-     * topics, with the longest names and all their configs, takes two thirds of it.
+     * topics, with the longest names and all their configs, takes less than three quarters of it.
      */
     public static final int ANSWER_BYTES_MAX = 32 << 20;
 

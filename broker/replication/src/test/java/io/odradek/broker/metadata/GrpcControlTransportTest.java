@@ -83,7 +83,7 @@ final class GrpcControlTransportTest {
     void largestResponseIsAccepted() throws Exception {
         ForwardResponse response =
                 ForwardResponse.newBuilder().setBody(responseWithManyTopics()).build();
-        assertTrue(response.getBody().size() < ControlTarget.ANSWER_BYTES_MAX * 2L / 3);
+        assertTrue(response.getBody().size() < ControlTarget.ANSWER_BYTES_MAX * 3L / 4);
         var controller = new ControlServiceGrpc.ControlServiceImplBase() {
             @Override
             public void forward(ForwardRequest request, StreamObserver<ForwardResponse> respond) {

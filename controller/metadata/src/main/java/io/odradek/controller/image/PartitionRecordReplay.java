@@ -59,7 +59,7 @@ final class PartitionRecordReplay {
                 change.hasDirectories() ? directories(change.getDirectories().getValuesList()) : old.directories(),
                 change.getLeaderRecoveryState() != 0 ? leaderEpoch : old.uncleanLeaderEpoch(),
                 change.getUnverifiedElection() ? leaderEpoch : old.unverifiedLeaderEpoch(),
-                change.hasExcusedRacks() ? racks(change.getExcusedRacks().getValuesList()) : old.excusedRacks());
+                change.hasExcusedRacks() ? racks(change.getExcusedRacks().getRacksList()) : old.excusedRacks());
     }
 
     private List<Integer> or(boolean present, IntList changed, List<Integer> old) {

@@ -14,7 +14,7 @@ import io.odradek.controller.state.topic.LogDirPlacement;
 import io.odradek.controller.state.topic.RestoreTopic;
 import io.odradek.wire.control.metadata.MetadataRecord;
 import io.odradek.wire.control.metadata.PartitionChangeRecord;
-import io.odradek.wire.control.metadata.StringList;
+import io.odradek.wire.control.metadata.RackList;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -451,7 +451,7 @@ final class PartitionEdit {
         // Without a leader nothing is committed, and every rack may be out.
         List<String> excused = leader == NO_LEADER ? List.of() : rules.excusedRacks(context, old, replicas, inSync);
         if (!excused.equals(old.excusedRacks())) {
-            change.setExcusedRacks(StringList.newBuilder().addAllValues(excused));
+            change.setExcusedRacks(RackList.newBuilder().addAllRacks(excused));
         }
         if (!lastKnown.equals(old.lastKnownElr())) {
             change.setLastKnownElr(MetadataRecords.ints(lastKnown));
