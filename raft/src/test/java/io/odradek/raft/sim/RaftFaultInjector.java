@@ -276,7 +276,12 @@ final class RaftFaultInjector {
         for (SimNode node : simulation.nodes()) {
             SimMachine machine = node.machine;
             if (machine != null && machine.leadsTerm() != -1 && !paused(node)) {
-                node.onShard(raft -> raft.transferLeadership(() -> {}));
+                // The named node may be any: the leader itself, an observer, or one that is down.
+                int named = 1 + machine.leadsTerm() % simulation.nodes().size();
+                node.onShard(
+                        machine.leadsTerm() % 2 == 0
+                                ? raft -> raft.transferLeadership(named, () -> {})
+                                : raft -> raft.transferLeadership(() -> {}));
                 return "transfer";
             }
         }
