@@ -85,7 +85,7 @@ public final class JettyServer implements AutoCloseable {
         requestThreads = Executors.newThreadPerTaskExecutor(
                 Thread.ofVirtual().name(name + "-request").factory());
         jetty = newJetty(name);
-        connector = new ServerConnector(jetty, 1, 1, connectionFactories(context));
+        connector = new ClosingConnector(jetty, connectionFactories(context));
         connector.setHost(config.address().getAddress().getHostAddress());
         connector.setPort(config.address().getPort());
         connector.setAcceptQueueSize(LISTEN_QUEUE);
