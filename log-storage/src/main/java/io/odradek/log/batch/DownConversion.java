@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class DownConversion {
 
-    /** The maximum decompressed size of one batch. */
+    /** The maximum decompressed size of one record. */
     public static final int UNPACKED_BYTES_MAX = 64 << 20;
 
     /**
@@ -48,6 +48,7 @@ public final class DownConversion {
      *
      * @param magic 0 or 1
      * @param maxBytes the size limit of the result; the first message is included even if it is larger
+     * @param maxDecompressedBytes for one record of a compressed batch
      */
     public static Converted convert(
             ByteBuffer batches, long fromOffset, byte magic, int maxBytes, int maxDecompressedBytes) {
@@ -77,11 +78,17 @@ public final class DownConversion {
     /** Returns false if the batch did not fit completely. */
     private boolean add(RecordBatchView batch, long from, int maxDecompressedBytes) {
         boolean logAppendTime = batch.timestampType() == TimestampType.LOG_APPEND_TIME;
-        RecordIterator records = new RecordIterator(batch, maxDecompressedBytes);
-        while (records.hasNext()) {
-            LogRecord record = records.next();
-            if (record.offset() >= from && !add(record, logAppendTime)) {
-                return false;
+        try (RecordStream records = new RecordStream(batch)) {
+            while (records.next()) {
+                if (records.offset() < from) {
+                    continue;
+                }
+                if (batch.isCompressed() && records.remaining() > maxDecompressedBytes) {
+                    throw MalformedRecordException.tooLarge(maxDecompressedBytes);
+                }
+                if (!add(records.readRecord(), logAppendTime)) {
+                    return false;
+                }
             }
         }
         return true;

@@ -138,6 +138,20 @@ final class DownConversionTest {
         assertNotNull(nothing.problem());
     }
 
+    /** Otherwise each small fetch would pay for the whole batch. */
+    @Test
+    void aBatchIsDecompressedOnlyAsFarAsTheResponseNeeds() {
+        for (Compression codec : Compression.values()) {
+            BatchBuilder batch = new BatchBuilder().compression(codec);
+            for (int i = 0; i < 2_000; i++) {
+                batch.add(0, null, ByteBuffer.allocate(1_000));
+            }
+            var converted = DownConversion.convert(batch.build(), 0, (byte) 1, 3_500, 200_000);
+            assertNull(converted.problem(), codec.name());
+            assertEquals(3, LegacyMessageSets.readByApache(converted.messages()).size());
+        }
+    }
+
     @Test
     void noCorruptByteCausesAnException() {
         List<TestRecord> stored = LegacyMessageSets.random(random, 6, 0);

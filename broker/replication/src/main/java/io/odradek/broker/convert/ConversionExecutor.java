@@ -1,8 +1,12 @@
 package io.odradek.broker.convert;
 
-import java.util.ArrayDeque;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.PriorityQueue;
+import java.util.SequencedMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -22,48 +26,76 @@ public final class ConversionExecutor {
 
     private static final int GRANT_BYTES_MIN = 64 << 10;
 
+    /** Of more sources, those that were served longest ago count as new. */
+    private static final int SOURCES_MAX = 10_000;
+
+    private record Job(Object source, Runnable conversion, long dueNanos, long sequence) {}
+
     private final Executor io;
     private final long budget;
+    private final LongSupplier clock;
     private final AtomicLong used = new AtomicLong();
-    private final ArrayDeque<Runnable> waiting = new ArrayDeque<>();
+    private final PriorityQueue<Job> waiting =
+            new PriorityQueue<>(Comparator.comparingLong(Job::dueNanos).thenComparingLong(Job::sequence));
+
+    /** How long each source's recent conversions took, while there is work. */
+    private final SequencedMap<Object, Long> costNanos = new LinkedHashMap<>();
+
+    private long submitted;
     private int running;
 
     /**
      * @param budget the bytes of converted records that may wait to be written to sockets
+     * @param clock in nanoseconds; any thread calls it
      */
-    public ConversionExecutor(Executor io, long budget) {
+    public ConversionExecutor(Executor io, long budget, LongSupplier clock) {
         this.io = io;
         this.budget = budget;
+        this.clock = clock;
     }
 
-    /** Queues the conversion to run on an I/O thread. */
-    public void run(Runnable conversion) {
+    /**
+     * Queues the conversion to run on an I/O thread. It is due after twice the time that the queue would take if all conversions cost
+     * as much as the recent ones of its source. Cheap and new sources therefore overtake expensive ones, but not for ever.
+     *
+     * @param source equal for conversions that are likely to cost the same
+     */
+    public void run(Object source, Runnable conversion) {
+        Job job;
         synchronized (waiting) {
+            long dueNanos = clock.getAsLong() + costNanos.getOrDefault(source, 0L) * waiting.size() * 2;
+            job = new Job(source, conversion, dueNanos, submitted++);
             if (running == MAX_CONCURRENT) {
-                waiting.add(conversion);
+                waiting.add(job);
                 return;
             }
             running++;
         }
-        io.execute(() -> runFrom(conversion));
+        io.execute(() -> runFrom(job));
     }
 
-    private void runFrom(Runnable first) {
-        for (@Nullable Runnable next = first; next != null; next = nextOrDone()) {
+    private void runFrom(Job first) {
+        for (@Nullable Job job = first; job != null; ) {
+            long startNanos = clock.getAsLong();
             try {
-                next.run();
+                job.conversion().run();
             } catch (RuntimeException | Error e) {
                 // Catches everything, even linkage errors: the queued conversions must still run.
                 LOG.error("A conversion failed; this is a bug.", e);
             }
+            job = nextAfter(job, clock.getAsLong() - startNanos);
         }
     }
 
-    private @Nullable Runnable nextOrDone() {
+    private @Nullable Job nextAfter(Job done, long tookNanos) {
         synchronized (waiting) {
-            @Nullable Runnable next = waiting.poll();
-            if (next == null) {
-                running--;
+            costNanos.putLast(done.source(), (costNanos.getOrDefault(done.source(), tookNanos) + tookNanos) / 2);
+            if (costNanos.size() > SOURCES_MAX) {
+                costNanos.pollFirstEntry();
+            }
+            @Nullable Job next = waiting.poll();
+            if (next == null && --running == 0) {
+                costNanos.clear();
             }
             return next;
         }

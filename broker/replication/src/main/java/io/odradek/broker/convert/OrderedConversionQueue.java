@@ -35,7 +35,7 @@ public final class OrderedConversionQueue {
         Job job = jobs.poll();
         busy = job != null;
         if (job != null) {
-            conversions.run(() -> {
+            conversions.run(this, () -> {
                 try {
                     job.conversion.run();
                 } finally {

@@ -11,7 +11,6 @@ import io.odradek.log.partition.LogSlice;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.codec.ByteRecords;
 import io.odradek.wire.codec.Limits;
-import io.odradek.wire.codec.RecordData;
 import io.odradek.wire.message.FetchResponse.PartitionData;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -31,13 +30,15 @@ final class FetchDownConverter {
     private static final short FORMAT_2_VERSION = 4;
 
     private final PendingFetch call;
+    private final FetchSessionCache sessions;
     private final ConversionExecutor conversions;
     private int remainingBytes;
     private boolean first = true;
 
-    private FetchDownConverter(PendingFetch call, ConversionExecutor conversions) {
+    private FetchDownConverter(PendingFetch call, FetchSessionCache sessions) {
         this.call = call;
-        this.conversions = conversions;
+        this.sessions = sessions;
+        this.conversions = sessions.conversions();
     }
 
     /** Whether a client with this Fetch version understands only message formats 0 and 1. */
@@ -45,23 +46,25 @@ final class FetchDownConverter {
         return version < FORMAT_2_VERSION;
     }
 
-    /** Replaces every {@link UnconvertedSlice} in the lists, and closes it. */
-    static void convert(Map<?, PartitionData> entries, PendingFetch call, ConversionExecutor conversions) {
-        FetchDownConverter fetch = new FetchDownConverter(call, conversions);
-        int granted = conversions.grant(Math.max(1, call.bytesMax()));
+    /** Replaces every {@link SliceRecords}, and closes its slice. */
+    static void convert(
+            Map<FetchSessionPartition, PartitionData> entries, PendingFetch call, FetchSessionCache sessions) {
+        FetchDownConverter fetch = new FetchDownConverter(call, sessions);
+        int granted = fetch.conversions.grant(Math.max(1, call.bytesMax()));
         fetch.remainingBytes = granted;
         try {
-            entries.replaceAll((_, data) -> fetch.convert(data));
+            entries.replaceAll(fetch::convert);
         } finally {
-            conversions.release(granted);
+            fetch.conversions.release(granted);
         }
     }
 
     @SuppressWarnings("CatchingUnchecked") // A failure in one partition must not fail the others.
-    private PartitionData convert(PartitionData data) {
-        if (!(data.records() instanceof UnconvertedSlice(LogSlice slice, int bytesMax, Runnable onCorruption))) {
+    private PartitionData convert(FetchSessionPartition partition, PartitionData data) {
+        if (!(data.records() instanceof SliceRecords records)) {
             return data;
         }
+        LogSlice slice = records.take();
         try (slice) {
             if ((remainingBytes <= 0 && !first) || !call.responder().isAwaited()) {
                 return withoutRecords(data, ErrorCode.NONE);
@@ -70,7 +73,7 @@ final class FetchDownConverter {
             slice.copyTo(batches);
             int validBytes = slice.validBytes();
             if (validBytes < slice.sizeInBytes()) {
-                onCorruption.run();
+                sessions.reportCorruption(partition, slice.firstOffset());
                 batches.position(Math.min(validBytes, batches.position()));
             }
             if (validBytes == 0) {
@@ -82,7 +85,7 @@ final class FetchDownConverter {
                             batches.flip(),
                             slice.firstOffset(),
                             (byte) (call.context().apiVersion() < FORMAT_1_VERSION ? 0 : 1),
-                            Math.min(bytesMax, remainingBytes),
+                            Math.min(partition.bytesMax(), remainingBytes),
                             DownConversion.UNPACKED_BYTES_MAX));
         } catch (IOException e) {
             LOG.warn("Failed to read partition {} from {}.", data.partitionIndex(), slice, e);
@@ -130,24 +133,5 @@ final class FetchDownConverter {
                 .errorCode(error.code())
                 .records(new ByteRecords(Limits.EMPTY))
                 .build();
-    }
-
-    /**
-     * A placeholder in a fetch response for batches that must be down-converted for an old client.
-     *
-     * @param bytesMax the client's byte limit for this partition
-     * @param onCorruption called if a batch fails its CRC check
-     */
-    record UnconvertedSlice(LogSlice slice, int bytesMax, Runnable onCorruption) implements RecordData {
-
-        @Override
-        public int sizeInBytes() {
-            throw new IllegalStateException("The records have not been down-converted yet");
-        }
-
-        @Override
-        public void copyTo(ByteBuffer target) {
-            throw new IllegalStateException("The records have not been down-converted yet");
-        }
     }
 }

@@ -1,8 +1,7 @@
 package io.odradek.broker.fetch;
 
-import io.odradek.broker.convert.ConversionExecutor;
 import io.odradek.broker.convert.LegacyErrorCodes;
-import io.odradek.broker.fetch.FetchDownConverter.UnconvertedSlice;
+import io.odradek.broker.net.handler.RequestContext;
 import io.odradek.broker.replica.request.PartitionReadResult;
 import io.odradek.broker.replica.rules.EpochEnd;
 import io.odradek.controller.image.BrokerImage;
@@ -48,8 +47,6 @@ final class FetchResponseBuilder {
     private final List<ColdRecords> coldRecords = new ArrayList<>(0);
     private final Map<Integer, FetchResponse.NodeEndpoint> endpoints = new LinkedHashMap<>();
 
-    private boolean needsConversion;
-
     FetchResponseBuilder(PendingFetch call, FetchSessionCache sessions) {
         this.call = call;
         this.sessions = sessions;
@@ -61,17 +58,6 @@ final class FetchResponseBuilder {
                 && call.follower() < 0
                 && !call.request().probe()) {
             sessions.trace().onRecords(call.context(), partition, slice.firstOffset());
-        }
-        if (call.needsDownConversion()) {
-            needsConversion = true;
-            add(
-                    partition,
-                    offsets(partition, ErrorCode.NONE)
-                            .records(new UnconvertedSlice(
-                                    slice,
-                                    partition.bytesMax(),
-                                    () -> sessions.reportCorruption(partition, slice.firstOffset()))));
-            return;
         }
         SliceRecords records = new SliceRecords(slice);
         if (read.cold() || call.request().probe()) {
@@ -163,29 +149,39 @@ final class FetchResponseBuilder {
      * come from disk, so that no event loop blocks.
      */
     void reply() {
-        if (needsConversion) {
-            ConversionExecutor conversions = sessions.conversions();
-            conversions.run(() -> {
-                try {
-                    FetchDownConverter.convert(entries, call, conversions);
-                } finally {
-                    call.responder().reply(build());
-                }
-            });
-        } else {
-            Map<Executor, List<ColdRecords>> byDirectory = new LinkedHashMap<>();
-            for (ColdRecords cold : coldRecords) {
-                byDirectory
-                        .computeIfAbsent(sessions.io().of(cold.records.path()), _ -> new ArrayList<>())
-                        .add(cold);
-            }
-            verifyAndReply(byDirectory.values().iterator());
+        Map<Executor, List<ColdRecords>> byDirectory = new LinkedHashMap<>();
+        for (ColdRecords cold : coldRecords) {
+            byDirectory
+                    .computeIfAbsent(sessions.io().of(cold.records.path()), _ -> new ArrayList<>())
+                    .add(cold);
         }
+        verifyAndReply(byDirectory.values().iterator());
+    }
+
+    private void convertAndReply() {
+        RequestContext client = call.context();
+        List<String> source = List.of(
+                client.clientHost(),
+                client.clientId(),
+                entries.firstEntry().getKey().topic());
+        // A hash, because a client id can take 32 KiB.
+        sessions.conversions().run(source.hashCode(), () -> {
+            try {
+                FetchDownConverter.convert(entries, call, sessions);
+            } finally {
+                call.responder().reply(build());
+            }
+        });
     }
 
     private void verifyAndReply(Iterator<List<ColdRecords>> directories) {
         if (!directories.hasNext()) {
-            call.responder().reply(build());
+            if (call.needsDownConversion()
+                    && entries.values().stream().anyMatch(data -> data.records() instanceof SliceRecords)) {
+                convertAndReply();
+            } else {
+                call.responder().reply(build());
+            }
             return;
         }
         List<ColdRecords> cold = directories.next();

@@ -72,6 +72,12 @@ final class SliceRecords implements OutboundRecords {
         return slice.path();
     }
 
+    /** Hands the slice over to the caller, who closes it. */
+    LogSlice take() {
+        released = true;
+        return slice;
+    }
+
     /** Closes the slice without sending it. */
     @Override
     public void drop() {

@@ -241,7 +241,7 @@ final class AppendQueue {
                 return true;
             }
             inWork = true;
-            preparer.prepareLater(item.records(), settings, outcome -> {
+            preparer.prepareLater(item.key(), item.records(), settings, outcome -> {
                 onPrepared(outcome);
                 endWork();
             });

@@ -1,6 +1,7 @@
 package io.odradek.broker.replica;
 
 import io.odradek.broker.convert.ConversionExecutor;
+import io.odradek.broker.replica.rules.PartitionKey;
 import io.odradek.log.batch.BatchProblem;
 import io.odradek.log.batch.BatchRules;
 import io.odradek.log.batch.Compression;
@@ -73,9 +74,13 @@ final class BatchPreparer {
     }
 
     /** @param done runs on the event loop; it receives null after a bug */
-    void prepareLater(ByteBuffer records, TopicSettings settings, Consumer<Repacking.@Nullable Outcome> done) {
+    void prepareLater(
+            PartitionKey partition,
+            ByteBuffer records,
+            TopicSettings settings,
+            Consumer<Repacking.@Nullable Outcome> done) {
         long nowMs = loop.wallClockMs();
-        conversions.run(() -> {
+        conversions.run(partition, () -> {
             Repacking.@Nullable Outcome[] outcome = new Repacking.Outcome[1];
             try {
                 outcome[0] = prepare(records, settings, nowMs);

@@ -162,7 +162,8 @@ public final class ReplicaManager implements MetadataListener {
         this.purger = new RetainedLogPurger(store, deletedTopicReports, topics.configs(), control, io);
         this.isr =
                 new AlterPartitionManager(transport, control, settings.rules().brokerId(), () -> brokerEpoch);
-        this.conversions = new ConversionExecutor(io, Runtime.getRuntime().maxMemory() / CONVERSION_HEAP_DIVISOR);
+        this.conversions = new ConversionExecutor(
+                io, Runtime.getRuntime().maxMemory() / CONVERSION_HEAP_DIVISOR, control::nanoTime);
         this.throttles =
                 new ReplicationQuotas(control, settings.quotaWindows(), settings.quotaWindowNanos(), topics.configs());
         ReplicaSettings perShard = settings.perShard(shards.count());

@@ -14,47 +14,82 @@ import java.nio.channels.WritableByteChannel;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 final class ConversionExecutorTest {
     private final ArrayDeque<Runnable> threads = new ArrayDeque<>();
+    private final ArrayDeque<Runnable> nextRequests = new ArrayDeque<>();
+    private long nowNanos;
 
     @Test
     void twoRunAtOnceAndTheOthersFollowInOrder() {
-        ConversionExecutor conversions = new ConversionExecutor(threads::add, 1 << 20);
+        ConversionExecutor conversions = new ConversionExecutor(threads::add, 1 << 20, () -> nowNanos);
         List<Integer> ran = new ArrayList<>();
         for (int i = 0; i < 5; i++) {
             int number = i;
-            conversions.run(() -> ran.add(number));
+            conversions.run("source", () -> ran.add(number));
         }
         assertEquals(2, threads.size());
         threads.remove().run();
         assertEquals(List.of(0, 2, 3, 4), ran);
         threads.remove().run();
         assertEquals(List.of(0, 2, 3, 4, 1), ran);
-        conversions.run(() -> ran.add(5));
+        conversions.run("source", () -> ran.add(5));
         threads.remove().run();
         assertEquals(5, ran.getLast());
     }
 
     @Test
+    void aCheapSourceDoesNotWaitForManyExpensiveOnesNorStarveThem() {
+        ConversionExecutor conversions = new ConversionExecutor(threads::add, 1 << 20, () -> nowNanos);
+        List<Long> expensiveWaits = new ArrayList<>();
+        List<Long> cheapWaits = new ArrayList<>();
+        for (int i = 0; i < 400; i++) {
+            repeat(conversions, i, 100_000_000, 5, expensiveWaits);
+        }
+        conversions.run("later", () -> repeat(conversions, "cheap", 1_000_000, 1_000, cheapWaits));
+        threads.remove().run();
+
+        assertTrue(expensiveWaits.size() > 4 * 400);
+        assertTrue(cheapWaits.size() == 1_000, () -> cheapWaits.size() + " cheap conversions");
+        assertTrue(cheapWaits.getFirst() <= 200_000_000, () -> "first wait: " + cheapWaits.getFirst());
+        assertTrue(Collections.max(expensiveWaits) < 50_000_000_000L);
+    }
+
+    /** Submits each conversion soon after the previous one has ended, as a consumer does. */
+    private void repeat(ConversionExecutor conversions, Object source, long costNanos, int times, List<Long> waits) {
+        long submittedNanos = nowNanos;
+        conversions.run(source, () -> {
+            waits.add(nowNanos - submittedNanos);
+            while (!nextRequests.isEmpty()) {
+                nextRequests.remove().run();
+            }
+            nowNanos += costNanos;
+            if (times > 1) {
+                nextRequests.add(() -> repeat(conversions, source, costNanos, times - 1, waits));
+            }
+        });
+    }
+
+    @Test
     void failedConversionDoesNotBlockTheNext() {
-        ConversionExecutor conversions = new ConversionExecutor(threads::add, 1 << 20);
+        ConversionExecutor conversions = new ConversionExecutor(threads::add, 1 << 20, () -> nowNanos);
         List<Integer> ran = new ArrayList<>();
         for (int i = 0; i < 3; i++) {
-            conversions.run(() -> {
+            conversions.run("source", () -> {
                 throw new NoClassDefFoundError("on purpose");
             });
         }
-        conversions.run(() -> ran.add(1));
+        conversions.run("source", () -> ran.add(1));
         threads.remove().run();
         assertEquals(List.of(1), ran);
     }
 
     @Test
     void grantsShrinkAsTheBudgetIsUsedButNeverReachZero() {
-        ConversionExecutor conversions = new ConversionExecutor(threads::add, 64 << 20);
+        ConversionExecutor conversions = new ConversionExecutor(threads::add, 64 << 20, () -> nowNanos);
         assertEquals(16 << 20, conversions.grant(100 << 20));
         assertEquals(12 << 20, conversions.grant(100 << 20));
         assertEquals(5, conversions.grant(5));
@@ -98,7 +133,7 @@ final class ConversionExecutorTest {
 
     @Test
     void sentRecordsAreNoLongerCharged() throws IOException {
-        ConversionExecutor conversions = new ConversionExecutor(threads::add, 64 << 20);
+        ConversionExecutor conversions = new ConversionExecutor(threads::add, 64 << 20, () -> nowNanos);
         ByteBuffer records = ByteBuffer.allocate(1000).limit(700);
         conversions.charge(ConvertedRecords.chargeOf(records));
         assertEquals(1000, conversions.used());

@@ -1169,6 +1169,28 @@ final class FetchSessionTest {
                 fetch.send().batches());
     }
 
+    @Test
+    void aHungDiskOccupiesNoThreadThatConvertsForOldClients() {
+        FetchSessionCache cache = smallCache();
+        writeUncached(a);
+        FetchBuilder fetch = new FetchBuilder().version(3).from(partition(a, 0, MAX_BYTES));
+        // Finds the batches without the disk, so that only their contents need it.
+        CapturedResponse warming = new FetchBuilder().from(partition(a, 0, 1)).sendWithoutSession(cache);
+        broker.run();
+        assertEquals(Map.of(a, List.of(0L)), warming.batches());
+        broker.blockDisk();
+        CapturedResponse response = fetch.sendWithoutSession(cache);
+        broker.advanceMs(1_000);
+        assertTrue(!response.isComplete(), "a slow disk is waited for");
+        broker.reportHung();
+        broker.advanceMs(1_000);
+        assertEquals(
+                List.of(ErrorCode.NOT_LEADER_OR_FOLLOWER.code()),
+                response.partitions().values().stream()
+                        .map(PartitionData::errorCode)
+                        .toList());
+    }
+
     private static void assertOnlyServed(int served, CapturedResponse response) {
         assertEquals(3, response.partitions().size());
         assertEquals(List.of(0L), response.batches().get(served));

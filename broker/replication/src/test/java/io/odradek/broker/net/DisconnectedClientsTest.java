@@ -33,7 +33,7 @@ final class DisconnectedClientsTest {
             new SocketServerSettings(1 << 20, 100, 64 << 20, -1, -1, 50, 100, 100, -1);
     private static final int BYTES = 5000;
 
-    private final ConversionExecutor conversions = new ConversionExecutor(Runnable::run, 1 << 20);
+    private final ConversionExecutor conversions = new ConversionExecutor(Runnable::run, 1 << 20, () -> 0);
     private final LinkedBlockingQueue<Responder> responders = new LinkedBlockingQueue<>();
 
     private final class ParkingHandler implements ApiHandler<HeartbeatRequest> {
