@@ -178,6 +178,24 @@ class DataPathTest {
         }
     }
 
+    /** Apache Kafka drops them, and closes the connection. */
+    @Test
+    void severalBatchesWithoutAcksAreStoredOnceAndInOrder() throws Exception {
+        start(1, Durability.SYNC);
+        UUID id = topic("spool", 1, Map.of());
+        ByteBuffer both =
+                ByteBuffer.allocate(1024).put(batch("a", "b")).put(batch("c")).flip();
+        try (RawKafkaClient client = new RawKafkaClient(cluster().broker(1).port())) {
+            client.send(produce(id, 0, 0, both), 13);
+            client.expectNoResponse();
+            assertEquals(3, send(client, id, 0, -1, batch("d")).baseOffset());
+            for (long offset : new long[] {0, 2, 3}) {
+                assertEquals(
+                        4 - offset, records(fetched(client, fetch(id, 0, offset).build())));
+            }
+        }
+    }
+
     @Test
     void anUncheckedExceptionInAnAppendGivesARetriableError() throws Exception {
         start(1, Durability.SYNC);

@@ -213,6 +213,30 @@ final class MigrationTest {
         assertEquals(ErrorCode.NONE, old.heartbeat());
     }
 
+    /** Apache Kafka forgets here what the classic member owns, and gives it to the new member at once. */
+    @Test
+    void secondConversionBeforeARebalanceGivesNoPartitionTwoOwners() {
+        EmbeddedClient old = alone();
+        ConsumerClient first = new ConsumerClient(coordinator, "first", "t");
+        first.heartbeat();
+        assertEquals(ErrorCode.NONE, first.leave(-1));
+        assertEquals("classic", type());
+
+        ConsumerClient second = new ConsumerClient(coordinator, "second", "t");
+        second.heartbeat();
+        assertEquals(List.of(0, 1, 2, 3), old.owned);
+        assertEquals("", second.owned());
+
+        // After this error a consumer gives up all its partitions, and joins again.
+        assertEquals(ErrorCode.ILLEGAL_GENERATION, old.heartbeat());
+        old.eager = true;
+        old.joinAgain();
+        second.heartbeat();
+        assertEquals(
+                List.of(2, 2), List.of(old.owned.size(), second.self.owned().size()));
+        assertEquals("Stable", second.describe().groupState());
+    }
+
     /** Otherwise the partitions of the last consumer protocol member would stay unassigned. */
     @Test
     void downgradedGroupRebalancesAfterAFailoverToo() {
