@@ -234,7 +234,7 @@ public final class ControllerLoop implements StateMachine {
 
     /** Evaluates {@code command} now; {@code callback} runs on the event loop once the outcome is final. */
     public <R> void submit(Command<R> command, Consumer<CommandResult<R>> callback) {
-        admit(command, _ -> List.of(), callback);
+        admit(command, _ -> List.of(), _ -> false, callback);
     }
 
     /**
@@ -244,31 +244,25 @@ public final class ControllerLoop implements StateMachine {
     public <R> void submitForSession(
             int brokerId, Command<R> command, Predicate<Decision<R>> isRoutine, Consumer<CommandResult<R>> callback) {
         var unanswered = new AtomicReference<>(callback);
-        Consumer<CommandResult<R>> once =
-                result -> unanswered.getAndSet(_ -> {}).accept(result);
-        List<Decision<R>> decided = new ArrayList<>(1);
-        submit(
-                (current, nowMs, nextOffset) -> {
-                    decided.add(command.decide(current, nowMs, nextOffset));
-                    return decided.getFirst();
-                },
-                once);
-        if (state != null && state.isSteady(brokerId, committed.offset())) {
-            decided.stream()
-                    .filter(isRoutine)
-                    .forEach(decision -> once.accept(new CommandResult.Done<>(decision.reply())));
-        }
+        admit(
+                command,
+                _ -> List.of(),
+                decision -> state != null && state.isSteady(brokerId, committed.offset()) && isRoutine.test(decision),
+                result -> unanswered.getAndSet(_ -> {}).accept(result));
     }
 
     /** Rejects commands as busy until imported metadata has been written completely. */
     private <R> void admit(
-            Command<R> command, Function<R, List<Answered>> responsesToPersist, Consumer<CommandResult<R>> callback) {
+            Command<R> command,
+            Function<R, List<Answered>> responsesToPersist,
+            Predicate<Decision<R>> isFinal,
+            Consumer<CommandResult<R>> callback) {
         if (state != null
                 && !settings.imported().isEmpty()
                 && state.image().clusterId().isEmpty()) {
             callback.accept(new CommandResult.Busy<>());
         } else {
-            submit(command, responsesToPersist, callback);
+            submit(command, responsesToPersist, isFinal, callback);
         }
     }
 
@@ -295,6 +289,7 @@ public final class ControllerLoop implements StateMachine {
                         .setRequestId(Uuids.toProto(attempt.id()))
                         .setAnswer(toCachedResponse.apply(reply))
                         .build()),
+                _ -> false,
                 outcome -> {
                     // First, so that a failing callback cannot block a retry.
                     deduplicator.complete(attempt.id(), outcome.map(toCachedResponse));
@@ -309,9 +304,13 @@ public final class ControllerLoop implements StateMachine {
 
     /**
      * @param responsesToPersist extracts the cached responses to store in the log with the change
+     * @param isFinal whether an accepted decision's reply is sent at once; if it has records, it is sent again at their commit
      */
     private <R> void submit(
-            Command<R> command, Function<R, List<Answered>> responsesToPersist, Consumer<CommandResult<R>> callback) {
+            Command<R> command,
+            Function<R, List<Answered>> responsesToPersist,
+            Predicate<Decision<R>> isFinal,
+            Consumer<CommandResult<R>> callback) {
         @Nullable ControllerState current = state;
         if (current == null) {
             callback.accept(new CommandResult.NotLeader<>(leaderId, leaderTerm));
@@ -336,7 +335,7 @@ public final class ControllerLoop implements StateMachine {
         @Nullable Command<R> continuation = ControllerState.continuation(decision);
         if (decision.records().isEmpty() && continuation != null) {
             current.accept(decision);
-            submit(continuation, responsesToPersist, callback);
+            submit(continuation, responsesToPersist, isFinal, callback);
             return;
         }
         Waiter waiter = continuation != null
@@ -347,14 +346,19 @@ public final class ControllerLoop implements StateMachine {
         if (decision.records().isEmpty()) {
             current.accept(decision);
             // The reply may reflect uncommitted decisions, so it waits for them.
-            if (!pendingBatches.joinLast(waiter)) {
+            if (isFinal.test(decision) || !pendingBatches.joinLast(waiter)) {
                 waiter.onCommit().run();
             }
             return;
         }
-        if (propose(current, decision, delta, cachedResponses, waiter, callback) && continuation != null) {
+        if (!propose(current, decision, delta, cachedResponses, waiter, callback)) {
+            return;
+        }
+        if (continuation != null) {
             // Immediately, so that no other command runs between the batches of this one.
-            submit(continuation, responsesToPersist, callback);
+            submit(continuation, responsesToPersist, isFinal, callback);
+        } else if (isFinal.test(decision)) {
+            waiter.onCommit().run();
         }
     }
 
@@ -500,7 +504,7 @@ public final class ControllerLoop implements StateMachine {
     }
 
     private void bootstrap() {
-        submit(ControllerState.bootstrap(), _ -> List.of(), this::bootstrapped);
+        submit(ControllerState.bootstrap(), _ -> List.of(), _ -> false, this::bootstrapped);
     }
 
     private void bootstrapped(CommandResult<Boolean> callback) {
