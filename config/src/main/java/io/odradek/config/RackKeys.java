@@ -7,6 +7,8 @@ import io.odradek.config.key.ValueRule;
 import io.odradek.wire.api.CidrBlock;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -76,11 +78,28 @@ public final class RackKeys {
 
     static final List<ConfigKey<?>> ALL = List.of(MIN_INSYNC, FALLBACK, LEADERS, CLIENT_SUBNETS);
 
+    private static final List<String> RULE_NAMES =
+            RULES.stream().map(ConfigKey::name).toList();
+
+    public static boolean isRule(String name) {
+        return RULE_NAMES.contains(name);
+    }
+
     /** Whether one of the {@link #RULES} has another value than its default. */
     public static boolean anyIn(Map<String, String> configs) {
-        return RULES.stream()
-                .anyMatch(key ->
-                        configs.containsKey(key.name()) && !key.in(configs).equals(key.byDefault()));
+        return !rulesIn(configs).isEmpty();
+    }
+
+    /** The {@link #RULES} that have a valid value other than their default, normalized. */
+    public static SortedMap<String, String> rulesIn(Map<String, String> configs) {
+        SortedMap<String, String> rules = new TreeMap<>();
+        for (ConfigKey<?> key : RULES) {
+            String text = configs.get(key.name());
+            if (text != null && key.problem(text).isEmpty() && !key.parse(text).equals(key.byDefault())) {
+                rules.put(key.name(), key.normalize(text));
+            }
+        }
+        return rules;
     }
 
     private static <T> ConfigKey<T> own(ConfigKey<T> key) {

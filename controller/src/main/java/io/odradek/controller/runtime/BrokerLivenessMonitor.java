@@ -8,9 +8,12 @@ import io.odradek.wire.control.HealthVerdict;
 import io.odradek.wire.control.UsageReport;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Gathers the evidence on which the active controller fences brokers, and acts on the verdict of {@code LivenessRule}. Its tick also
@@ -20,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * disconnected if the Raft connection to its node has failed, or if it shares its node with an unresponsive former leader.
  */
 public final class BrokerLivenessMonitor implements ControllerLoop.LeadershipListener {
+    private static final Logger LOG = LoggerFactory.getLogger(BrokerLivenessMonitor.class);
     private static final long TICK_NANOS = 50_000_000;
     private static final long FORMER_LEADER_NANOS = 100_000_000;
     private static final int MAX_PREFERRED_ELECTIONS = 50;
@@ -34,6 +38,7 @@ public final class BrokerLivenessMonitor implements ControllerLoop.LeadershipLis
     private int activeTerm = -1;
     private boolean rebalancing;
     private boolean reviewingRacks;
+    private Optional<String> rackRulesObstacle = Optional.empty();
     private Shard.@Nullable Timer tick;
 
     public BrokerLivenessMonitor(Shard shard, ControllerLoop loop, LivenessProbe probe) {
@@ -240,9 +245,26 @@ public final class BrokerLivenessMonitor implements ControllerLoop.LeadershipLis
         }
     }
 
+    /** @param rules those in the {@code server.properties} of a broker that has registered */
+    public void rackRulesReported(int brokerId, Map<String, String> rules) {
+        @Nullable ControllerState state = loop.state();
+        if (state != null) {
+            state.rackRulesReported(brokerId, rules);
+            reviewRackRules();
+        }
+    }
+
     private void reviewRackRules() {
         @Nullable ControllerState state = loop.state();
-        if (state != null && !reviewingRacks && state.rackReviewDue(loop.nowMs())) {
+        if (state == null) {
+            return;
+        }
+        Optional<String> obstacle = state.obstacleToRackRules(loop.nowMs());
+        if (!obstacle.equals(rackRulesObstacle)) {
+            rackRulesObstacle = obstacle;
+            obstacle.ifPresent(LOG::warn);
+        }
+        if (!reviewingRacks && state.rackReviewDue(loop.nowMs())) {
             reviewingRacks = true;
             loop.submit(ControllerState.reviewRackRules(), _ -> reviewingRacks = false);
         }

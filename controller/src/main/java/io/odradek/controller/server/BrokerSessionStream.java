@@ -23,6 +23,7 @@ import io.odradek.wire.control.SessionRequest;
 import io.odradek.wire.control.SessionResponse;
 import io.odradek.wire.control.WitnessRequest;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -105,7 +106,8 @@ final class BrokerSessionStream implements StreamObserver<SessionRequest> {
                                 request.getRegister().getTieredStorageVersion()),
                         decision -> decision.records().isEmpty()
                                 && !decision.reply().error().isError(),
-                        this::onRegistrationResult);
+                        result -> onRegistrationResult(
+                                result, request.getRegister().getRackRulesMap()));
                 livenessMonitor.fenceExpired();
             }
             case HEARTBEAT -> {
@@ -141,7 +143,7 @@ final class BrokerSessionStream implements StreamObserver<SessionRequest> {
         }
     }
 
-    private void onRegistrationResult(CommandResult<BrokerRegistration.Reply> result) {
+    private void onRegistrationResult(CommandResult<BrokerRegistration.Reply> result, Map<String, String> rackRules) {
         if (!(result instanceof CommandResult.Done<BrokerRegistration.Reply>(BrokerRegistration.Reply reply))) {
             onFailure(result);
         } else if (reply.error().isError()) {
@@ -159,6 +161,7 @@ final class BrokerSessionStream implements StreamObserver<SessionRequest> {
                             .setHistoryId(MetadataHistory.of(loop.committed()))
                             .addAllWarnings(reply.warnings()))
                     .build());
+            livenessMonitor.rackRulesReported(brokerId, rackRules);
         }
     }
 

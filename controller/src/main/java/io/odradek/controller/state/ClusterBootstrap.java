@@ -1,6 +1,7 @@
 package io.odradek.controller.state;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import io.odradek.config.RackKeys;
 import io.odradek.config.ReplicationKeys;
 import io.odradek.controller.image.AccessRecords;
 import io.odradek.controller.image.ConfigResource;
@@ -85,7 +86,8 @@ final class ClusterBootstrap {
         String minIsr = Integer.toString(context.configs().minInsyncReplicas(""));
         records.add(MetadataRecords.config(ConfigResource.brokerDefault(), ReplicationKeys.MIN_INSYNC.name(), minIsr));
         records.addAll(DeletedTopicRetention.onBootstrap(context));
-        records.addAll(RackRulesFeature.onBootstrap(context.settings().staticConfigs()));
+        records.addAll(
+                RackRulesFeature.asDefaults(RackKeys.rulesIn(context.settings().staticConfigs())));
         context.settings().users().forEach((user, credential) -> records.add(AccessRecords.scram(user, credential)));
         return Decision.of(records, true);
     }

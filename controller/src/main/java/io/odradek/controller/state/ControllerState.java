@@ -44,6 +44,7 @@ import io.odradek.wire.control.UsageReport;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.SortedSet;
@@ -387,6 +388,16 @@ public final class ControllerState {
     /** Checks whether a preferred leader election is due. */
     public boolean preferredElectionDue(long nowMs) {
         return rebalance.isDue(context(nowMs, image.offset() + 1));
+    }
+
+    /** Notes the rack rules in the {@code server.properties} of a broker that has registered. */
+    public void rackRulesReported(int brokerId, Map<String, String> rules) {
+        rackRules.onRegistered(brokerId, rules);
+    }
+
+    /** Why rack rules in a node's {@code server.properties} cannot take effect yet. */
+    public Optional<String> obstacleToRackRules(long nowMs) {
+        return rackRules.obstacleToStaticRules(context(nowMs, image.offset() + 1));
     }
 
     /** Whether {@link #reviewRackRules} may have work to do. */

@@ -17,6 +17,7 @@ import java.util.UUID;
  * @param suspectTimeoutMs the shorter time that applies while most other brokers' heartbeats arrive
  * @param registrationTimeoutMs how long startup may wait for a controller
  * @param hasObjectStore whether the broker supports tiered storage
+ * @param rackRules those in its {@code server.properties}
  */
 public record BrokerSessionSettings(
         String clusterId,
@@ -33,4 +34,5 @@ public record BrokerSessionSettings(
         long heartbeatMs,
         long registrationTimeoutMs,
         long retryMs,
-        boolean hasObjectStore) {}
+        boolean hasObjectStore,
+        Map<String, String> rackRules) {}

@@ -66,6 +66,7 @@ final class SessionRequestFactory {
                 .addAllHistoryIds(servedOffsetStore.histories())
                 .setTieredStorageVersion(settings.hasObjectStore() ? TieringImage.LEVEL : 0)
                 .addAllFeatures(BrokerFeature.NAMES)
+                .putAllRackRules(settings.rackRules())
                 .setPreviousBrokerEpoch(brokerEpoch);
         for (BrokerImage.Endpoint endpoint : settings.endpoints()) {
             register.addEndpoints(Endpoint.newBuilder()

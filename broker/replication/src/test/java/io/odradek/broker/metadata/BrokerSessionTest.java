@@ -53,7 +53,8 @@ final class BrokerSessionTest {
                     HEARTBEAT_MS,
                     60_000,
                     RETRY_MS,
-                    false),
+                    false,
+                    Map.of("min.insync.racks", "2")),
             _ -> {});
 
     /** A store whose writes complete when the test says so. */
@@ -129,6 +130,8 @@ final class BrokerSessionTest {
         servedOffsets.slow = true;
         start();
         assertEquals(17, stream().last().getRegister().getServed(0).getOffset());
+        assertEquals(
+                Map.of("min.insync.racks", "2"), stream().last().getRegister().getRackRulesMap());
         registered(42, 10);
         assertTrue(stream().last().getHeartbeat().getWantFence());
         assertEquals(0, stream().last().getHeartbeat().getServedOffset());

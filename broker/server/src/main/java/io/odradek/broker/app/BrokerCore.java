@@ -566,7 +566,8 @@ public final class BrokerCore {
                 config.get(NodeKeys.HEARTBEAT_MS),
                 config.get(NodeKeys.REGISTRATION_TIMEOUT_MS),
                 config.get(NodeKeys.QUORUM_BACKOFF_MS),
-                tier != null);
+                tier != null,
+                RackKeys.rulesIn(config.given()));
     }
 
     /** Completes when the controller unfences this broker; fails if it never will. */

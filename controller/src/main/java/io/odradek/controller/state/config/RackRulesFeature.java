@@ -27,17 +27,12 @@ public final class RackRulesFeature {
 
     private RackRulesFeature() {}
 
-    /** Makes a new cluster's static rules its cluster-wide defaults, so that they need not be the same in every node's file. */
-    public static List<MetadataRecord> onBootstrap(Map<String, String> staticConfigs) {
+    /** The records that make these rules the cluster's defaults, and raise the feature. */
+    public static List<MetadataRecord> asDefaults(Map<String, String> rules) {
         List<MetadataRecord> records = new ArrayList<>();
-        if (RackKeys.anyIn(staticConfigs)) {
+        if (!rules.isEmpty()) {
             records.add(ImageRecords.feature(FEATURE.feature(), 1));
-            RackKeys.RULES.stream()
-                    .filter(key -> staticConfigs.containsKey(key.name()))
-                    .forEach(key -> records.add(ImageRecords.config(
-                            ConfigResource.brokerDefault(),
-                            key.name(),
-                            key.normalize(staticConfigs.getOrDefault(key.name(), "")))));
+            rules.forEach((key, value) -> records.add(ImageRecords.config(ConfigResource.brokerDefault(), key, value)));
         }
         return records;
     }
@@ -86,7 +81,8 @@ public final class RackRulesFeature {
         return !Objects.equals(before.get(key.name()), after.get(key.name()));
     }
 
-    private static Optional<String> obstacleToRaising(CommandContext context) {
+    /** Why the feature cannot be raised now. */
+    public static Optional<String> obstacleToRaising(CommandContext context) {
         return SchemaValidationFeature.obstacleToRaising(context, BrokerFeature.RACK_RULES, FEATURE);
     }
 

@@ -1,6 +1,5 @@
 package io.odradek.controller.state.replica;
 
-import io.odradek.config.RackKeys;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.ConfigResource;
 import io.odradek.controller.image.GatedFeature;
@@ -20,6 +19,7 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -36,7 +36,7 @@ public final class RackRuleReview {
     private static final Cause CAUSE =
             CauseCode.RACK_RULES.because("leaders.preference or min.insync.racks applies differently now");
 
-    private final boolean staticRules;
+    private final StaticRackRules staticRules;
     private final Set<UUID> due = new LinkedHashSet<>();
     private Map<Integer, BrokerState> brokers = Map.of();
     private boolean first = true;
@@ -45,12 +45,21 @@ public final class RackRuleReview {
     private record BrokerState(String rack, boolean active, boolean demoted, boolean stable) {}
 
     public RackRuleReview(ControllerSettings settings) {
-        this.staticRules = RackKeys.anyIn(settings.staticConfigs());
+        this.staticRules = new StaticRackRules(settings.staticConfigs());
+    }
+
+    /** @param rules those in the broker's {@code server.properties} */
+    public void onRegistered(int brokerId, Map<String, String> rules) {
+        staticRules.onRegistered(brokerId, rules);
+    }
+
+    public Optional<String> obstacleToStaticRules(CommandContext context) {
+        return staticRules.obstacle(context);
     }
 
     /** Whether any topic can have a rack rule. */
     public boolean isInUse(ClusterImage image) {
-        return staticRules || GatedFeature.RACK_RULES.isEnabled(image);
+        return GatedFeature.RACK_RULES.isEnabled(image);
     }
 
     public void onChange(ImageDelta delta) {
@@ -71,8 +80,7 @@ public final class RackRuleReview {
     /** Whether {@link #decide} may have something to do. It waits for a gradual fencing, whose pace it would disturb. */
     public boolean isDue(CommandContext context) {
         if (first) {
-            // The previous controller may have had stricter static configs, and a leader commits nothing while others
-            // are eligible.
+            // The previous controller may not have finished, and a leader commits nothing while others are eligible.
             context.index().withElr().forEach(partition -> due.add(partition.topicId()));
             first = false;
         }
@@ -92,11 +100,15 @@ public final class RackRuleReview {
                 due.addAll(context.image().topics().keySet());
             }
         }
-        return !due.isEmpty() && !context.sessions().anyDraining();
+        return (!due.isEmpty() || staticRules.isDue(context))
+                && !context.sessions().anyDraining();
     }
 
     /** Decides one batch, and replies with its size. A topic stays due until it needs no change. */
     public Decision<Integer> decide(CommandContext context) {
+        if (staticRules.isDue(context)) {
+            return staticRules.decide(context);
+        }
         var edits = new PartitionEditFactory(context, context::isActive);
         Election election = context.settings().autoLeaderRebalance() ? Election.BETTER_RACK : Election.KEEP;
         List<MetadataRecord> records = new ArrayList<>();

@@ -16,6 +16,7 @@ import io.odradek.controller.state.ControllerState;
 import io.odradek.controller.state.config.UpdateFeatures;
 import io.odradek.controller.state.context.ApiError;
 import io.odradek.controller.state.context.BrokerSessionTimeouts;
+import io.odradek.controller.state.context.EffectiveConfigs;
 import io.odradek.controller.state.topic.CreateTopics;
 import io.odradek.wire.api.BrokerFeature;
 import io.odradek.wire.api.ErrorCode;
@@ -196,6 +197,51 @@ final class RackRulesTest {
         set(ConfigResource.topic("t"), MIN_RACKS, "1");
         assertEquals(ApiError.NONE, disable());
         assertEquals(ApiError.NONE, register(8, List.of()));
+    }
+
+    @Test
+    void rulesInABrokersFileBecomeTheDefaultsOnceNoEarlierReleaseIsLeft() {
+        register(7, List.of());
+        harness.state.rackRulesReported(2, Map.of(MIN_RACKS, " 2", LEADERS, "nonsense"));
+        harness.state.rackRulesReported(3, Map.of(MIN_RACKS, "3"));
+        review();
+        assertFalse(defaults(harness).containsKey(MIN_RACKS));
+        assertTrue(
+                harness.state.obstacleToRackRules(harness.nowMs).orElseThrow().contains("Brokers [7]"));
+
+        kill(7);
+        join(7);
+        review();
+        assertEquals("2", defaults(harness).get(MIN_RACKS));
+        assertFalse(defaults(harness).containsKey(LEADERS));
+        assertEquals(ErrorCode.UNSUPPORTED_VERSION, register(8, List.of()).code());
+
+        assertEquals(ApiError.NONE, set(ConfigResource.brokerDefault(), MIN_RACKS, "1"));
+        review();
+        assertEquals("1", defaults(harness).get(MIN_RACKS));
+    }
+
+    /** A controller that is stricter than the leaders would elect a replica that lacks records. */
+    @Test
+    void aControllerAppliesTheRulesInItsFileOnlyAsDefaults() {
+        var restarted = new ControllerHarness(Map.of(MIN_RACKS, "2"));
+        restarted.state = new ControllerState(harness.image(), restarted.settings, restarted.random, harness.nowMs);
+        restarted.offset = harness.offset;
+        assertEquals(
+                1,
+                new EffectiveConfigs(harness.image(), restarted.settings)
+                        .replicationRules("t")
+                        .isr()
+                        .minRacks());
+
+        assertTrue(restarted.state.rackReviewDue(restarted.nowMs));
+        restarted.run(ControllerState.reviewRackRules());
+        assertEquals("2", defaults(restarted).get(MIN_RACKS));
+        assertTrue(GatedFeature.RACK_RULES.isEnabled(restarted.image()));
+    }
+
+    private static Map<String, String> defaults(ControllerHarness of) {
+        return of.image().configsOf(ConfigResource.brokerDefault());
     }
 
     private ApiError disable() {

@@ -2,6 +2,7 @@ package io.odradek.controller.image.config;
 
 import io.odradek.common.rack.IsrRequirement;
 import io.odradek.config.BrokerKeys;
+import io.odradek.config.RackKeys;
 import io.odradek.config.TopicKeys;
 import io.odradek.config.key.ConfigKey;
 import io.odradek.config.key.ConfigText;
@@ -47,7 +48,7 @@ public final class TopicConfigs {
         return new TopicConfigs(staticConfigs, ConfigResource.broker(brokerId));
     }
 
-    /** A resolver for controllers, which ignore per-broker dynamic configs. */
+    /** A resolver for controllers, which ignore per-broker dynamic configs, and static rack rules, which leaders might not know. */
     public static TopicConfigs ofController(Map<String, String> staticConfigs) {
         return new TopicConfigs(staticConfigs, null);
     }
@@ -150,8 +151,9 @@ public final class TopicConfigs {
                 .map(text -> candidate(key, key.name(), text, ownSource));
         Stream<Candidate> dynamic =
                 dynamicSources().stream().flatMap(layer -> synonyms(image.configsOf(layer), key, source(layer)));
+        boolean hasStatic = broker != null || !RackKeys.isRule(key.name());
         Stream<Candidate> staticAndDefault = Stream.concat(
-                synonyms(staticConfigs, key, ConfigSource.STATIC_BROKER),
+                synonyms(hasStatic ? staticConfigs : Map.of(), key, ConfigSource.STATIC_BROKER),
                 Stream.ofNullable(key.key().defaultText())
                         .map(text -> candidate(key, key.defaultName(), text, ConfigSource.DEFAULT)));
         return Stream.concat(own, Stream.concat(dynamic, staticAndDefault));
