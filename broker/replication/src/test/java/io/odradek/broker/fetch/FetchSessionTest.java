@@ -1169,6 +1169,28 @@ final class FetchSessionTest {
                 fetch.send().batches());
     }
 
+    /** Java consumers before 3.4 stay with a follower that answers with an error, until their metadata expires. */
+    @Test
+    void aFollowerOutsideTheIsrSendsAConsumerWithARackToTheLeader() {
+        broker.topicOutOfSync("remote");
+        for (String rack : List.of("b", "")) {
+            FetchBuilder fetch = new FetchBuilder();
+            fetch.request
+                    .rackId(rack)
+                    .topics(List.of(FetchRequest.FetchTopic.builder()
+                            .topic("remote")
+                            .partitions(List.of(at(a, 0), at(b, 7)))
+                            .build()));
+            CapturedResponse response = fetch.sendWithoutSession(smallCache());
+            broker.run();
+            assertEquals(
+                    Collections.nCopies(2, rack.isEmpty() ? "NOT_LEADER_OR_FOLLOWER -1" : "NONE " + FOLLOWER),
+                    response.partitions().values().stream()
+                            .map(data -> ErrorCode.forCode(data.errorCode()) + " " + data.preferredReadReplica())
+                            .toList());
+        }
+    }
+
     @Test
     void aHungDiskOccupiesNoThreadThatConvertsForOldClients() {
         FetchSessionCache cache = smallCache();

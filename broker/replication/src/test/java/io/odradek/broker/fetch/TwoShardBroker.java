@@ -194,6 +194,11 @@ final class TwoShardBroker {
         publish(records);
     }
 
+    /** Makes this the cluster's topic, which this broker follows from outside the ISR. */
+    void topicOutOfSync(String name) {
+        publish(records(List.of(FOLLOWER, 1), List.of(FOLLOWER), name));
+    }
+
     /** Makes this the cluster's topic, with one replica and one config. */
     void configuredTopic(String name, String key, String value) {
         List<MetadataRecord> records = records(List.of(1), List.of(1), name);
@@ -215,7 +220,7 @@ final class TwoShardBroker {
                         List.of(),
                         List.of(),
                         List.of(),
-                        1,
+                        isr.getFirst(),
                         LEADER_EPOCH,
                         partitionEpoch,
                         false));

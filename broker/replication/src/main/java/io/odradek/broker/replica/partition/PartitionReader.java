@@ -140,6 +140,9 @@ final class PartitionReader implements IdleReplicaSweeper.Part {
         if (!watches.attach(request.watch())) {
             return PartitionReadResult.failed(ErrorCode.REPLICA_NOT_AVAILABLE, replica.leader(), replica.leaderEpoch());
         }
+        if (request.kind() == FetchWatch.ReadRequest.Kind.CONSUMER && redirectsToLeader(request)) {
+            return result(request, ErrorCode.NONE, null, LogRead.NOTHING, false, replica.leader());
+        }
         @Nullable PartitionTier tier = request.kind() == FetchWatch.ReadRequest.Kind.CONSUMER ? partition.tier() : null;
         @Nullable
         FetchValidation verdict = switch (request.kind()) {
@@ -191,6 +194,18 @@ final class PartitionReader implements IdleReplicaSweeper.Part {
                                 request.watch().follower(), request.watch().brokerEpoch())
                 ? new FetchValidation.Rejected(ErrorCode.UNKNOWN_LEADER_EPOCH)
                 : verdict;
+    }
+
+    /**
+     * After an error, Java consumers before 3.4 stay with their read replica for minutes. One that names a rack follows a preferred read
+     * replica, which others may not.
+     */
+    private boolean redirectsToLeader(FetchWatch.ReadRequest request) {
+        @Nullable String rack = request.watch().rack();
+        return rack != null
+                && !rack.isEmpty()
+                && replica.mayStrandConsumerAt(request.offset())
+                && replica.checkLeader(request.leaderEpoch()) == ErrorCode.NOT_LEADER_OR_FOLLOWER;
     }
 
     /** Null while the validation waits for the remote log. */
