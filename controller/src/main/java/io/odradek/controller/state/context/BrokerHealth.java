@@ -1,7 +1,9 @@
 package io.odradek.controller.state.context;
 
+import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.Demotions;
 import io.odradek.controller.image.PartitionImage;
+import io.odradek.controller.image.TopicImage;
 import io.odradek.controller.image.event.Cause;
 import io.odradek.controller.image.event.CauseCode;
 import io.odradek.wire.control.Demotion;
@@ -10,11 +12,14 @@ import io.odradek.wire.control.HealthVerdict;
 import io.odradek.wire.control.metadata.UuidList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -147,7 +152,10 @@ public final class BrokerHealth {
         return true;
     }
 
-    /** A choice stands while the split lasts. The controller first keeps the preferred rack, then its own, and otherwise the larger. */
+    /**
+     * A choice stands while the split lasts. The controller first keeps a rack that writes need because other brokers are down, then the
+     * preferred one, then its own, and otherwise the larger.
+     */
     private RackSplit rackSplit(CommandContext context, Set<Integer> reporters) {
         Map<Integer, String> racks = new TreeMap<>();
         context.image().brokers().forEach((id, broker) -> racks.put(id, broker.rack()));
@@ -156,13 +164,36 @@ public final class BrokerHealth {
                 .filter(id -> !isUnreachable(id))
                 .map(racks::get)
                 .collect(Collectors.toSet());
+        Map<String, Integer> needed = new HashMap<>();
         return new RackSplit(
                 racks,
                 Comparator.<String, Boolean>comparing(rack -> !kept.contains(rack))
+                        .thenComparingInt(rack -> -needed.computeIfAbsent(rack, _ -> partitionsThatNeed(context, rack)))
                         .thenComparingInt(context.configs().leaderPreference("")::rank)
                         .thenComparing(rack -> !rack.equals(context.settings().rack()))
                         .thenComparingInt(rack -> -Collections.frequency(racks.values(), rack))
                         .thenComparing(Comparator.naturalOrder()));
+    }
+
+    /** Counts those that have enough replicas outside the rack, but too few of them on active brokers. */
+    private static int partitionsThatNeed(CommandContext context, String rack) {
+        ClusterImage image = context.image();
+        Map<UUID, Integer> minIsr = new HashMap<>();
+        return (int) image.brokers().keySet().stream()
+                .filter(id -> !context.isActive(id))
+                .flatMap(id -> context.index().of(id).stream())
+                .distinct()
+                .filter(id -> {
+                    TopicImage topic = Objects.requireNonNull(image.topics().get(id.topicId()));
+                    List<Integer> outside = topic.partitions().get(id.partition()).replicas().stream()
+                            .filter(replica -> !image.rackOf(replica).equals(rack))
+                            .toList();
+                    int min = minIsr.computeIfAbsent(
+                            topic.id(), _ -> context.configs().minInsyncReplicas(topic.name()));
+                    return outside.size() >= min
+                            && outside.stream().filter(context::isActive).count() < min;
+                })
+                .count();
     }
 
     private void publish(boolean brokenLinks) {

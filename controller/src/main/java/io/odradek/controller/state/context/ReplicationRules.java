@@ -5,6 +5,7 @@ import io.odradek.common.rack.LeaderPreference;
 import io.odradek.controller.image.PartitionImage;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * A topic's configs for its ISRs and leaders.
@@ -32,14 +33,13 @@ public record ReplicationRules(IsrRequirement isr, boolean rackFallback, LeaderP
         if (!rackFallback || isr.hasRacks(inSync, replicas.size(), context.image()::rackOf)) {
             return List.of();
         }
-        Set<String> out = context.racksOut();
-        List<String> present = inSync.stream().map(context.image()::rackOf).toList();
-        return replicas.stream()
-                .map(context.image()::rackOf)
-                .filter(rack ->
-                        (out.contains(rack) || partition.excusedRacks().contains(rack)) && !present.contains(rack))
-                .distinct()
-                .sorted()
-                .toList();
+        Set<String> excused = new TreeSet<>(context.racksOut());
+        // A partition that was created while a rack was out may have no replica there.
+        if (isr.hasRacks(replicas, replicas.size(), context.image()::rackOf)) {
+            excused.retainAll(replicas.stream().map(context.image()::rackOf).toList());
+        }
+        excused.addAll(partition.excusedRacks());
+        inSync.forEach(id -> excused.remove(context.image().rackOf(id)));
+        return List.copyOf(excused);
     }
 }

@@ -11,11 +11,13 @@ import io.odradek.controller.image.event.CauseCode;
 import io.odradek.controller.state.context.CommandContext;
 import io.odradek.controller.state.context.ControllerSettings;
 import io.odradek.controller.state.context.Decision;
+import io.odradek.controller.state.context.EffectiveConfigs;
 import io.odradek.controller.state.context.TopicPartition;
 import io.odradek.controller.state.replica.PartitionEdit.Election;
 import io.odradek.wire.control.metadata.MetadataRecord;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -36,8 +38,13 @@ public final class RackRuleReview {
     private static final Cause CAUSE =
             CauseCode.RACK_RULES.because("leaders.preference or min.insync.racks applies differently now");
 
+    private final ControllerSettings settings;
     private final StaticRackRules staticRules;
     private final Set<UUID> due = new LinkedHashSet<>();
+
+    /** Those of {@link #due} whose preference has changed. Otherwise the order among equal racks is the operator's. */
+    private final Set<UUID> toSpread = new HashSet<>();
+
     private Map<Integer, BrokerState> brokers = Map.of();
     private boolean first = true;
 
@@ -45,6 +52,7 @@ public final class RackRuleReview {
     private record BrokerState(String rack, boolean active, boolean demoted, boolean stable) {}
 
     public RackRuleReview(ControllerSettings settings) {
+        this.settings = settings;
         this.staticRules = new StaticRackRules(settings.staticConfigs());
     }
 
@@ -70,10 +78,20 @@ public final class RackRuleReview {
         due.addAll(delta.topics().keySet());
         for (ConfigResource resource : delta.configs()) {
             if (resource.equals(ConfigResource.brokerDefault())) {
-                due.addAll(image.topics().keySet());
+                image.topics().values().forEach(topic -> onConfigChange(delta, topic));
             } else if (resource.type() == ConfigResource.Type.TOPIC) {
-                image.topic(resource.name()).ifPresent(topic -> due.add(topic.id()));
+                image.topic(resource.name()).ifPresent(topic -> onConfigChange(delta, topic));
             }
+        }
+    }
+
+    private void onConfigChange(ImageDelta delta, TopicImage topic) {
+        due.add(topic.id());
+        if (delta.before().topics().containsKey(topic.id())
+                && !new EffectiveConfigs(delta.before(), settings)
+                        .leaderPreference(topic.name())
+                        .equals(new EffectiveConfigs(delta.after(), settings).leaderPreference(topic.name()))) {
+            toSpread.add(topic.id());
         }
     }
 
@@ -110,19 +128,27 @@ public final class RackRuleReview {
             return staticRules.decide(context);
         }
         var edits = new PartitionEditFactory(context, context::isActive);
-        Election election = context.settings().autoLeaderRebalance() ? Election.BETTER_RACK : Election.KEEP;
+        var spread = new LeaderSpread(context);
         List<MetadataRecord> records = new ArrayList<>();
         int elections = 0;
         for (var topics = due.iterator(); topics.hasNext(); ) {
             UUID topicId = topics.next();
+            @Nullable TopicImage topic = context.image().topics().get(topicId);
+            boolean spreads = toSpread.contains(topicId);
+            if (topic != null && spreads) {
+                spread.begin(topic);
+            }
             int before = records.size();
-            for (PartitionImage partition :
-                    toReview(context, context.image().topics().get(topicId))) {
+            for (PartitionImage partition : toReview(context, topic, spreads)) {
                 if (records.size() == CHANGES_MAX || elections == ELECTIONS_MAX) {
                     return Decision.of(records, records.size()).because(CAUSE);
                 }
+                boolean reassigning = !partition.addingReplicas().isEmpty()
+                        || !partition.removingReplicas().isEmpty();
+                List<Integer> order = spreads && !reassigning ? spread.order(partition) : partition.replicas();
                 var change = edits.of(new TopicPartition(topicId, partition.partition()))
-                        .election(election)
+                        .replicas(order, partition.addingReplicas(), partition.removingReplicas())
+                        .election(election(context, partition, order.getFirst()))
                         .record();
                 change.ifPresent(records::add);
                 elections += change.filter(one -> one.getPartitionChange().hasLeader())
@@ -132,17 +158,30 @@ public final class RackRuleReview {
             }
             if (records.size() == before) {
                 topics.remove();
+                toSpread.remove(topicId);
             }
         }
         return Decision.of(records, records.size()).because(CAUSE);
     }
 
+    private static Election election(CommandContext context, PartitionImage partition, int first) {
+        if (!context.settings().autoLeaderRebalance()) {
+            return Election.KEEP;
+        }
+        return first != partition.replicas().getFirst()
+                        && partition.isr().contains(first)
+                        && PreferredLeaderRebalance.isStable(context, first)
+                ? Election.PREFERRED
+                : Election.BETTER_RACK;
+    }
+
     /** Partitions without a leader are left to the elections that are due for them. */
-    private static List<PartitionImage> toReview(CommandContext context, @Nullable TopicImage topic) {
+    private static List<PartitionImage> toReview(CommandContext context, @Nullable TopicImage topic, boolean spreads) {
         if (topic == null) {
             return List.of();
         }
-        boolean hasRules = context.configs().replicationRules(topic.name()).concernRacks();
+        boolean hasRules =
+                spreads || context.configs().replicationRules(topic.name()).concernRacks();
         return topic.partitions().stream()
                 .filter(partition -> context.isActive(partition.leader()))
                 .filter(partition -> hasRules

@@ -13,14 +13,15 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
 /**
  * Places the replicas of new partitions: racks first, then load. Load is what a broker has of the topic, and then of all topics, so that a
  * new broker is preferred but does not get a whole topic. The second replica takes over from the leader, so it varies for each leader.
  *
- * <p>An inactive broker gets a replica if its rack needs one, or if too few are active; it catches up when it returns. Cordoned brokers
- * get none. Confined to one decision.
+ * <p>An inactive broker gets a replica if its rack needs one, or if too few are active; it catches up when it returns. One that
+ * is demoted for broken links counts as inactive. Cordoned brokers get none. Confined to one decision.
  */
 final class ReplicaPlacement {
     private static final Comparator<Candidate> FOR_LEADER = Comparator.<Candidate>comparingInt(one -> one.rank)
@@ -61,10 +62,10 @@ final class ReplicaPlacement {
         /** Of the partition that is being placed. */
         int replicasInRack;
 
-        Candidate(CommandContext context, BrokerImage broker) {
+        Candidate(CommandContext context, BrokerImage broker, boolean active) {
             id = broker.id();
             rack = broker.rack();
-            active = context.isActive(id);
+            this.active = active;
             successors = new HashMap<>(context.index().successors(id));
             leaders = context.index().preferredCount(id);
             replicas = context.index().of(id).size();
@@ -91,9 +92,13 @@ final class ReplicaPlacement {
                 .filter(broker -> !LogDirPlacement.isCordoned(context, broker))
                 .sorted(Comparator.comparingInt(BrokerImage::id))
                 .toList();
+        Predicate<BrokerImage> isActive = broker -> context.isActive(broker.id());
+        Predicate<BrokerImage> isReachable =
+                isActive.and(broker -> !context.sessions().health().isUnreachable(broker.id()));
+        Predicate<BrokerImage> isUsable = accepting.stream().anyMatch(isReachable) ? isReachable : isActive;
         this.random = context.random();
         this.brokers = interleave(accepting).stream()
-                .map(broker -> new Candidate(context, broker))
+                .map(broker -> new Candidate(context, broker, isUsable.test(broker)))
                 .toList();
         this.active = brokers.stream().filter(one -> one.active).count();
         this.cordoned = context.image().brokers().size() - accepting.size();

@@ -20,8 +20,11 @@ import io.odradek.controller.state.context.EffectiveConfigs;
 import io.odradek.controller.state.topic.CreateTopics;
 import io.odradek.wire.api.BrokerFeature;
 import io.odradek.wire.api.ErrorCode;
+import io.odradek.wire.control.HealthReport;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -129,6 +132,35 @@ final class RackRulesTest {
     }
 
     @Test
+    void theFallbackOutlastsTheBrokersOfALostRackUntilAnotherRackIsInSync() {
+        harness.createWith("t", Map.of(MIN_RACKS, "2", "min.insync.racks.fallback", "true"), 1, 2, 3);
+        kill(3, 4);
+        review();
+        assertEquals(ApiError.NONE, harness.run(ControllerState.unregisterBroker(new UnregisterBroker(3))));
+        assertEquals(ApiError.NONE, harness.run(ControllerState.unregisterBroker(new UnregisterBroker(4))));
+        review();
+        assertEquals(List.of("b"), partition().excusedRacks());
+
+        assertEquals(ErrorCode.NONE, harness.reassign("t", 1, 2, 5));
+        review();
+        assertEquals(List.of("b"), partition().excusedRacks(), "broker 5 has not caught up");
+        harness.alterIsr("t", 1, 2, 5);
+        assertEquals(List.of(), partition().excusedRacks());
+    }
+
+    @Test
+    void aRackWithoutAReplicaIsExcusedOnlyIfThePartitionIsInTooFewRacks() {
+        kill(3, 4);
+        Map<String, String> rules = Map.of(MIN_RACKS, "2", "min.insync.racks.fallback", "true");
+        harness.createWith("t", rules, 1, 2);
+        harness.createWith("lagging", rules, 1, 2, 5);
+        harness.alterIsr("lagging", 1, 2);
+        review();
+        assertEquals(List.of("b"), partition().excusedRacks());
+        assertEquals(List.of(), harness.partition("lagging").excusedRacks());
+    }
+
+    @Test
     void withoutTheFallbackNoRackIsExcused() {
         harness.createWith("t", Map.of(MIN_RACKS, "2"), 1, 2, 3);
         kill(3, 4);
@@ -172,6 +204,77 @@ final class RackRulesTest {
                 Map.of(3, 3L, 4, 3L, 5, 3L, 6, 3L),
                 harness.topic("t").partitions().stream()
                         .collect(Collectors.groupingBy(PartitionImage::leader, Collectors.counting())));
+    }
+
+    @Test
+    void aChangedPreferenceSpreadsTheLeadersOfExistingTopics() {
+        harness.run(ControllerState.createTopics(
+                new CreateTopics(List.of(new CreateTopics.NewTopic("t", 12, 6, List.of(), Map.of())), false)));
+        for (int i = 0; i < 12; i++) {
+            harness.create("small" + i, 1, 2, 3, 4, 5, 6);
+        }
+        harness.nowMs += 5_000;
+        Map<String, Map<Integer, Long>> expected = new LinkedHashMap<>();
+        expected.put("ordered_racks:a,b", Map.of(1, 6L, 2, 6L));
+        expected.put("racks:a,b", Map.of(1, 3L, 2, 3L, 3, 3L, 4, 3L));
+        expected.put("none", Map.of(1, 2L, 2, 2L, 3, 2L, 4, 2L, 5, 2L, 6, 2L));
+        expected.forEach((preference, leaders) -> {
+            assertEquals(ApiError.NONE, set(ConfigResource.brokerDefault(), LEADERS, preference));
+            review();
+            assertEquals(leaders, leadersOf("t"), preference);
+            assertEquals(leaders, leadersOf("small"), preference);
+        });
+    }
+
+    @Test
+    void anOperatorsReplicaOrderOutlastsOtherChanges() {
+        harness.create("t", 1, 3, 5);
+        harness.create("u", 1, 3, 5);
+        harness.nowMs += 5_000;
+        set(ConfigResource.brokerDefault(), MIN_RACKS, "2");
+        review();
+        assertEquals(Map.of(1, 2L), leadersOf(""));
+    }
+
+    private Map<Integer, Long> leadersOf(String topicPrefix) {
+        return harness.image().topics().values().stream()
+                .filter(topic -> topic.name().startsWith(topicPrefix))
+                .flatMap(topic -> topic.partitions().stream())
+                .collect(Collectors.groupingBy(PartitionImage::leader, Collectors.counting()));
+    }
+
+    /** Reports for 10 s that racks a and b cannot reach each other. */
+    private void split(int... reporters) {
+        for (int i = 0; i < 40; i++) {
+            for (int id : reporters) {
+                var report = HealthReport.newBuilder()
+                        .addAllUnreachableBrokers(id <= 2 ? List.of(3, 4) : id <= 4 ? List.of(1, 2) : List.of());
+                harness.state.sessions().health().receive(id, report.build());
+            }
+            harness.nowMs += 250;
+            harness.state.reviewHealth(harness.nowMs);
+        }
+    }
+
+    @Test
+    void aSplitKeepsThePreferredRackUnlessItHasLostABrokerThatWritesNeed() {
+        harness.create("t", 1, 2, 3, 4);
+        set(ConfigResource.brokerDefault(), LEADERS, "ordered_racks:a,b");
+        kill(2);
+        split(1, 3, 4, 5, 6);
+        assertEquals(Set.of(1), harness.state.sessions().health().demoted());
+    }
+
+    @Test
+    void aTopicThatIsCreatedDuringASplitCanBeWrittenOnTheSideThatWasKept() {
+        kill(5, 6);
+        split(1, 2, 3, 4);
+        assertEquals(Set.of(3, 4), harness.state.sessions().health().demoted());
+        harness.run(ControllerState.createTopics(
+                new CreateTopics(List.of(new CreateTopics.NewTopic("t", 6, 3, List.of(), Map.of())), false)));
+        for (PartitionImage partition : harness.topic("t").partitions()) {
+            assertTrue(partition.replicas().containsAll(List.of(1, 2)) && partition.leader() <= 2, partition::toString);
+        }
     }
 
     @Test
