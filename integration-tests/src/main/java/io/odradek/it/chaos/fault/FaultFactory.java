@@ -94,11 +94,14 @@ record FaultFactory(FaultTargets targets, Admin admin, List<TopicPartition> part
     }
 
     private Optional<Fault> cut(String target, List<ChaosNode> side, List<ChaosNode> otherSide) {
-        List<Link> links = side.stream()
+        return ifAllNodesFree(new CutLinks(targets, side.getFirst(), target, between(side, otherSide)));
+    }
+
+    private static List<Link> between(List<ChaosNode> side, List<ChaosNode> otherSide) {
+        return side.stream()
                 .flatMap(a ->
                         otherSide.stream().flatMap(b -> Stream.of(new Link(a.id(), b.id()), new Link(b.id(), a.id()))))
                 .toList();
-        return ifAllNodesFree(new CutLinks(targets, side.getFirst(), target, links));
     }
 
     private Optional<Fault> ifAllNodesFree(Fault fault) {
@@ -133,7 +136,7 @@ record FaultFactory(FaultTargets targets, Admin admin, List<TopicPartition> part
                 targets,
                 node,
                 "between nodes %d and %d".formatted(node.id(), other.id()),
-                List.of(new Link(node.id(), other.id()), new Link(other.id(), node.id())));
+                between(List.of(node), List.of(other)));
     }
 
     private Fault isolated(ChaosNode node, boolean fromClients) {
