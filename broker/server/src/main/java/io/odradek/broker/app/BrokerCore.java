@@ -492,7 +492,8 @@ public final class BrokerCore {
                         CoordinatorTopics.SHARES,
                         shareCoordinators),
                 this::schemaStatus,
-                LimitKeys.SCHEMAS.in(config.given(), env.limits().heapBytes()));
+                LimitKeys.SCHEMAS.in(config.given(), env.limits().heapBytes()),
+                rackTraffic);
         var activity = new ActivityReporter(
                 env.control(), env.io(), view, fetchSessions, groups, transactions, sharePartitions);
         List<OwnApi<?>> apis = new ArrayList<>(List.of(

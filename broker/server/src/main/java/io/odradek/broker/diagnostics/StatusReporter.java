@@ -1,6 +1,7 @@
 package io.odradek.broker.diagnostics;
 
 import io.odradek.broker.api.OwnApi;
+import io.odradek.broker.api.data.RackTraffic;
 import io.odradek.broker.coordinator.runtime.CoordinatorStatus;
 import io.odradek.broker.coordinator.runtime.HostedCoordinators;
 import io.odradek.broker.health.GrayFailureStatus;
@@ -23,6 +24,7 @@ import io.odradek.wire.message.DescribeBrokerStatusResponse.CoordinatorFailed;
 import io.odradek.wire.message.DescribeBrokerStatusResponse.Damage;
 import io.odradek.wire.message.DescribeBrokerStatusResponse.Incident;
 import io.odradek.wire.message.DescribeBrokerStatusResponse.Limit;
+import io.odradek.wire.message.DescribeBrokerStatusResponse.RackBytes;
 import io.odradek.wire.message.DescribeBrokerStatusResponse.SchemaRegistry;
 import java.util.List;
 import java.util.Map;
@@ -34,7 +36,7 @@ import java.util.stream.Stream;
 
 /**
  * Reports a broker's health: demotion, broken links, damaged replicas, recent repairs and losses, exhausted limits,
- * coordinators that failed to load, the schema registry, and tiered storage. Reads no file. Thread-safe.
+ * coordinators that failed to load, the schema registry, tiered storage, and reads by rack. Reads no file. Thread-safe.
  *
  * @param inService whether a controller has recently acknowledged a heartbeat
  * @param coordinators by the name of their topic
@@ -48,7 +50,8 @@ public record StatusReporter(
         Supplier<List<HeapBudget.Exhaustion>> limits,
         Map<String, HostedCoordinators<?>> coordinators,
         Supplier<SchemaServiceStatus> schemas,
-        long schemaBytesMax) {
+        long schemaBytesMax,
+        RackTraffic traffic) {
     public OwnApi<DescribeBrokerStatusRequest> api() {
         return new OwnApi<>(
                 ApiKey.DESCRIBE_BROKER_STATUS,
@@ -88,6 +91,10 @@ public record StatusReporter(
                         .stream()
                         .findAny()
                         .orElse(null))
+                .fetched(traffic.totals().entrySet().stream()
+                        .filter(flow -> flow.getKey().kind() == RackTraffic.Kind.FETCH)
+                        .map(flow -> new RackBytes(flow.getKey().peerRack(), flow.getValue()))
+                        .toList())
                 .failedCoordinators(failed.stream().map(CoordinatorFailed::new).toList())
                 .limits(limits.get().stream()
                         .map(one -> new Limit(one.setting(), one.usedBytes(), one.limitBytes()))

@@ -8,7 +8,9 @@ import io.odradek.tools.state.PartitionView;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
+import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -26,6 +28,7 @@ record ConfigImpactRules(ClusterFacts facts, SuggestedCommands commands, Propose
                         ifAny(one -> excess(one) > 0, this::bySize),
                         ifAny(one -> raisesMinIsr(one) && one.isr().size() < minIsr(one), this::blocked),
                         ifAny(one -> raisesMinIsr(one) && one.isr().size() == minIsr(one), this::noRedundancy),
+                        blockedByRacks(),
                         ifAny(
                                 one -> minIsr(one) < facts.minIsr(one),
                                 affected -> Finding.warning(
@@ -89,6 +92,24 @@ record ConfigImpactRules(ClusterFacts facts, SuggestedCommands commands, Propose
     private boolean adds(PartitionView partition, String key, String word) {
         return configAfter(partition).list(key).contains(word)
                 && !facts.settings(partition).list(key).contains(word);
+    }
+
+    private Optional<Finding> blockedByRacks() {
+        if (!change.requested().containsKey("min.insync.racks")) {
+            return Optional.empty();
+        }
+        IntFunction<String> racks = facts.racks();
+        BiPredicate<PartitionView, ConfigView> hasRacks = (one, config) -> facts.rackSettings(config)
+                .isr()
+                .hasRacks(one.isr(), one.replicas().size(), racks);
+        return ifAny(
+                one -> hasRacks.test(one, facts.settings(one)) && !hasRacks.test(one, configAfter(one)),
+                affected -> Finding.problem(
+                        "would-block-writes",
+                        "Writes with acks=all to %s would fail at once, because the in-sync replicas are in too few racks."
+                                .formatted(FindingFormat.partitions(affected)),
+                        "First bring the replicas back in sync, and spread them over the racks. This prints a plan:",
+                        commands.of("balance", "")));
     }
 
     private boolean raisesMinIsr(PartitionView partition) {

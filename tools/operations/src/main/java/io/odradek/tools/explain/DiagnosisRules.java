@@ -33,6 +33,7 @@ record DiagnosisRules(ClusterFacts facts, SuggestedCommands commands) {
                 new OpenTransactionRules(facts, commands).findings(LogFacts.OVERDUE_MS),
                 traffic.writes(),
                 traffic.quotas(_ -> true),
+                new RackRules(facts, commands).traffic(),
                 ShareGroupRules.blockedByDeadLetters(facts, commands, _ -> true),
                 GroupRules.ofAll(facts, commands, false),
                 new SecurityRules(facts.brokers(), securityLegacy, commands).findings(),

@@ -82,8 +82,8 @@ record StopRules(ClusterFacts facts, SuggestedCommands commands, Set<Integer> no
                 .ofPartition(
                         partition.replicas(),
                         inSync(partition),
-                        facts.rackSettings(partition).isr(),
-                        facts::rackOf)) {
+                        facts.rackSettings(facts.settings(partition)).isr(),
+                        facts.racks())) {
             case SAFE -> Impact.UNHARMED;
             case NO_REDUNDANCY -> remainingInSync(partition) == 0 ? Impact.ONLY_REPLICA : Impact.ALL_NEEDED;
             case UNSAFE -> remainingInSync(partition) == 0 ? Impact.OFFLINE : Impact.READ_ONLY;

@@ -12,6 +12,7 @@ import io.odradek.tools.explain.facts.DamagedReplica;
 import io.odradek.tools.explain.facts.FutureTimestamp;
 import io.odradek.tools.explain.facts.LogFacts;
 import io.odradek.tools.explain.facts.QuorumFacts;
+import io.odradek.tools.explain.facts.Reachability;
 import io.odradek.tools.state.ConfigView;
 import java.util.List;
 import java.util.Map;
@@ -52,7 +53,8 @@ final class BrokerStatusRulesTest {
                                         List.of(),
                                         List.of(),
                                         List.of("__consumer_offsets"),
-                                        null),
+                                        null,
+                                        Map.of()),
                         "schema-registry-loading", registry(false, "", 0, 0, 0),
                         "schema-registry-unavailable!", registry(true, "_schemas has 3 partitions", 0, 0, 0))
                 .forEach((expected, status) -> {
@@ -72,7 +74,34 @@ final class BrokerStatusRulesTest {
     private static BrokerStatus registry(boolean loaded, String problem, long skipped, long ambiguous, long used) {
         var registry = new BrokerStatus.SchemaRegistry(loaded, problem, skipped, ambiguous, used, 1000);
         return new BrokerStatus(
-                true, Demotion.NOT_DEMOTED, 1, Set.of(), List.of(), List.of(), List.of(), List.of(), registry);
+                true,
+                Demotion.NOT_DEMOTED,
+                1,
+                Set.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                registry,
+                Map.of());
+    }
+
+    @Test
+    void consumersThatReadMuchAndMostlyFromOtherRacksAreReported() {
+        for (int id = 1; id <= 3; id++) {
+            fixture.broker(id, false, Reachability.ANSWERS, Map.of("broker.rack", "r" + id));
+        }
+        // The samples are 1 ms apart.
+        BrokerStatus before = fetched(Map.of("r1", 1_000_000L));
+        assertEquals("", alarms(before, fetched(Map.of("r1", 1_001_000L, "unknown", 9_000L))));
+        assertEquals("", alarms(before, fetched(Map.of("r1", 1_002_000L, "r2", 2_000L))));
+        assertEquals("cross-rack-reads", alarms(before, fetched(Map.of("r1", 1_002_000L, "r2", 1_000L, "r3", 1_000L))));
+        assertTrue(fixture.rules().cluster().getFirst().text().matches("Consumers in racks r1.* r3 read .* 75 %.*"));
+    }
+
+    private static BrokerStatus fetched(Map<String, Long> bytes) {
+        return new BrokerStatus(
+                true, Demotion.NOT_DEMOTED, 1, Set.of(), List.of(), List.of(), List.of(), List.of(), null, bytes);
     }
 
     @Test
@@ -112,7 +141,16 @@ final class BrokerStatusRulesTest {
     private BrokerStatus incident(BrokerStatus.Incident.Kind kind, long ageMs) {
         var incident = new BrokerStatus.Incident(2, partition, kind, ageMs, "offsets 5 to 9 are missing");
         return new BrokerStatus(
-                true, Demotion.NOT_DEMOTED, 1, Set.of(), List.of(), List.of(incident), List.of(), List.of(), null);
+                true,
+                Demotion.NOT_DEMOTED,
+                1,
+                Set.of(),
+                List.of(),
+                List.of(incident),
+                List.of(),
+                List.of(),
+                null,
+                Map.of());
     }
 
     @Test

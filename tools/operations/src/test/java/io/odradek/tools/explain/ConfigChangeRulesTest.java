@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.tools.explain.facts.ProposedConfigChange;
+import io.odradek.tools.explain.facts.Reachability;
 import io.odradek.tools.state.ConfigView;
 import java.util.List;
 import java.util.Map;
@@ -37,6 +38,17 @@ final class ConfigChangeRulesTest {
                 List.of(minIsr(1), minIsr(2), minIsr(3), minIsr(4)));
         fixture.topics.put("t", new ConfigView(Map.of("min.insync.replicas", "2"), Set.of("min.insync.replicas")));
         assertEquals("", minIsr(4));
+    }
+
+    @Test
+    void minRacksIsCheckedAgainstTheRacksOfTheIsr() {
+        Map.of(1, "a", 2, "a", 3, "b")
+                .forEach((id, rack) -> fixture.broker(id, false, Reachability.ANSWERS, Map.of("broker.rack", rack)));
+        ProposedConfigChange change = ofAllBrokers("min.insync.racks", "2");
+        fixture.partition("spread", 2, List.of(1, 2, 3), 1, 3);
+        assertEquals("", FactsFixture.alarms(fixture.rules().config(change)));
+        fixture.partition("local", 2, List.of(1, 2, 3), 1, 2);
+        assertEquals("would-block-writes!", FactsFixture.alarms(fixture.rules().config(change)));
     }
 
     @Test

@@ -101,7 +101,16 @@ final class FactsFixture {
             Set<Integer> unreachable,
             DamagedReplica... damaged) {
         return new BrokerStatus(
-                inService, demotion, fsyncMs, unreachable, List.of(damaged), List.of(), List.of(), List.of(), null);
+                inService,
+                demotion,
+                fsyncMs,
+                unreachable,
+                List.of(damaged),
+                List.of(),
+                List.of(),
+                List.of(),
+                null,
+                Map.of());
     }
 
     static BrokerStatus damaged(DamagedReplica... replicas) {

@@ -1,6 +1,7 @@
 package io.odradek.tools.explain.facts;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
@@ -13,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param unreachable the brokers that do not respond to its probes
  * @param failedCoordinators the internal topics from which it failed to load a coordinator
  * @param schemaRegistry null unless it runs on that broker
+ * @param fetchedBytes what consumers have read from it since it started, by their rack
  */
 public record BrokerStatus(
         boolean inService,
@@ -23,7 +25,8 @@ public record BrokerStatus(
         List<Incident> incidents,
         List<Limit> limits,
         List<String> failedCoordinators,
-        @Nullable SchemaRegistry schemaRegistry) {
+        @Nullable SchemaRegistry schemaRegistry,
+        Map<String, Long> fetchedBytes) {
 
     public BrokerStatus {
         unreachable = Set.copyOf(unreachable);
@@ -31,6 +34,7 @@ public record BrokerStatus(
         incidents = List.copyOf(incidents);
         limits = List.copyOf(limits);
         failedCoordinators = List.copyOf(failedCoordinators);
+        fetchedBytes = Map.copyOf(fetchedBytes);
     }
 
     public enum Demotion {

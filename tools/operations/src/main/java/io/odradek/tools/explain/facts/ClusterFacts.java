@@ -3,9 +3,11 @@ package io.odradek.tools.explain.facts;
 import io.odradek.tools.state.ConfigView;
 import io.odradek.tools.state.PartitionView;
 import io.odradek.tools.state.RackSettings;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
@@ -68,9 +70,9 @@ public record ClusterFacts(
                 partition.replicas().size());
     }
 
-    public RackSettings rackSettings(PartitionView partition) {
+    public RackSettings rackSettings(ConfigView topic) {
         return RackSettings.of(
-                settings(partition),
+                topic,
                 brokers.stream()
                         .map(BrokerFacts::settings)
                         .filter(settings -> !settings.values().isEmpty())
@@ -78,13 +80,11 @@ public record ClusterFacts(
                         .orElse(ConfigView.UNKNOWN));
     }
 
-    /** Empty if the broker has none, or is not registered. */
-    public String rackOf(int brokerId) {
-        return brokers.stream()
-                .filter(broker -> broker.id() == brokerId)
-                .map(BrokerFacts::rack)
-                .findFirst()
-                .orElse("");
+    /** The rack of each broker; empty if it has none, or is not registered. */
+    public IntFunction<String> racks() {
+        Map<Integer, String> racks = new HashMap<>();
+        return id ->
+                racks.computeIfAbsent(id, _ -> broker(id).map(BrokerFacts::rack).orElse(""));
     }
 
     public List<Integer> adding(PartitionView partition) {

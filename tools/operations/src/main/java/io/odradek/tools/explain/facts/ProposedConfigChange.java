@@ -31,6 +31,7 @@ public record ProposedConfigChange(
             "log.cleanup.policy", "cleanup.policy",
             "message.max.bytes", "max.message.bytes",
             "min.insync.replicas", "min.insync.replicas",
+            "min.insync.racks", "min.insync.racks",
             "unclean.leader.election.enable", "unclean.leader.election.enable");
 
     /** The current state of a config key. */

@@ -177,7 +177,8 @@ record ReportSource(Map<String, ?> settings, Collection<Node> nodes, HedgedAdmin
                                 registry.skipped(),
                                 registry.ambiguous(),
                                 registry.used(),
-                                registry.limit()));
+                                registry.limit()),
+                report.fetched().stream().collect(Collectors.toMap(one -> one.rack(), one -> one.bytes(), Long::sum)));
     }
 
     /**
