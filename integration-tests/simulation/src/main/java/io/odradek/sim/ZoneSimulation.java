@@ -6,9 +6,11 @@ import io.odradek.sim.client.SimPartition;
 import io.odradek.sim.client.TopicAdmin;
 import io.odradek.sim.node.BugHooks;
 import io.odradek.sim.node.SimHost;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
@@ -18,7 +20,8 @@ import java.util.stream.Stream;
  * A cluster in racks, with default timeouts, gets one lasting {@link ZoneFault}. Consecutive seeds go through all faults.
  * Besides {@link ControlFaultMovesNoLeader}, {@link ClientsProgress} and {@link ReplacedLeaderStops}, it checks that the cluster
  * converges afterwards, and that no acknowledged record is lost, even if a lost rack never returns. With
- * {@code min.insync.racks=2}, the rack of a leader is also lost for good at the end of a cut.
+ * {@code min.insync.racks=2}, the rack of a leader is also lost for good at the end of a cut. Otherwise a broker may be down before
+ * two sites lose each other. A topic that is created while racks are separated must accept writes.
  */
 final class ZoneSimulation {
     private static final long MS = 1_000_000;
@@ -84,6 +87,11 @@ final class ZoneSimulation {
 
     private long observe() {
         start();
+        Optional<SimHost> down = brokerToLoseFirst();
+        down.ifPresent(host -> {
+            host.cutPower();
+            cluster.run(5_000);
+        });
         var leaders = new ControlFaultMovesNoLeader(cluster, TOPIC, fault);
         long faultMs = cluster.nowMs();
         List<String> separated = faults.inject(fault, cluster.random);
@@ -99,6 +107,10 @@ final class ZoneSimulation {
                     .check(faultMs + (fault.scope == Scope.DATA_PLANE ? RECOVERY_MS : 0), separated);
             outageMs = Math.max(0, Objects.requireNonNull(clients.get(OUTSIDE)).writeOutageEndMs() - faultMs);
         }
+        List<SimPartition> written = new ArrayList<>(partitions);
+        if (hasSufficientSide && !separated.isEmpty()) {
+            written.addAll(writeToNewTopic());
+        }
         if (separated.size() == 2) {
             new ReplacedLeaderStops(cluster, layout, UNUSED_TOPIC).check();
         }
@@ -109,6 +121,7 @@ final class ZoneSimulation {
             faults.hostsIn(layout.rackOf(cluster.partitions(TOPIC).getFirst().leader()))
                     .forEach(SimHost::cutPower);
         }
+        down.ifPresent(SimHost::start);
         cluster.world.raftNetwork().heal();
         cluster.world.streams().heal();
         if (losesRack || fault == ZoneFault.RACK_LOST) {
@@ -123,8 +136,27 @@ final class ZoneSimulation {
                 RECOVERY_MS,
                 () -> clients.values().stream()
                         .allMatch(place -> place.producer().isDone()));
-        cluster.verify(partitions);
+        cluster.verify(written);
         return outageMs;
+    }
+
+    /** For even seeds, the last broker, which is no controller. Its site then has too few replicas of some partitions. */
+    private Optional<SimHost> brokerToLoseFirst() {
+        return seed % 2 == 0
+                        && fault == ZoneFault.RACKS_CUT
+                        && layout.racks().size() == 2
+                        && !rules.survivesLossOfRack()
+                ? Optional.of(cluster.hosts.get(layout.brokers().size() - 1))
+                : Optional.empty();
+    }
+
+    private List<SimPartition> writeToNewTopic() {
+        boolean[] created = {false};
+        new TopicAdmin(cluster.client(), cluster.history).create("late", 2, 2, () -> created[0] = true);
+        cluster.await("a topic is created", 60_000, () -> created[0]);
+        List<SimPartition> late = List.of(new SimPartition("late", 0), new SimPartition("late", 1));
+        late.forEach(partition -> cluster.produce(partition, 0));
+        return late;
     }
 
     /** An operator lets the remaining racks commit what they have. No election may be unclean. */

@@ -172,7 +172,18 @@ final class MirrorScenariosTest {
     @Test
     void newTopicsPartitionsAndConfigsFollowUntilTheStop() {
         start();
-        source.createTopic("later", 2, Map.of("retention.ms", "5000", "min.insync.replicas", "1"));
+        source.createTopic(
+                "later",
+                2,
+                Map.of(
+                        "retention.ms",
+                        "5000",
+                        "min.insync.replicas",
+                        "1",
+                        "min.insync.racks.fallback",
+                        "true",
+                        "leaders.preference",
+                        "none"));
         var _ = source.growTopic(TOPIC, 3);
         source.configure(TOPIC, "max.message.bytes", "5000");
         var _ = source.produce(TOPIC, 2, source.batch(3, null, "value"));

@@ -3,6 +3,7 @@ package io.odradek.sim;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.testing.VirtualTime;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -37,6 +38,13 @@ final class ZoneSimulationTest {
     void twoSitesLoseNoRecordOrGoOnWithOne(ZoneFault fault, boolean fallback) {
         var rules = new ZoneRules(2, fallback, "ordered_racks:b,a");
         long outageMs = new ZoneSimulation(1, ZoneLayout.of(true, 2, 2, 0), rules, fault).run();
+        assertTrue(outageMs <= 7_000, outageMs + " ms");
+    }
+
+    @Test
+    void aSplitKeepsTheSiteThatHasAllItsBrokers() {
+        var rules = new ZoneRules(2, true, "ordered_racks:b,a");
+        long outageMs = new ZoneSimulation(2, ZoneLayout.of(true, 2, 2, 0), rules, ZoneFault.RACKS_CUT).run();
         assertTrue(outageMs <= 7_000, outageMs + " ms");
     }
 }

@@ -178,7 +178,8 @@ record RestoreReport(PrintWriter out, RestorePlan plan, RestoredGroups groups, b
     private Stream<String> notes(Duration age) {
         List<String> notes = new ArrayList<>();
         if (!plan.keepsAssignments()) {
-            notes.add("the number of brokers differs, so replicas are assigned in turn, without regard to racks");
+            notes.add(
+                    "the number of brokers differs, so replicas are assigned in turn, without regard to racks; with min.insync.racks, run kafka-balance.sh before producers start");
         }
         if (userTopics()
                 .anyMatch(topic -> topic.name().equals(ReservedTopics.SCHEMAS)

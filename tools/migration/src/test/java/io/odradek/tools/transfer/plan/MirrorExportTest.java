@@ -59,8 +59,10 @@ final class MirrorExportTest {
                 other);
         assertEquals(List.of(other), MirrorExport.without(settings, findings));
         assertEquals(1, findings.skipped().size());
-        MetadataRecord.Builder feature = MetadataRecord.newBuilder();
-        feature.getFeatureBuilder().setName("mirror.version").setLevel(1);
-        assertTrue(TieredExport.isFeature(feature.build()));
+        for (String name : List.of("mirror.version", "rack.rules.version")) {
+            MetadataRecord.Builder feature = MetadataRecord.newBuilder();
+            feature.getFeatureBuilder().setName(name).setLevel(1);
+            assertTrue(TieredExport.isFeature(feature.build()), name);
+        }
     }
 }
