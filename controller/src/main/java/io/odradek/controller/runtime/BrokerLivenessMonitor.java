@@ -112,7 +112,7 @@ public final class BrokerLivenessMonitor implements ControllerLoop.LeadershipLis
             return;
         }
         state.sessions().handOverIf(handover::isPossible);
-        probes = new DisconnectedBrokerProbes(shard, probe, state, loop.nowMs(), this::fenceExpired);
+        probes = new DisconnectedBrokerProbes(shard, probe, state, loop::nowMs, this::fenceExpired);
         disconnectedPeers.forEach(this::markDisconnected);
         // The former leader's unresponsiveness caused this election, so its broker gets no second timeout.
         shard.schedule(

@@ -6,9 +6,10 @@ import io.odradek.controller.state.ControllerState;
 import io.odradek.log.shard.Shard;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.LongSupplier;
 
 /**
- * Probes the ports of the brokers that have no session stream, for one term of the active controller. A refused connection shows that
+ * Probes the ports of the brokers that have no session stream, for one term of the active controller. A refused connection suggests that
  * the process has ended. Confined to the controller's event loop.
  */
 final class DisconnectedBrokerProbes {
@@ -20,6 +21,7 @@ final class DisconnectedBrokerProbes {
     private final Shard shard;
     private final LivenessProbe probe;
     private final ControllerState state;
+    private final LongSupplier clock;
     private final long electedMs;
     private final Runnable onDead;
     private final Map<Integer, Schedule> schedules = new HashMap<>();
@@ -34,11 +36,13 @@ final class DisconnectedBrokerProbes {
         }
     }
 
-    DisconnectedBrokerProbes(Shard shard, LivenessProbe probe, ControllerState state, long nowMs, Runnable onDead) {
+    DisconnectedBrokerProbes(
+            Shard shard, LivenessProbe probe, ControllerState state, LongSupplier clock, Runnable onDead) {
         this.shard = shard;
         this.probe = probe;
         this.state = state;
-        this.electedMs = nowMs;
+        this.clock = clock;
+        this.electedMs = clock.getAsLong();
         this.onDead = onDead;
     }
 
@@ -68,10 +72,13 @@ final class DisconnectedBrokerProbes {
 
     private void onRefused(BrokerImage broker) {
         if (broker.equals(state.image().brokers().get(broker.id()))) {
-            state.markProcessDead(
-                    broker.id(),
-                    CauseCode.SESSION_CLOSED.because(
-                            "broker " + broker.id() + " has disconnected, and its host refuses connections"));
+            state.sessions()
+                    .onRefused(
+                            state.image(),
+                            broker.id(),
+                            CauseCode.SESSION_CLOSED.because(
+                                    "broker " + broker.id() + " has disconnected, and its host refuses connections"),
+                            clock.getAsLong());
             onDead.run();
         }
     }

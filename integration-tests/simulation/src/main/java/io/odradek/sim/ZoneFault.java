@@ -16,6 +16,11 @@ enum ZoneFault {
     NEW_ADDRESS(Scope.PLANNED),
     /** Two brokers restart at each other's addresses, and the other nodes notice after 10 s. */
     SWAPPED_ADDRESSES(Scope.DATA_PLANE),
+    /**
+     * A firewall rejects the connections between a dedicated active controller and the brokers of some racks. The first broker that
+     * refuses the controller's probe may be fenced.
+     */
+    ACTIVE_CONTROLLER_REJECTED(Scope.DATA_PLANE),
     /** Two racks lose each other. */
     RACKS_CUT(Scope.DATA_PLANE),
     /** One rack's packets do not reach another. */

@@ -50,6 +50,14 @@ final class ZoneFaultInjector {
                 List<String> some = racks.subList(0, 1 + random.nextInt(racks.size()));
                 controllers().filter(ZoneFaultInjector::isActive).forEach(active -> cutOff(active, some));
             }
+            case ACTIVE_CONTROLLER_REJECTED -> {
+                List<String> some = racks.subList(0, 1 + random.nextInt(racks.size()));
+                controllers()
+                        .filter(host -> isActive(host) && !layout.brokers().contains(host.id()))
+                        .forEach(active -> brokers.stream()
+                                .filter(broker -> some.contains(layout.rackOf(broker.id())))
+                                .forEach(active::rejectControlTraffic));
+            }
             case ALL_CONTROLLERS_CUT_OFF -> controllers().forEach(controller -> cutOff(controller, racks));
             case NEW_ADDRESS -> restartAt(brokers.getFirst(), StreamNetwork.NOWHERE, 30_000);
             case SWAPPED_ADDRESSES -> {

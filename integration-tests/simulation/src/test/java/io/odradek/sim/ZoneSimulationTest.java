@@ -19,6 +19,7 @@ final class ZoneSimulationTest {
         "ALL_CONTROLLERS_CUT_OFF,   false, 121, 0",
         "NEW_ADDRESS,               true,  112, 0",
         "SWAPPED_ADDRESSES,         true,  222, 8000",
+        "ACTIVE_CONTROLLER_REJECTED, true, 222, 6000",
         "RACKS_CUT,                 false, 222, 6000",
         "RACKS_CUT,                 true,  220, 6000",
         "RACKS_CUT_ONE_WAY,         true,  121, 6000",

@@ -17,6 +17,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,6 +43,7 @@ public final class BrokerSessionTracker {
     private long majoritySinceMs;
     private long lastCheckMs;
     private long awakeSinceMs;
+    private long refusalsNeedWitnessUntilMs = Long.MIN_VALUE;
 
     /** Whether elections may have been left unfinished; always true for a new leader. */
     private boolean electionsDue = true;
@@ -233,6 +235,23 @@ public final class BrokerSessionTracker {
         }
     }
 
+    /**
+     * The broker's host refuses connections. That ends its session at once, unless another has just done the same: a firewall in front of
+     * this controller could be answering for all of them.
+     */
+    public void onRefused(ClusterImage image, int brokerId, Cause cause, long nowMs) {
+        @Nullable TrackedSession session = byBroker.get(brokerId);
+        if (session == null) {
+            return;
+        }
+        if (nowMs >= refusalsNeedWitnessUntilMs
+                || !image.brokersWithout(BrokerFeature.WITNESS).isEmpty()) {
+            markLost(brokerId, cause);
+        }
+        session.refused = cause;
+        refusalsNeedWitnessUntilMs = nowMs + session.sessionTimeouts.sessionMs();
+    }
+
     /** Why a broker whose session has expired is fenced. */
     public Cause expiryCause(ClusterImage image, int brokerId, long nowMs) {
         @Nullable TrackedSession session = byBroker.get(brokerId);
@@ -245,6 +264,9 @@ public final class BrokerSessionTracker {
         }
         if (session.lost != null) {
             return session.lost;
+        }
+        if (session.refused != null && !witnesses.vouchFor(brokerId)) {
+            return session.refused;
         }
         String testimony = switch (witnesses.about(brokerId)) {
             case NONE -> "";
@@ -338,12 +360,18 @@ public final class BrokerSessionTracker {
                         contact(session, nowMs),
                         timeouts,
                         nowMs - session.lastHeartbeatMs,
-                        witnesses.about(id)));
+                        witnesses.about(id),
+                        session.refused != null));
             }
         });
         witnessedSinceMs = brokers.stream().allMatch(Evidence::isAbsent) ? nowMs : witnessedSinceMs;
         majoritySinceMs = LivenessRule.hasLostMost(brokers) ? nowMs : majoritySinceMs;
-        return new LivenessRule(brokers, nowMs - witnessedSinceMs, nowMs - majoritySinceMs).decide(canHandOver);
+        Set<String> incompleteRacks = image.brokers().values().stream()
+                .filter(broker -> !CommandContext.isActive(image, broker.id()))
+                .map(BrokerImage::rack)
+                .collect(Collectors.toSet());
+        return new LivenessRule(brokers, incompleteRacks, nowMs - witnessedSinceMs, nowMs - majoritySinceMs)
+                .decide(canHandOver);
     }
 
     private Contact contact(TrackedSession session, long nowMs) {

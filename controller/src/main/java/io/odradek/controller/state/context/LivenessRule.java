@@ -3,6 +3,7 @@ package io.odradek.controller.state.context;
 import io.odradek.controller.state.context.Witnesses.Testimony;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
@@ -13,18 +14,20 @@ import java.util.stream.Collectors;
  *
  * <p>A broker's silence shows only that it or the path to it has failed, so fencing needs a second witness: another broker that cannot
  * reach it either, or else the heartbeats of most others. A controller that has lost most brokers, or one that the others reach, may be
- * at fault itself. It lets the next controller try first.
+ * at fault itself. It lets the next controller try first. So does one that has lost a whole rack while a broker of another is down,
+ * because a controller that reaches both racks may keep the complete one.
  *
+ * @param incompleteRacks those with a registered broker that is not active
  * @param witnessedMs for how long some broker has been responsive
  * @param majorityMs for how long most have
  */
-record LivenessRule(List<Evidence> brokers, long witnessedMs, long majorityMs) {
+record LivenessRule(List<Evidence> brokers, Set<String> incompleteRacks, long witnessedMs, long majorityMs) {
     /** What the controller itself observes of a broker. */
     enum Contact {
         RESPONSIVE,
         /** Its heartbeats are late, or it has not found this controller yet. */
         LATE,
-        /** Its last connection has closed, and its port has not refused a new one. */
+        /** Its last connection has closed. */
         DISCONNECTED,
         /** It has sent no heartbeat for its suspect timeout. */
         OVERDUE,
@@ -35,9 +38,16 @@ record LivenessRule(List<Evidence> brokers, long witnessedMs, long majorityMs) {
     /**
      * @param timeouts with the suspect timeout that is in effect
      * @param silentMs the time since its last heartbeat
+     * @param refused whether its port has refused a connection, soon after another broker's
      */
     record Evidence(
-            int id, String rack, Contact contact, BrokerSessionTimeouts timeouts, long silentMs, Testimony testimony) {
+            int id,
+            String rack,
+            Contact contact,
+            BrokerSessionTimeouts timeouts,
+            long silentMs,
+            Testimony testimony,
+            boolean refused) {
         boolean isAbsent() {
             return contact != Contact.RESPONSIVE;
         }
@@ -62,14 +72,24 @@ record LivenessRule(List<Evidence> brokers, long witnessedMs, long majorityMs) {
         var verdict = new Verdict(new TreeSet<>(), new TreeSet<>());
         boolean lostMost = hasLostMost(brokers);
         for (Evidence broker : brokers) {
-            boolean doubtful = lostMost || broker.testimony == Testimony.REACHED;
-            if (broker.contact == Contact.OVERDUE && doubtful && canHandOver.getAsBoolean()) {
+            boolean doubtful = lostMost || isInNeededRack(broker) || broker.testimony == Testimony.REACHED;
+            if (broker.refused
+                    && (broker.testimony == Testimony.UNREACHABLE || broker.testimony == Testimony.DISPUTED)) {
+                verdict.dead.add(broker.id);
+            } else if (broker.contact == Contact.OVERDUE && doubtful && canHandOver.getAsBoolean()) {
                 verdict.handOverFor.add(broker.id);
             } else if (isDead(broker, lostMost)) {
                 verdict.dead.add(broker.id);
             }
         }
         return verdict;
+    }
+
+    private boolean isInNeededRack(Evidence broker) {
+        return broker.contact == Contact.OVERDUE
+                && !broker.rack.isEmpty()
+                && incompleteRacks.stream().anyMatch(rack -> !rack.equals(broker.rack))
+                && brokers.stream().allMatch(other -> other.isAbsent() || !other.rack.equals(broker.rack));
     }
 
     private boolean isDead(Evidence broker, boolean lostMost) {
@@ -82,7 +102,8 @@ record LivenessRule(List<Evidence> brokers, long witnessedMs, long majorityMs) {
                 switch (broker.testimony) {
                     case UNREACHABLE, DISPUTED -> true;
                     case NONE ->
-                        (areMostOthersResponsive() && majorityMs >= broker.timeouts.suspectMs())
+                        broker.refused
+                                || (areMostOthersResponsive() && majorityMs >= broker.timeouts.suspectMs())
                                 || hasSessionExpired(broker);
                     case REACHED -> hasSessionExpired(broker);
                 };

@@ -27,6 +27,10 @@ final class TrackedSession {
     @Nullable
     Cause lost;
 
+    /** Why its process seems to have ended, while that awaits a witness. */
+    @Nullable
+    Cause refused;
+
     boolean timedOut;
     /** Whether a connection to it has closed or gone silent, and no stream is left. */
     boolean disconnected;

@@ -58,6 +58,7 @@ public final class StreamNetwork {
     private final Set<Integer> vanished = new HashSet<>();
     private final Set<Link> cut = new HashSet<>();
     private final Set<Route> blocked = new HashSet<>();
+    private final Set<Route> rejected = new HashSet<>();
     private final Map<Route, Integer> misdirected = new HashMap<>();
     private final Set<Stream> stalled = new LinkedHashSet<>();
     private long delayNanosMin = 50_000;
@@ -118,7 +119,7 @@ public final class StreamNetwork {
         Listener listener = listeners.get(to);
         if (!reachable || blocked.contains(local.route)) {
             scheduler.after(CONNECT_TIMEOUT_NANOS, () -> local.fail("connection timed out"));
-        } else if (listener == null || !listener.process.isAlive()) {
+        } else if (listener == null || !listener.process.isAlive() || rejected.contains(local.route)) {
             local.fail("connection refused");
         } else {
             Stream remote = new Stream(this, to.host, local.host(), listener.process, local.route);
@@ -226,6 +227,13 @@ public final class StreamNetwork {
         blocked.add(new Route(from, new Address(to, service)));
     }
 
+    /** Breaks and refuses the connections that {@code from} makes to one service, as a firewall that answers does. */
+    public void reject(int from, int to, String service) {
+        Route route = new Route(from, new Address(to, service));
+        rejected.add(route);
+        reset(from, stream -> stream.route.equals(route));
+    }
+
     /** From now on, {@code from} resolves the name of a service to the {@code actual} host. Open connections stay. */
     public void misdirect(int from, int name, String service, int actual) {
         misdirected.put(new Route(from, new Address(name, service)), actual);
@@ -234,6 +242,7 @@ public final class StreamNetwork {
     public void heal() {
         misdirected.clear();
         blocked.clear();
+        rejected.clear();
         cut.clear();
         List<Stream> waiting = List.copyOf(stalled);
         stalled.clear();

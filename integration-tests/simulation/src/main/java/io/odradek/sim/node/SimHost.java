@@ -200,6 +200,12 @@ public final class SimHost {
         world.streams().block(other.id(), id(), SimControlPort.SERVICE);
     }
 
+    /** Rejects a broker's connections to this host's controller, and that controller's probes of it. */
+    public void rejectControlTraffic(SimHost broker) {
+        world.streams().reject(broker.id(), id(), SimControlPort.SERVICE);
+        world.streams().reject(id(), broker.id(), SimKafkaPort.SERVICE);
+    }
+
     /** Resets all connections of brokers to this host's controller. */
     public void resetControlPort() {
         world.streams().reset(id(), SimControlPort.SERVICE);
