@@ -58,6 +58,7 @@ final class ZoneClients implements ClientHistory {
 
     private SimClient client(ZoneFaultInjector faults, String rack) {
         SimClient client = cluster.client();
+        client.tryAllBrokers();
         faults.placeClient(client.host(), rack);
         return client;
     }

@@ -38,6 +38,7 @@ public final class SimClient {
     private final Map<SimPartition, Integer> leaders = new HashMap<>();
     private final Map<UUID, String> names = new HashMap<>();
     private boolean refreshing;
+    private boolean triesAllBrokers;
 
     public SimClient(
             int host, Scheduler scheduler, StreamNetwork streams, List<Integer> brokers, SplittableRandom random) {
@@ -141,17 +142,25 @@ public final class SimClient {
 
     /** Refreshes the metadata, unless a refresh is in flight. */
     public void refresh(List<String> topics) {
-        if (refreshing) {
-            return;
+        if (!refreshing) {
+            refreshing = true;
+            refreshFrom(anyBroker(), topics, triesAllBrokers ? brokers.size() : 1);
         }
-        refreshing = true;
+    }
+
+    /** Lets a refresh that fails go on to the next broker, as a real client's does. Otherwise its duration is a matter of luck. */
+    public void tryAllBrokers() {
+        triesAllBrokers = true;
+    }
+
+    private void refreshFrom(int broker, List<String> topics, int attempts) {
         List<MetadataRequest.MetadataRequestTopic> requested = new ArrayList<>();
         for (String topic : topics) {
             requested.add(
                     MetadataRequest.MetadataRequestTopic.builder().name(topic).build());
         }
         network.call(
-                anyBroker(),
+                broker,
                 METADATA_TIMEOUT_NANOS,
                 new ClientNetwork.Call(
                         MetadataRequest.builder()
@@ -163,7 +172,15 @@ public final class SimClient {
                             refreshing = false;
                             updateMetadata((MetadataResponse) response);
                         },
-                        reason -> refreshing = false));
+                        reason -> {
+                            refreshing = attempts > 1;
+                            if (refreshing) {
+                                refreshFrom(
+                                        brokers.get((brokers.indexOf(broker) + 1) % brokers.size()),
+                                        topics,
+                                        attempts - 1);
+                            }
+                        }));
     }
 
     private void updateMetadata(MetadataResponse response) {
