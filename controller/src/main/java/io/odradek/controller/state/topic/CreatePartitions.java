@@ -89,7 +89,7 @@ public record CreatePartitions(List<Item> topics, boolean validateOnly) {
                         topic.partitions(),
                         added,
                         factor,
-                        context.configs().minInsyncReplicas(topic.name()),
+                        context.configs().replicationRules(topic.name()).isr(),
                         context.configs().leaderPreference(topic.name()))
                 : manual(context, item, existing, added, factor);
         limit.reserve(replicas);

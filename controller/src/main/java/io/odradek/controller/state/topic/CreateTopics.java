@@ -3,6 +3,7 @@ package io.odradek.controller.state.topic;
 import static io.odradek.controller.image.PartitionImage.NO_LEADER;
 
 import io.odradek.common.id.KafkaUuid;
+import io.odradek.common.rack.IsrRequirement;
 import io.odradek.common.rack.LeaderPreference;
 import io.odradek.config.TopicKeys;
 import io.odradek.controller.image.ConfigResource;
@@ -234,10 +235,13 @@ public record CreateTopics(List<NewTopic> topics, boolean validateOnly, long wal
         int minIsr = configs.containsKey(TopicKeys.MIN_INSYNC.name())
                 ? TopicKeys.MIN_INSYNC.key().in(configs)
                 : context.configs().minInsyncReplicas(topic.name());
+        int minRacks = configs.containsKey(TopicKeys.MIN_INSYNC_RACKS.name())
+                ? TopicKeys.MIN_INSYNC_RACKS.key().in(configs)
+                : context.configs().replicationRules(topic.name()).isr().minRacks();
         LeaderPreference preference = configs.containsKey(TopicKeys.LEADERS.name())
                 ? TopicKeys.LEADERS.key().in(configs)
                 : context.configs().leaderPreference(topic.name());
-        return placement.place(List.of(), partitions, factor, minIsr, preference);
+        return placement.place(List.of(), partitions, factor, new IsrRequirement(minIsr, minRacks), preference);
     }
 
     static void checkRequestLimit(int partitions, int partitionsLeft) throws ItemRejectedException {

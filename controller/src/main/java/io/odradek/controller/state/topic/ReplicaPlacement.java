@@ -1,5 +1,6 @@
 package io.odradek.controller.state.topic;
 
+import io.odradek.common.rack.IsrRequirement;
 import io.odradek.common.rack.LeaderPreference;
 import io.odradek.controller.image.BrokerImage;
 import io.odradek.controller.image.PartitionImage;
@@ -12,6 +13,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
@@ -123,10 +125,14 @@ final class ReplicaPlacement {
     /**
      * Replicas for {@code count} more partitions of a topic, leader first.
      *
-     * @param minIsr this many replicas are active if possible, even in one rack, so that the topic accepts writes
+     * @param required the active replicas meet it if possible, even if they then share a rack, so that the topic accepts writes
      */
     List<List<Integer>> place(
-            List<PartitionImage> existing, int count, int replicationFactor, int minIsr, LeaderPreference preference)
+            List<PartitionImage> existing,
+            int count,
+            int replicationFactor,
+            IsrRequirement required,
+            LeaderPreference preference)
             throws ItemRejectedException {
         validate(replicationFactor);
         for (Candidate broker : brokers) {
@@ -149,9 +155,16 @@ final class ReplicaPlacement {
             leader.topicLeaders++;
             leaders.add(leader);
         }
+        long activeRacks = brokers.stream()
+                .filter(one -> one.active)
+                .map(one -> one.rack)
+                .distinct()
+                .count();
+        var possible = new IsrRequirement(
+                (int) Math.min(required.minReplicas(), active), (int) Math.min(required.minRacks(), activeRacks));
         List<List<Candidate>> placed = new ArrayList<>(count);
         for (Candidate leader : leaders) {
-            placed.add(withFollowers(leader, new ArrayList<>(ring), replicationFactor, (int) Math.min(minIsr, active)));
+            placed.add(withFollowers(leader, new ArrayList<>(ring), replicationFactor, possible));
             Collections.rotate(ring, -1);
         }
         placed.reversed().forEach(this::evenOut);
@@ -194,7 +207,7 @@ final class ReplicaPlacement {
 
     /** @param unused among equals, the first is taken */
     private static List<Candidate> withFollowers(
-            Candidate leader, List<Candidate> unused, int replicationFactor, int activeMin) {
+            Candidate leader, List<Candidate> unused, int replicationFactor, IsrRequirement required) {
         unused.forEach(one -> one.replicasInRack = 0);
         use(leader, unused);
 
@@ -203,15 +216,20 @@ final class ReplicaPlacement {
                 .thenComparingInt(one -> one.topicReplicas)
                 .thenComparingInt(one -> leader.successors.getOrDefault(one.id, 0));
         List<Candidate> replicas = new ArrayList<>(List.of(leader));
-        int activeMissing = activeMin - 1;
         while (replicas.size() < replicationFactor) {
+            List<String> activeRacks = replicas.stream()
+                    .filter(one -> one.active)
+                    .map(one -> one.rack)
+                    .toList();
+            int activeMissing = Math.max(
+                    required.minReplicas() - activeRacks.size(),
+                    required.minRacks() - Set.copyOf(activeRacks).size());
             Comparator<Candidate> order = replicas.size() == 1 ? forSecond : FOR_FOLLOWER;
             Candidate follower = take(
                     unused,
                     activeMissing >= replicationFactor - replicas.size(),
                     order.thenComparingInt(one -> one.replicas));
             use(follower, unused);
-            activeMissing -= follower.active ? 1 : 0;
             replicas.add(follower);
         }
         if (replicas.size() > 1) {

@@ -278,6 +278,19 @@ final class RackRulesTest {
     }
 
     @Test
+    void aPreferredRackThatIsDownGetsNoReplicaThatWritesWouldWaitFor() {
+        kill(5, 6);
+        Map<String, String> configs = Map.of(LEADERS, "ordered_racks:c,a", MIN_RACKS, "2", "min.insync.replicas", "1");
+        harness.run(ControllerState.createTopics(
+                new CreateTopics(List.of(new CreateTopics.NewTopic("t", 4, 2, List.of(), configs)), false)));
+        for (PartitionImage partition : harness.topic("t").partitions()) {
+            assertEquals(
+                    List.of("a", "b"),
+                    partition.isr().stream().map(harness.image()::rackOf).toList());
+        }
+    }
+
+    @Test
     void rulesThatCannotHoldAreRefused() {
         harness.create("t", 1, 3);
         assertTrue(set(ConfigResource.topic("t"), MIN_RACKS, "4").message().endsWith("are [a, b, c]."));
