@@ -33,6 +33,18 @@ final class ShareLiveConfigTest {
         assertEquals(List.of("0@5", "0@8"), member.drain());
     }
 
+    /** Apache Kafka counts them, and returns the second record with the next fetch. */
+    @Test
+    void abortedRecordsDoNotCountTowardsMaxRecords() {
+        script.configureGroup(ISOLATION, "read_committed");
+        script.produce(0, 1);
+        script.transaction(1, 0).end(false);
+        script.produce(0, 1);
+        script.produce(0, 1);
+        assertEquals(List.of("0@0", "0@3"), member.poll(2));
+        assertEquals(List.of("0@4"), member.drain());
+    }
+
     @Test
     void readCommittedWaitsForAnOpenTransactionThatWasReadAhead() {
         script.produce(0, 1);

@@ -414,6 +414,12 @@ final class AcceptedDifferences {
                                 && it.request().number("memberEpoch")
                                         < it.apache().number("memberEpoch"))
                         .diverging(),
+                rule("Regained task", "StreamsGroupHeartbeat.activeTasks.partitions: absent / n")
+                        .when(it -> it.request().number("memberEpoch") == 0
+                                && it.earlier(ApiKeys.STREAMS_GROUP_HEARTBEAT)
+                                        .limit(1)
+                                        .anyMatch(last -> last.response().hasError(Errors.FENCED_MEMBER_EPOCH)))
+                        .diverging(),
                 rule("Described internal topics", "StreamsGroupDescribe.*stateChangelogTopics.partitions: n / n"),
                 rule("Shutdown request", "StreamsGroupHeartbeat.status: absent / present")
                         .when(it -> it.difference().odradek() instanceof Struct status
@@ -469,6 +475,15 @@ final class AcceptedDifferences {
                         .when(it -> it.odradek().all("acquiredRecords").size()
                                         >= it.request().number("maxRecords")
                                 && it.apache().first("acquiredRecords").number("deliveryCount") > 1)
+                        .diverging(),
+                rule("Aborted records and MaxRecords", "ShareFetch.*(acquiredRecords|records): absent / present")
+                        .when(it -> it.odradek().values("records.transactional").contains(true)
+                                && it.apache().all("acquiredRecords").size()
+                                        < it.request().number("maxRecords")
+                                && it.earlier(ApiKeys.INCREMENTAL_ALTER_CONFIGS)
+                                        .anyMatch(alter -> alter.request()
+                                                .values("resources.configs.value")
+                                                .contains("read_committed")))
                         .diverging(),
                 rule("Transaction markers in share groups", "ShareFetch.responses.*")
                         .when(it -> it.response()

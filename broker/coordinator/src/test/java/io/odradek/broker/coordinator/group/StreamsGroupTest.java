@@ -76,6 +76,24 @@ final class StreamsGroupTest {
         assertEquals(ErrorCode.UNKNOWN_MEMBER_ID, a.error());
     }
 
+    /** Apache Kafka returns the tasks that it was revoking one heartbeat later. */
+    @Test
+    void memberThatRejoinsDuringARevocationGetsOnlyTasksWithoutAnOwner() {
+        settle(a);
+        settle(b);
+        var _ = a.send();
+        b.leave(-1);
+        a.reset();
+        var _ = a.heartbeat();
+        assertEquals(ALL, a.active());
+        assertEquals("Stable", state());
+
+        settle(a, b);
+        a.reset();
+        var _ = a.heartbeat();
+        assertTrue(!b.active().isEmpty() && Collections.disjoint(a.active(), b.active()));
+    }
+
     @Test
     void aTaskMovesWhenItsWarmUpHasCaughtUp() {
         beginWarmUp();
