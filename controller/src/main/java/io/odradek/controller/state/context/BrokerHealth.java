@@ -1,6 +1,5 @@
 package io.odradek.controller.state.context;
 
-import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.Demotions;
 import io.odradek.controller.image.PartitionImage;
 import io.odradek.controller.image.TopicImage;
@@ -15,11 +14,10 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -153,7 +151,7 @@ public final class BrokerHealth {
     }
 
     /**
-     * A choice stands while the split lasts. The controller first keeps a rack that writes need because other brokers are down, then the
+     * A choice stands while the split lasts. The controller first keeps a rack that writes need because other replicas are out of sync, then the
      * preferred one, then its own, and otherwise the larger.
      */
     private RackSplit rackSplit(CommandContext context, Set<Integer> reporters) {
@@ -175,25 +173,25 @@ public final class BrokerHealth {
                         .thenComparing(Comparator.naturalOrder()));
     }
 
-    /** Counts those that have enough replicas outside the rack, but too few of them on active brokers. */
+    /** Counts those that have enough replicas outside the rack, but too few of them in sync. */
     private static int partitionsThatNeed(CommandContext context, String rack) {
-        ClusterImage image = context.image();
-        Map<UUID, Integer> minIsr = new HashMap<>();
-        return (int) image.brokers().keySet().stream()
-                .filter(id -> !context.isActive(id))
-                .flatMap(id -> context.index().of(id).stream())
-                .distinct()
-                .filter(id -> {
-                    TopicImage topic = Objects.requireNonNull(image.topics().get(id.topicId()));
-                    List<Integer> outside = topic.partitions().get(id.partition()).replicas().stream()
-                            .filter(replica -> !image.rackOf(replica).equals(rack))
-                            .toList();
-                    int min = minIsr.computeIfAbsent(
-                            topic.id(), _ -> context.configs().minInsyncReplicas(topic.name()));
-                    return outside.size() >= min
-                            && outside.stream().filter(context::isActive).count() < min;
-                })
-                .count();
+        Predicate<Integer> isOutside = id -> !context.image().rackOf(id).equals(rack);
+        int count = 0;
+        for (TopicImage topic : context.image().topics().values()) {
+            List<PartitionImage> lacking = topic.partitions().stream()
+                    .filter(partition ->
+                            partition.isr().size() < partition.replicas().size())
+                    .toList();
+            int min = lacking.isEmpty() ? 0 : context.configs().minInsyncReplicas(topic.name());
+            count += (int) lacking.stream()
+                    .filter(partition -> partition.replicas().stream()
+                                            .filter(isOutside)
+                                            .count()
+                                    >= min
+                            && partition.isr().stream().filter(isOutside).count() < min)
+                    .count();
+        }
+        return count;
     }
 
     private void publish(boolean brokenLinks) {

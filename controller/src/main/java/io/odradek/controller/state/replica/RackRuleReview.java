@@ -143,9 +143,8 @@ public final class RackRuleReview {
                 if (records.size() == CHANGES_MAX || elections == ELECTIONS_MAX) {
                     return Decision.of(records, records.size()).because(CAUSE);
                 }
-                boolean reassigning = !partition.addingReplicas().isEmpty()
-                        || !partition.removingReplicas().isEmpty();
-                List<Integer> order = spreads && !reassigning ? spread.order(partition) : partition.replicas();
+                List<Integer> order =
+                        spreads && !isReassigning(partition) ? spread.order(partition) : partition.replicas();
                 var change = edits.of(new TopicPartition(topicId, partition.partition()))
                         .replicas(order, partition.addingReplicas(), partition.removingReplicas())
                         .election(election(context, partition, order.getFirst()))
@@ -165,7 +164,8 @@ public final class RackRuleReview {
     }
 
     private static Election election(CommandContext context, PartitionImage partition, int first) {
-        if (!context.settings().autoLeaderRebalance()) {
+        // A reassignment has its own replica order, to which the preferred election would return.
+        if (!context.settings().autoLeaderRebalance() || isReassigning(partition)) {
             return Election.KEEP;
         }
         return first != partition.replicas().getFirst()
@@ -173,6 +173,11 @@ public final class RackRuleReview {
                         && PreferredLeaderRebalance.isStable(context, first)
                 ? Election.PREFERRED
                 : Election.BETTER_RACK;
+    }
+
+    private static boolean isReassigning(PartitionImage partition) {
+        return !partition.addingReplicas().isEmpty()
+                || !partition.removingReplicas().isEmpty();
     }
 
     /** Partitions without a leader are left to the elections that are due for them. */

@@ -196,6 +196,35 @@ final class RackRulesTest {
         assertEquals(3, partition().leader());
     }
 
+    /** The preferred election would move it back each time. */
+    @Test
+    void theFirstTargetOfAReassignmentKeepsItsLeadershipUntilThatEnds() {
+        harness.createWith("t", Map.of(LEADERS, "racks:b"), 1, 3);
+        assertEquals(ErrorCode.NONE, harness.reassign("t", 1, 3, 5));
+        harness.nowMs += 5_000;
+        review();
+        assertEquals(
+                List.of(1, 1),
+                List.of(partition().replicas().getFirst(), partition().leader()));
+
+        harness.alterIsr("t", 1, 3, 5);
+        review();
+        assertEquals(
+                List.of(3, 3),
+                List.of(partition().replicas().getFirst(), partition().leader()));
+    }
+
+    @Test
+    void aSplitKeepsTheSiteThatLeadsWhenThePreferredOneReturnsBeforeItsLink() {
+        harness.create("t", 1, 2, 3, 4);
+        set(ConfigResource.brokerDefault(), LEADERS, "racks:a");
+        kill(1, 2);
+        join(1);
+        join(2);
+        split(1, 2, 3, 4, 5, 6);
+        assertEquals(Set.of(1, 2), harness.state.sessions().health().demoted());
+    }
+
     @Test
     void newPartitionsAreLedByAllBrokersOfThePreferredRacks() {
         harness.run(ControllerState.createTopics(new CreateTopics(
