@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.odradek.broker.app.NodeHealth;
 import io.odradek.broker.health.HealthCheck;
 import io.odradek.broker.replica.store.StartupRecovery;
+import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.PartitionImage;
 import io.odradek.testing.VirtualTime;
 import java.util.Collections;
@@ -55,7 +56,7 @@ final class BackgroundOpeningTest {
         script.host(5).delayIo(50 * MS);
         script.start(5);
         StartupRecovery startup = script.broker(5).replicas().startup();
-        var health = new NodeHealth(5, script.broker(5), null);
+        var health = new NodeHealth(5, script.broker(5), null, () -> ClusterImage.EMPTY);
         assertFalse(startup.allOpened().isDone());
         while (!startup.allOpened().isDone()) {
             assertFalse(health.failures(HealthCheck.READY).isEmpty());

@@ -190,7 +190,10 @@ public final class Node implements AutoCloseable {
                 config,
                 new NodeMetrics(plan, nodeDirectories.clusterId(), loopWatchdog, broker, controller, nodeTls),
                 new NodeHealth(
-                        plan.nodeId(), broker == null ? null : broker.core(), controller == null ? null : voters));
+                        plan.nodeId(),
+                        broker == null ? null : broker.core(),
+                        controller == null ? null : voters,
+                        controller == null ? () -> ClusterImage.EMPTY : controller::committed));
     }
 
     private void startTools(BrokerConfig config, Disk disk) {

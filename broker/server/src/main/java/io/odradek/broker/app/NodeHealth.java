@@ -4,8 +4,10 @@ import io.odradek.broker.health.HealthCheck;
 import io.odradek.broker.health.QuorumHealth;
 import io.odradek.broker.health.ReplicaHealth;
 import io.odradek.broker.replica.ReplicaManager;
+import io.odradek.controller.image.ClusterImage;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,6 +18,7 @@ public final class NodeHealth {
     private final int nodeId;
     private final @Nullable BrokerCore broker;
     private final @Nullable VoterStatusClient voters;
+    private final Supplier<ClusterImage> controllerImage;
 
     /**
      * Latches once true: a probe that failed whenever a replica lags would take working brokers away from their
@@ -25,8 +28,14 @@ public final class NodeHealth {
 
     /**
      * @param voters null on a node that is not a controller
+     * @param controllerImage used only with {@code voters}
      */
-    public NodeHealth(int nodeId, @Nullable BrokerCore broker, @Nullable VoterStatusClient voters) {
+    public NodeHealth(
+            int nodeId,
+            @Nullable BrokerCore broker,
+            @Nullable VoterStatusClient voters,
+            Supplier<ClusterImage> controllerImage) {
+        this.controllerImage = controllerImage;
         this.nodeId = nodeId;
         this.broker = broker;
         this.voters = voters;
@@ -102,7 +111,9 @@ public final class NodeHealth {
         }
         List<String> reasons = new ArrayList<>();
         if (voters != null) {
-            reasons.addAll(new QuorumHealth(voters.describeVoters(), nodeId).stopProblems());
+            var quorum = new QuorumHealth(voters.describeVoters(), nodeId);
+            reasons.addAll(quorum.stopProblems());
+            reasons.addAll(quorum.splitProblems(controllerImage.get()));
         }
         if (broker != null) {
             ReplicaHealth local = replicas(broker);

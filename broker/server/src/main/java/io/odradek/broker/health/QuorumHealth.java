@@ -1,7 +1,10 @@
 package io.odradek.broker.health;
 
+import io.odradek.common.rack.RackSync;
+import io.odradek.controller.image.ClusterImage;
 import io.odradek.wire.message.DescribeQuorumResponse.ReplicaState;
 import java.util.List;
+import java.util.Optional;
 
 /** Evaluates the health checks of one controller from the voter states that the active controller reports. */
 public record QuorumHealth(List<ReplicaState> voters, int controller) {
@@ -27,6 +30,28 @@ public record QuorumHealth(List<ReplicaState> voters, int controller) {
                                 + " controllers %s first.")
                         .formatted(remaining, voters.size(), lagging))
                 : List.of();
+    }
+
+    /** Reports a rack that the other voters may need this one to reach. */
+    public List<String> splitProblems(ClusterImage image) {
+        var sync = new RackSync(
+                image::rackOf,
+                id -> Optional.ofNullable(image.brokers().get(id))
+                        .filter(one -> !one.fenced())
+                        .isPresent());
+        image.topics()
+                .values()
+                .forEach(topic -> topic.partitions().forEach(one -> sync.add(one.replicas(), one.isr())));
+        return sync
+                .obstacleToStopping(voters.stream()
+                        .map(ReplicaState::replicaId)
+                        .filter(id -> id == controller)
+                        .toList())
+                .map(
+                        "Most replicas in rack %s are out of sync, so the other controllers may be unable to reach each other."
+                                ::formatted)
+                .stream()
+                .toList();
     }
 
     /** All timestamps come from the leader's clock. */

@@ -4,12 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.common.rack.IsrRequirement;
+import io.odradek.controller.image.BrokerImage;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.ImageRecords;
 import io.odradek.controller.image.PartitionImage;
 import io.odradek.controller.image.TopicImage;
 import io.odradek.controller.image.Uuids;
 import io.odradek.wire.message.DescribeQuorumResponse.ReplicaState;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -71,5 +73,28 @@ final class HealthTest {
                 1);
         assertEquals(caughtUp, health.catchUpProblems().isEmpty());
         assertEquals(mayStop, health.stopProblems().isEmpty());
+    }
+
+    /** Broker 1 is in rack r1 and broker 2 in rack r2. Controller 3 is a tie-breaker. */
+    @ParameterizedTest
+    @CsvSource({"12, false, 3, true", "1, false, 3, false", "1, false, 2, true", "1, true, 3, true"})
+    void controllerIsNotSafeToStopWhileARunningRackIsOutOfSync(
+            String isr, boolean fenced, int controller, boolean mayStop) {
+        var partition =
+                new PartitionImage(0, ids("12"), ids(isr), List.of(), List.of(), List.of(), List.of(), 1, 1, 1, false);
+        var records = new ArrayList<>(
+                ImageRecords.topic(new TopicImage(new UUID(0, 9), "spool", TreePVector.singleton(partition))));
+        for (int id : ids("12")) {
+            records.add(ImageRecords.broker(
+                    new BrokerImage(id, 1, new UUID(1, id), List.of(), "r" + id, fenced && id == 2, false, List.of())));
+        }
+        var health = new QuorumHealth(
+                ids("123").stream()
+                        .map(id -> new ReplicaState(id, Uuids.ZERO, 7, 60_000, 60_000))
+                        .toList(),
+                controller);
+        assertEquals(
+                mayStop,
+                health.splitProblems(ClusterImage.EMPTY.apply(1, 1, records)).isEmpty());
     }
 }

@@ -1,5 +1,6 @@
 package io.odradek.tools.explain;
 
+import io.odradek.common.rack.RackSync;
 import io.odradek.tools.explain.facts.BrokerFacts;
 import io.odradek.tools.explain.facts.ClusterFacts;
 import io.odradek.tools.explain.facts.QuorumFacts;
@@ -8,6 +9,7 @@ import io.odradek.tools.partitions.StopSafety.Verdict;
 import io.odradek.tools.state.PartitionView;
 import io.odradek.tools.state.QuorumView;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -50,7 +52,8 @@ record StopRules(ClusterFacts facts, SuggestedCommands commands, Set<Integer> no
         }
         List<Finding> findings = new ArrayList<>();
         majority(quorum).ifPresent(findings::add);
-        facts.partitions().stream()
+        split(quorum).ifPresent(findings::add);
+        affected().stream()
                 .collect(Collectors.groupingBy(this::impact, TreeMap::new, Collectors.toList()))
                 .forEach((impact, partitions) -> finding(impact, partitions).ifPresent(findings::add));
         List<BrokerFacts> unresponsive = facts.brokers().stream()
@@ -63,6 +66,27 @@ record StopRules(ClusterFacts facts, SuggestedCommands commands, Set<Integer> no
             findings.add(safe(quorum, findings.isEmpty()));
         }
         return findings;
+    }
+
+    private List<PartitionView> affected() {
+        return facts.where(one -> !Collections.disjoint(one.replicas(), nodes));
+    }
+
+    private Optional<Finding> split(QuorumView quorum) {
+        Set<Integer> unfenced = facts.brokers().stream()
+                .filter(one -> !one.fenced())
+                .map(BrokerFacts::id)
+                .collect(Collectors.toSet());
+        var sync = new RackSync(facts.racks(), unfenced::contains);
+        facts.partitions().forEach(one -> sync.add(one.replicas(), one.isr()));
+        return sync.obstacleToStopping(
+                        nodes.stream().filter(quorum.voters()::contains).toList())
+                .map(rack -> Finding.problem(
+                        "would-lose-quorum",
+                        "Not safe: most replicas in rack %s are out of sync, so the remaining controllers may be unable to reach each other."
+                                .formatted(rack),
+                        "Wait until that rack is in sync, or repair its links:",
+                        commands.explain("")));
     }
 
     private List<Integer> inSync(PartitionView partition) {
@@ -184,8 +208,10 @@ record StopRules(ClusterFacts facts, SuggestedCommands commands, Set<Integer> no
     }
 
     private Finding safe(QuorumView quorum, boolean fullySafe) {
-        List<PartitionView> served = facts.where(one ->
-                remainingInSync(one) > 0 && remainingInSync(one) < one.isr().size());
+        List<PartitionView> served = affected().stream()
+                .filter(one -> remainingInSync(one) > 0
+                        && remainingInSync(one) < one.isr().size())
+                .toList();
         return Finding.ok(
                 "safe-to-stop",
                 ("%s to stop %s now. %s would get a new leader, and %s would continue with fewer in-sync"

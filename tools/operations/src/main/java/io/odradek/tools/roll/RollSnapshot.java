@@ -1,6 +1,7 @@
 package io.odradek.tools.roll;
 
 import io.odradek.common.rack.IsrRequirement;
+import io.odradek.common.rack.RackSync;
 import io.odradek.tools.partitions.StopSafety;
 import io.odradek.tools.partitions.StopSafety.Verdict;
 import io.odradek.tools.state.PartitionView;
@@ -79,6 +80,14 @@ record RollSnapshot(
         if (safety.ofQuorum(quorum.voters().size(), inQuorum) == Verdict.UNSAFE) {
             List<Integer> behind = quorum.lagging(StopSafety.VOTER_BEHIND_MS_MAX);
             return Optional.of("controllers %s to catch up, or the quorum would lose its majority".formatted(behind));
+        }
+        var sync = new RackSync(id -> racks.getOrDefault(id, ""), serving::contains);
+        partitions.values().forEach(at -> sync.add(at.replicas(), at.isr()));
+        Optional<String> cutOff =
+                sync.obstacleToStopping(inQuorum.contains(node.id()) ? List.of(node.id()) : List.of());
+        if (cutOff.isPresent()) {
+            return cutOff.map(
+                    "rack %s to be in sync, or the other controllers may be unable to reach each other"::formatted);
         }
         var atRisk = select((p, at) -> verdict(
                         safety,

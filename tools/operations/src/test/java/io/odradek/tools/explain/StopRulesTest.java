@@ -20,6 +20,19 @@ final class StopRulesTest {
     }
 
     @Test
+    void noVoterOfAnotherRackMayStopWhileARackSeemsCutOff() {
+        fixture.brokers.remove(3);
+        Map.of(1, "a", 2, "b", 4, "a", 5, "b")
+                .forEach((id, rack) -> fixture.broker(id, false, Reachability.ANSWERS, Map.of("broker.rack", rack)));
+        fixture.partition("t", 1, List.of(1, 2, 4, 5), 1, 4);
+        assertEquals(
+                List.of("would-lose-quorum!", "would-lose-quorum!", "", ""),
+                List.of(stop(3), stop(1), stop(2), stop(4)));
+        fixture.partition("u", 1, List.of(1, 2, 4, 5), 1, 2, 4, 5);
+        assertEquals("", stop(3));
+    }
+
+    @Test
     void oneOfThreeMayStopAndTwoMayNot() {
         fixture.partition("t", 2, List.of(1, 2, 3), 1, 2, 3);
         assertEquals("", stop(1));

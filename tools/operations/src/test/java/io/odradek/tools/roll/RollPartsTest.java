@@ -49,6 +49,13 @@ final class RollPartsTest {
     }
 
     @Test
+    void aVoterWaitsForARackThatSeemsCutOff() {
+        required = IsrRequirement.ofReplicas(1);
+        assertTrue(with(ALL, List.of(1, 2)).blocker(node(1)).orElseThrow().startsWith("rack b to be in sync"));
+        assertEquals(Optional.empty(), with(ALL, List.of(1, 2)).blocker(node(3)));
+    }
+
+    @Test
     void downNodesComeFirstAndTheActiveControllerLast() {
         serving.remove(3);
         assertEquals(List.of(node(3), node(2), node(1)), with(ALL, ALL).order(List.of(node(1), node(2), node(3))));

@@ -184,10 +184,9 @@ public final class FactCollector {
     public ClusterFacts stop(Set<Integer> stopping) {
         // A controller that has just exited can only be detected by its growing lag.
         DeadlineWaits.sleepUntil(DeadlineWaits.nowMs() + StopSafety.VOTER_BEHIND_MS_MAX + MARGIN_MS);
-        List<PartitionView> partitions = everyPartition().stream()
-                .filter(one -> !Collections.disjoint(one.replicas(), stopping))
-                .toList();
-        Map<String, ConfigView> settings = topics.settings(partitions.stream());
+        List<PartitionView> partitions = everyPartition();
+        Map<String, ConfigView> settings =
+                topics.settings(partitions.stream().filter(one -> !Collections.disjoint(one.replicas(), stopping)));
         return singleSample(nodes.quorum(), partitions, settings, ClusterSample.NONE, LogFacts.NONE);
     }
 
