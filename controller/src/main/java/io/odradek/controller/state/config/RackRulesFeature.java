@@ -93,7 +93,7 @@ public final class RackRulesFeature {
                         .filter(entry -> RackKeys.anyIn(entry.getValue()))
                         .map(entry -> entry.getKey().type() == ConfigResource.Type.TOPIC
                                 ? "topic '" + entry.getKey().name() + "'"
-                                : "the cluster's defaults")
+                                : "every server.properties, restart those nodes, and remove them from the cluster's defaults")
                         .sorted()
                         .findFirst()
                         .map(user -> "First remove the rack rules from " + user + ".");
