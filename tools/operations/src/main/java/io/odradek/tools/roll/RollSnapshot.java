@@ -81,14 +81,6 @@ record RollSnapshot(
             List<Integer> behind = quorum.lagging(StopSafety.VOTER_BEHIND_MS_MAX);
             return Optional.of("controllers %s to catch up, or the quorum would lose its majority".formatted(behind));
         }
-        var sync = new RackSync(id -> racks.getOrDefault(id, ""), serving::contains);
-        partitions.values().forEach(at -> sync.add(at.replicas(), at.isr()));
-        Optional<String> cutOff =
-                sync.obstacleToStopping(inQuorum.contains(node.id()) ? List.of(node.id()) : List.of());
-        if (cutOff.isPresent()) {
-            return cutOff.map(
-                    "rack %s to be in sync, or the other controllers may be unable to reach each other"::formatted);
-        }
         var atRisk = select((p, at) -> verdict(
                         safety,
                         p,
@@ -98,7 +90,15 @@ record RollSnapshot(
         return summarize(atRisk)
                 .map(partitionList ->
                         "more replicas of %s to be in sync, or too few would be left for min.insync.replicas%s"
-                                .formatted(partitionList, orRacks()));
+                                .formatted(partitionList, orRacks()))
+                .or(() -> inQuorum.contains(node.id()) ? cutOffRack(node) : Optional.empty());
+    }
+
+    private Optional<String> cutOffRack(RollNode voter) {
+        var sync = new RackSync(id -> racks.getOrDefault(id, ""), serving::contains);
+        partitions.values().forEach(at -> sync.add(at.replicas(), at.isr()));
+        return sync.obstacleToStopping(List.of(voter.id()))
+                .map("rack %s to be in sync, or the other controllers may be unable to reach each other"::formatted);
     }
 
     /**
