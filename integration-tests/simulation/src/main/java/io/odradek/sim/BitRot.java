@@ -46,6 +46,25 @@ final class BitRot {
         }
     }
 
+    static boolean isRepaired(List<SimHost> hosts) {
+        boolean[] valid = {true};
+        ReplicaInspector.each(hosts, (host, replica) -> {
+            if (replica.topic().equals(PARTITION.topic())) {
+                valid[0] &= ReplicaInspector.hasValidChecksums(host, replica);
+            }
+        });
+        return valid[0];
+    }
+
+    /** How long a pass of the scrubber may take: it opens, finds and reads each segment, one after the other. */
+    static long scrubNanos(List<SimHost> hosts, long ioNanosMax) {
+        int segments = hosts.stream()
+                .mapToInt(host -> ReplicaInspector.segments(host, hosts))
+                .max()
+                .orElse(0);
+        return 3 * segments * ioNanosMax;
+    }
+
     private void flip(PartitionAccess replica) {
         long committed = replica.replica().highWatermark();
         Path segment =

@@ -369,6 +369,12 @@ public final class Simulation implements SimEnvironment {
             if (tiering != null) {
                 awaitTieringAtRest(tiering);
             }
+            if (!BitRot.isRepaired(hosts)) {
+                await(
+                        "every flipped bit is repaired",
+                        BitRot.scrubNanos(hosts, swarm.ioNanosMax()),
+                        () -> BitRot.isRepaired(hosts));
+            }
             advance(1000 * MS);
             shareGroupWorkload.readDeadLetters();
             checkers.forEach(checker -> checker.finished(hosts));

@@ -62,6 +62,17 @@ public final class ReplicaInspector {
     /** The fields that identify a batch. */
     record BatchIdentity(long baseOffset, long lastOffset, int leaderEpoch, int crc, boolean valid) {}
 
+    /** Whether no committed batch of the replica is corrupt. */
+    public static boolean hasValidChecksums(SimHost host, PartitionAccess replica) {
+        return batches(read(host, replica, replica.replica().highWatermark())).stream()
+                .allMatch(BatchIdentity::valid);
+    }
+
+    /** The segments on that host's disk. */
+    public static int segments(SimHost host, List<SimHost> hosts) {
+        return ResourceCounts.of(host, hosts).segments();
+    }
+
     /** The batches of these chunks, which must not begin or end inside a batch. */
     static List<BatchIdentity> batches(List<LogChunk> chunks) {
         List<BatchIdentity> stamps = new ArrayList<>();
