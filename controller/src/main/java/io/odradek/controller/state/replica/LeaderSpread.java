@@ -50,7 +50,7 @@ final class LeaderSpread {
                 .orElseThrow();
         inTopic.merge(best, 1, Integer::sum);
         inCluster.merge(best, 1, Integer::sum);
-        replicas.remove(best);
+        replicas.remove(/* element */ best);
         replicas.addFirst(best);
         return replicas;
     }

@@ -13,7 +13,6 @@ import io.odradek.wire.control.metadata.MetadataRecord;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
@@ -25,7 +24,7 @@ final class StaticRackRules {
             "a node's server.properties has rack rules, and the cluster had no defaults for them");
 
     private final Map<String, String> ofController;
-    private final SortedMap<Integer, Map<String, String>> ofBrokers = new TreeMap<>();
+    private final Map<Integer, Map<String, String>> ofBrokers = new TreeMap<>();
 
     StaticRackRules(Map<String, String> controllerConfigs) {
         this.ofController = RackKeys.rulesIn(controllerConfigs);
@@ -39,7 +38,7 @@ final class StaticRackRules {
     /** The rules without a default. If files disagree, the controller's counts, and then that of the lowest broker id. */
     private Map<String, String> missing(CommandContext context) {
         ofBrokers.keySet().retainAll(context.image().brokers().keySet());
-        SortedMap<String, String> rules = new TreeMap<>(ofController);
+        Map<String, String> rules = new TreeMap<>(ofController);
         ofBrokers.values().forEach(ofBroker -> ofBroker.forEach(rules::putIfAbsent));
         rules.keySet()
                 .removeAll(context.image()
