@@ -20,6 +20,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -97,10 +98,10 @@ final class InterruptedLogTest {
             long start = events.produce(null, "kept");
             boolean once = n >= 6;
             host.brokerDisk().fail(errno, n % 6, once ? 1 : Integer.MAX_VALUE);
-            boolean acknowledged = events.deleteRecords(start).errorCode() == 0;
+            boolean acknowledged = deletes(events, start);
             refused += acknowledged ? 0 : 1;
             // A retry finds the start already advanced in memory.
-            acknowledged |= once && !acknowledged && events.deleteRecords(start).errorCode() == 0;
+            acknowledged |= once && !acknowledged && host.isUp() && deletes(events, start);
             host.cutPower();
             host.brokerDisk().heal();
             script.start(4);
@@ -109,7 +110,19 @@ final class InterruptedLogTest {
                 assertEquals(start, events.localStart(4));
             }
         }
-        assertTrue(refused > 0);
+        assertTrue(refused > 0 && refused < 12, refused + " of 12 were refused");
+    }
+
+    /** The error may hit a periodic write instead, which takes the node's only directory offline, and the node down. */
+    private boolean deletes(ScriptedPartition events, long before) {
+        try {
+            return events.deleteRecords(before).errorCode() == 0;
+        } catch (CompletionException e) {
+            if (host.isUp()) {
+                throw e;
+            }
+            return false;
+        }
     }
 
     @Test
