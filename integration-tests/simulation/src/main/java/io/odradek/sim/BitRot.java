@@ -62,7 +62,7 @@ final class BitRot {
                 .mapToInt(host -> ReplicaInspector.segments(host, hosts))
                 .max()
                 .orElse(0);
-        return 3 * segments * ioNanosMax;
+        return 3L * segments * ioNanosMax;
     }
 
     private void flip(PartitionAccess replica) {
