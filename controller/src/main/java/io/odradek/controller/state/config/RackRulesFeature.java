@@ -91,9 +91,10 @@ public final class RackRulesFeature {
                 ? obstacleToRaising(context)
                 : context.image().configs().entrySet().stream()
                         .filter(entry -> RackKeys.anyIn(entry.getValue()))
-                        .map(entry -> entry.getKey().type() == ConfigResource.Type.TOPIC
-                                ? "topic '" + entry.getKey().name() + "'"
-                                : "every server.properties, restart those nodes, and remove them from the cluster's defaults")
+                        .map(
+                                entry -> entry.getKey().type() == ConfigResource.Type.TOPIC
+                                        ? "topic '" + entry.getKey().name() + "'"
+                                        : "every server.properties, restart those nodes, and remove them from the cluster's defaults")
                         .sorted()
                         .findFirst()
                         .map(user -> "First remove the rack rules from " + user + ".");
