@@ -14,6 +14,7 @@ import io.odradek.controller.state.context.Decision;
 import io.odradek.controller.state.context.EffectiveConfigs;
 import io.odradek.controller.state.context.TopicPartition;
 import io.odradek.controller.state.replica.PartitionEdit.Election;
+import io.odradek.controller.state.topic.Reassignments;
 import io.odradek.wire.control.metadata.MetadataRecord;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -143,8 +144,9 @@ public final class RackRuleReview {
                 if (records.size() == CHANGES_MAX || elections == ELECTIONS_MAX) {
                     return Decision.of(records, records.size()).because(CAUSE);
                 }
-                List<Integer> order =
-                        spreads && !isReassigning(partition) ? spread.order(partition) : partition.replicas();
+                List<Integer> order = spreads && !Reassignments.isReassigning(partition)
+                        ? spread.order(partition)
+                        : partition.replicas();
                 var change = edits.of(new TopicPartition(topicId, partition.partition()))
                         .replicas(order, partition.addingReplicas(), partition.removingReplicas())
                         .election(election(context, partition, order.getFirst()))
@@ -165,7 +167,7 @@ public final class RackRuleReview {
 
     private static Election election(CommandContext context, PartitionImage partition, int first) {
         // A reassignment has its own replica order, to which the preferred election would return.
-        if (!context.settings().autoLeaderRebalance() || isReassigning(partition)) {
+        if (!context.settings().autoLeaderRebalance() || Reassignments.isReassigning(partition)) {
             return Election.KEEP;
         }
         return first != partition.replicas().getFirst()
@@ -173,11 +175,6 @@ public final class RackRuleReview {
                         && PreferredLeaderRebalance.isStable(context, first)
                 ? Election.PREFERRED
                 : Election.BETTER_RACK;
-    }
-
-    private static boolean isReassigning(PartitionImage partition) {
-        return !partition.addingReplicas().isEmpty()
-                || !partition.removingReplicas().isEmpty();
     }
 
     /** Partitions without a leader are left to the elections that are due for them. */
