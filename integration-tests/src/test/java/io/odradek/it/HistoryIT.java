@@ -87,6 +87,8 @@ final class HistoryIT {
 
             // Only the dedicated controller sees the last broker die, and the first one return.
             first.kill();
+            // So soon after another broker, a refused connection alone is no proof.
+            cluster.node(101).awaitLog("Fenced broker 1;");
             second.start();
             first.start();
             cluster.awaitInSync("orders", 2, DEADLINE);
