@@ -52,6 +52,10 @@ final class SecuredRoutes {
                     .forEach(method -> routes.add(method.toUpperCase(Locale.ROOT) + " " + path));
         }
         assertTrue(routes.size() > 10, routes::toString);
+        if (routes.contains("GET /brokers")) {
+            // On a busy machine, loading the proxy's first Kafka client can outlast a request's timeout.
+            SecuredNode.awaitStatus(200, () -> port.get("/brokers"));
+        }
         int id = registry.register(SECRET, "AVRO", "{\"type\":\"fixed\",\"name\":\"" + SECRET + "\",\"size\":1}");
         String guid = registry.get("/subjects/" + SECRET + "/versions/1")
                 .ok()
