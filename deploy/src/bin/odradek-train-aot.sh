@@ -2,26 +2,33 @@
 # Makes libs/server.aot and libs/tools.aot: what the JVM learned in a short life of a throw-away node and of a command. Later starts
 # begin with that knowledge, in half the time, and their first records cost less. To be run again after a change of jars, Java or JVM
 # options. Needs about half a minute.
-# With --if-possible it is no error when it fails, and is given up after ten minutes: what has no cache starts slower, and works as well.
+# With --if-possible it is tried twice within ten minutes, and a failure is no error: what has no cache starts slower, and works as well.
 set -euo pipefail
 bin=${BASH_SOURCE[0]%/*}; [ -r "$bin/odradek-env.sh" ] || bin=$(dirname "$(readlink -f "${BASH_SOURCE[0]}")"); . "$bin/odradek-env.sh"
 
 if [ "${1:-}" = --if-possible ]; then
   give_up() { echo "Failed to create the AOT caches, so nodes and commands will start more slowly: $1" >&2; exit 0; }
   errors=$(mktemp 2>&1) || give_up "$errors"
-  # Job control gives the training a process group, so that one signal reaches its nodes and clients.
-  set -m; "$0" < /dev/null 2> "$errors" & set +m
-  training=$!
   trap '{ kill -s TERM -- "-$training" && wait $training; } 2> /dev/null || true; rm -f "$errors"' EXIT
-  deadline=$((SECONDS + 600)) status=0
-  while kill -0 $training 2> /dev/null; do
-    [ $SECONDS -lt $deadline ] || give_up 'the training timed out after 10 minutes'
-    sleep 0.2
+  deadline=$((SECONDS + 600)) why=''
+  # It kills a node of a busy cluster, so a command may fail by chance.
+  for _ in 1 2; do
+    # Job control gives the training a process group, so that one signal reaches its nodes and clients.
+    set -m; "$0" < /dev/null 2> "$errors" & set +m
+    training=$! status=0
+    while kill -0 $training 2> /dev/null; do
+      [ $SECONDS -lt $deadline ] || give_up 'the training timed out after 10 minutes'
+      sleep 0.2
+    done
+    wait $training || status=$?
+    if [ $status = 0 ]; then
+      [ -z "$why" ] || echo "The training succeeded at its second attempt; the first failed: $why" >&2
+      exit 0
+    fi
+    why=$(< "$errors")
+    why=${why:-the training exited with status $status}
   done
-  wait $training || status=$?
-  why=$(< "$errors")
-  [ $status = 0 ] || give_up "${why:-the training exited with status $status}"
-  exit 0
+  give_up "$why"
 fi
 [ -w "$ODRADEK_HOME/libs" ] || die "$ODRADEK_HOME/libs is not writable."
 # The training creates 4,500 replicas and throws them away: in memory where there is space, so that a slow disk does not matter.
@@ -112,8 +119,9 @@ share 1000
 "$bin/kafka-topics.sh" "${admin[@]}" --create --topic trained --partitions 6 --replication-factor 2 > /dev/null
 
 echo 'Training the commands'
+# Not the newest topic, which a busy broker may not know yet.
 KAFKA_OPTS="-XX:AOTCacheOutput=$output/tools.aot ${KAFKA_OPTS:-}" \
-  "$bin/kafka-topics.sh" "${admin[@]}" --describe > "$work/tools.log" 2>&1
+  "$bin/kafka-topics.sh" "${admin[@]}" --describe --topic 'train|many' > "$work/tools.log" 2>&1
 
 kill -s TERM "${nodes[1]}"
 wait "${nodes[1]}" || true

@@ -223,6 +223,14 @@ final class PortableScriptsIT {
     }
 
     @Test
+    void anOptionalTrainingIsTriedTwice() throws IOException {
+        useOwnLibs();
+        Files.createFile(home.resolve("libs/odradek-empty.jar"));
+        script("bin/kafka-storage.sh", "echo run >> runs; exit 1");
+        assertEquals("run\nrun", quiet("bin/odradek-train-aot.sh --if-possible 2> /dev/null; cat runs"));
+    }
+
+    @Test
     void aCopyKeepsItsAotCache() throws IOException {
         useOwnLibs();
         FileTime built = FileTime.fromMillis(999_999_999_000L);
