@@ -28,12 +28,13 @@ public record IsrRequirement(int minReplicas, int minRacks) {
                 && hasRacks(inSync, replicaCount, rackOf, excusedRacks);
     }
 
-    /** The part of {@link #isMetBy} that concerns racks, with none excused. */
+    /** With no rack excused. */
     public boolean hasRacks(Collection<Integer> inSync, int replicaCount, IntFunction<String> rackOf) {
         return hasRacks(inSync, replicaCount, rackOf, List.of());
     }
 
-    private boolean hasRacks(
+    /** The part of {@link #isMetBy} that concerns racks. */
+    public boolean hasRacks(
             Collection<Integer> inSync, int replicaCount, IntFunction<String> rackOf, Collection<String> excusedRacks) {
         int needed = Math.min(minRacks, replicaCount);
         if (needed <= 1) {

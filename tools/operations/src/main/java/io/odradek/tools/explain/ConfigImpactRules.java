@@ -5,6 +5,7 @@ import io.odradek.tools.explain.facts.GroupFacts;
 import io.odradek.tools.explain.facts.ProposedConfigChange;
 import io.odradek.tools.state.ConfigView;
 import io.odradek.tools.state.PartitionView;
+import io.odradek.tools.state.RackSettings;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -95,13 +96,15 @@ record ConfigImpactRules(ClusterFacts facts, SuggestedCommands commands, Propose
     }
 
     private Optional<Finding> blockedByRacks() {
-        if (!change.requested().containsKey("min.insync.racks")) {
+        if (change.requested().keySet().stream().noneMatch(key -> key.startsWith("min.insync.racks"))) {
             return Optional.empty();
         }
         IntFunction<String> racks = facts.racks();
-        BiPredicate<PartitionView, ConfigView> hasRacks = (one, config) -> facts.rackSettings(config)
-                .isr()
-                .hasRacks(one.isr(), one.replicas().size(), racks);
+        Set<String> down = facts.racksDown();
+        BiPredicate<PartitionView, ConfigView> hasRacks = (one, config) -> {
+            RackSettings rules = facts.rackSettings(config);
+            return rules.isr().hasRacks(one.isr(), one.replicas().size(), racks, rules.fallback() ? down : Set.of());
+        };
         return ifAny(
                 one -> hasRacks.test(one, facts.settings(one)) && !hasRacks.test(one, configAfter(one)),
                 affected -> Finding.problem(

@@ -52,6 +52,21 @@ final class ConfigChangeRulesTest {
     }
 
     @Test
+    void theFallbackExcusesARackThatIsDown() {
+        Map.of(1, "a", 2, "a", 3, "b")
+                .forEach((id, rack) -> fixture.broker(id, id == 3, Reachability.ANSWERS, Map.of("broker.rack", rack)));
+        fixture.partition("t", 2, List.of(1, 2, 3), 1, 2);
+        fixture.topics.put("t", new ConfigView(Map.of("min.insync.racks.fallback", "true"), Set.of()));
+        assertEquals("", FactsFixture.alarms(fixture.rules().config(ofAllBrokers("min.insync.racks", "2"))));
+
+        fixture.topics.put(
+                "t", new ConfigView(Map.of("min.insync.racks.fallback", "true", "min.insync.racks", "2"), Set.of()));
+        assertEquals(
+                "would-block-writes!",
+                FactsFixture.alarms(fixture.rules().config(ofAllBrokers("min.insync.racks.fallback", "false"))));
+    }
+
+    @Test
     void retentionAppliesOnlyWithTheDeletePolicy() {
         ConfigView compacted = new ConfigView(Map.of("cleanup.policy", "compact", "retention.ms", "100"), Set.of());
         ConfigView deleting = compacted.with(Map.of("cleanup.policy", "delete"));

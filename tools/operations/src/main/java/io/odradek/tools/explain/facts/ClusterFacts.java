@@ -4,9 +4,11 @@ import io.odradek.tools.state.ConfigView;
 import io.odradek.tools.state.PartitionView;
 import io.odradek.tools.state.RackSettings;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -68,6 +70,14 @@ public record ClusterFacts(
         return Math.min(
                 settings(partition).number("min.insync.replicas", 1),
                 partition.replicas().size());
+    }
+
+    /** The racks whose brokers are all fenced. */
+    public Set<String> racksDown() {
+        Set<String> down = new HashSet<>();
+        brokers.forEach(broker -> down.add(broker.rack()));
+        brokers.stream().filter(broker -> !broker.fenced()).forEach(broker -> down.remove(broker.rack()));
+        return down;
     }
 
     public RackSettings rackSettings(ConfigView topic) {

@@ -32,6 +32,7 @@ public record ProposedConfigChange(
             "message.max.bytes", "max.message.bytes",
             "min.insync.replicas", "min.insync.replicas",
             "min.insync.racks", "min.insync.racks",
+            "min.insync.racks.fallback", "min.insync.racks.fallback",
             "unclean.leader.election.enable", "unclean.leader.election.enable");
 
     /** The current state of a config key. */
