@@ -322,6 +322,27 @@ final class BadReplicaTest {
                         .sum());
     }
 
+    /** The reason why a simulation may wait as long for the scrubber as its disks need. */
+    @Test
+    void flippedBitsThatNoScrubHasReachedHarmNoClient() throws IOException {
+        var cluster = filled(3, Map.of("log.scrub.interval.ms", "0"), BugHooks.NONE);
+        SimHost preferred = cluster.replicas(AT).getFirst();
+        preferred.stop();
+        cluster.await("it has stopped", 30_000, () -> !preferred.isUp());
+        for (Target target : List.of(Target.OLDEST_SEGMENT, Target.MIDDLE_SEGMENT)) {
+            preferred.flipBit(target.find(preferred.disk(), AT).orElseThrow(), 0, BatchFormat.RECORDS * Byte.SIZE);
+        }
+        preferred.disk().dropCaches();
+        preferred.start();
+        cluster.await("it leads again", 30_000, () -> cluster.partition(AT).leader() == preferred.id());
+        cluster.produce(AT, 500);
+        var integrity = requireNonNull(preferred.broker()).replicas().integrityStats();
+        assertEquals(0, integrity.detected().sum());
+
+        cluster.verify(AT);
+        assertEquals(2, integrity.repaired().sum());
+    }
+
     private static ScriptedCluster filled(int replicas, Map<String, String> settings, BugHooks bugs) {
         var all = new HashMap<>(settings);
         all.put("log.roll.ms", "900");

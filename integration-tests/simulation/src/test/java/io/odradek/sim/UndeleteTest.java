@@ -11,6 +11,7 @@ import io.odradek.controller.image.DeletedTopic;
 import io.odradek.controller.image.Uuids;
 import io.odradek.log.io.FlakyDisk;
 import io.odradek.sim.check.ReplicaInspector;
+import io.odradek.sim.client.IdempotentProducer;
 import io.odradek.sim.client.SimClient;
 import io.odradek.sim.client.SimPartition;
 import io.odradek.sim.node.BugHooks;
@@ -112,6 +113,35 @@ final class UndeleteTest {
 
     private void restore(String from, String to) {
         assertEquals(ErrorCode.NONE, restore(from, to, false));
+    }
+
+    @Test
+    void aRestoredTopicKeepsItsRackRules() {
+        var layout = ZoneLayout.of(true, 2, 1, 0);
+        cluster = new ScriptedCluster(1, Map.of("deleted.topic.retention.ms", "3600000"), BugHooks.NONE, layout, 1);
+        client = cluster.client();
+        createAndFill(3, Map.of("min.insync.racks", "2", "leaders.preference", "racks:b"));
+        delete("t");
+        restore("t", "t");
+        verify();
+        cluster.await(
+                "rack b leads",
+                30_000,
+                () -> layout.rackOf(cluster.partition(AT).leader()).equals("b"));
+
+        // Two replicas stay in sync, but in one rack.
+        SimHost alone = cluster.hosts.get(cluster.partition(AT).leader() - 1);
+        alone.kill();
+        cluster.run(5_000);
+        var producer = new IdempotentProducer(cluster.client(), cluster.history, List.of(AT), 2, 40_000_000, 1_500);
+        producer.begin();
+        cluster.run(1_000);
+        producer.end();
+        cluster.run(10_000);
+        assertFalse(producer.isDone());
+        alone.start();
+        cluster.await("every write is acknowledged", 30_000, producer::isDone);
+        verify();
     }
 
     private void verify() {

@@ -1,11 +1,24 @@
 package io.odradek.sim;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.odradek.sim.ScriptedCluster.Shutdown;
+import io.odradek.sim.client.SimPartition;
+import io.odradek.sim.node.BugHooks;
+import io.odradek.sim.node.SimHost;
 import io.odradek.testing.VirtualTime;
+import io.odradek.wire.message.MetadataRequest;
+import io.odradek.wire.message.MetadataResponse;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @VirtualTime
 final class ZoneSimulationTest {
@@ -40,6 +53,48 @@ final class ZoneSimulationTest {
         var rules = new ZoneRules(2, fallback, "ordered_racks:b,a");
         long outageMs = new ZoneSimulation(1, ZoneLayout.of(true, 2, 2, 0), rules, fault).run();
         assertTrue(outageMs <= 7_000, outageMs + " ms");
+    }
+
+    /** The reason why simulated clients may go on to the next broker for metadata: any that answers knows the new leaders. */
+    @Test
+    void everyRemainingBrokerNamesTheLeadersThatReplaceALostRack() {
+        var layout = ZoneLayout.of(false, 4, 1, 2);
+        var cluster = new ScriptedCluster(1, Map.of(), BugHooks.NONE, layout, 1);
+        cluster.createTopic("t", layout.brokers().size(), 3, Map.of());
+        new ZoneFaultInjector(cluster.world, layout, cluster.hosts).hostsIn("a").forEach(SimHost::cutPower);
+        cluster.run(10_000);
+
+        Set<Integer> remaining = Set.copyOf(layout.brokers().stream()
+                .filter(id -> !layout.rackOf(id).equals("a"))
+                .toList());
+        var request = MetadataRequest.builder().topics(null).build();
+        for (int broker : remaining) {
+            List<MetadataResponse> responses = new ArrayList<>();
+            cluster.client().call(broker, request, 12, response -> responses.add((MetadataResponse) response), _ -> {});
+            cluster.await("broker " + broker + " responds", 100, () -> !responses.isEmpty());
+            assertEquals(
+                    remaining,
+                    responses.getFirst().topics().getFirst().partitions().stream()
+                            .map(MetadataResponse.MetadataResponsePartition::leaderId)
+                            .collect(Collectors.toSet()));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"a", "b", "c"})
+    void twoRacksServeEveryRecordAfterAPowerCutThatTheThirdDoesNotSurvive(String lost) {
+        var layout = ZoneLayout.of(false, 2, 2, 1);
+        var cluster = new ScriptedCluster(1, new ZoneRules(2, false, "racks:a").properties(), BugHooks.NONE, layout, 1);
+        var at = new SimPartition("t", 0);
+        cluster.createTopic(at.topic(), 1, 5, Map.of());
+        cluster.produce(at, 500);
+        cluster.shutDown(Shutdown.POWER_CUT);
+        cluster.hosts.stream()
+                .filter(host -> !layout.rackOf(host.id()).equals(lost))
+                .forEach(SimHost::start);
+        cluster.produce(at, 0);
+        cluster.verify(at);
+        assertEquals(0, cluster.partition(at).uncleanLeaderEpoch());
     }
 
     @Test
