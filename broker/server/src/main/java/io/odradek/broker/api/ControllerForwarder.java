@@ -148,6 +148,13 @@ public final class ControllerForwarder {
     }
 
     private static Outcome decode(ApiKey key, short version, ForwardResponse response) {
+        if (response.getErrorCode() == ErrorCode.UNSUPPORTED_VERSION.code() && response.getMetadataOffset() == 0) {
+            // It did not execute the request, and cannot name an API that is newer than itself.
+            return new Outcome.Failed(
+                    ErrorCode.UNSUPPORTED_VERSION,
+                    "The active controller does not support version %d of %s requests. Upgrade all controllers to this broker's release first."
+                            .formatted(version, key.apiName()));
+        }
         if (response.getErrorCode() != 0) {
             return new Outcome.Failed(ErrorCode.forCode(response.getErrorCode()), response.getErrorMessage());
         }

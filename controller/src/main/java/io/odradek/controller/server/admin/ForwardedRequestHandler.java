@@ -440,7 +440,9 @@ public final class ForwardedRequestHandler {
         try {
             body = bytes(response, version);
         } catch (UnsupportedVersionException e) {
-            return failed(ErrorCode.UNSUPPORTED_VERSION, String.valueOf(e.getMessage()));
+            return failed(ErrorCode.UNSUPPORTED_VERSION, String.valueOf(e.getMessage())).toBuilder()
+                    .setMetadataOffset(metadataOffset)
+                    .build();
         }
         if (body.size() > ControlTarget.ANSWER_BYTES_MAX) {
             // The broker could not receive it, and would keep retrying.
