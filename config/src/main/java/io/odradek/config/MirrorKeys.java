@@ -63,12 +63,14 @@ public final class MirrorKeys {
             "How often new topics, added partitions, topic configs and ACLs are copied.");
 
     public static final ConfigKey<String> GROUPS = ConfigKey.ofString(
-            "groups.include", ".*", "The groups whose offsets are copied, as a regular expression. Empty for none.");
+            "groups.include",
+            ".*",
+            "The groups whose offsets are copied, as a list of regular expressions. Empty for none.");
 
     public static final ConfigKey<String> CONFIGS_EXCLUDE = ConfigKey.ofString(
             "topic.configs.exclude",
             "",
-            "Further topic configs that are not copied, as a regular expression. Those of replication and tiered storage never are.");
+            "Further topic configs that are not copied, as a list of regular expressions. Those of replication and tiered storage never are, except a higher min.insync.replicas.");
 
     public static final ConfigKey<Boolean> ACLS = ConfigKey.ofBoolean(
             "acls.enable",
@@ -81,7 +83,7 @@ public final class MirrorKeys {
     public static final ConfigKey<String> GAPS = ConfigKey.ofString(
             "gaps.skip.topics",
             ".*-repartition",
-            "The topics that log a warning instead of failing if the source deletes records before they are copied, as a regular expression. Kafka Streams deletes what it has processed.");
+            "The topics that log a warning instead of failing if the source deletes records before they are copied, as a list of regular expressions. Kafka Streams deletes what it has processed.");
 
     public static final ConfigKey<Boolean> CUTS = ConfigKey.ofBoolean(
             "cuts.enable",
@@ -94,7 +96,7 @@ public final class MirrorKeys {
             1_000,
             "The last cut is given up if the source is reachable for this long and no later one arrives. Compaction and uploads wait at the cut.");
 
-    /** The keys whose values are regular expressions. */
+    /** The keys whose values are lists of regular expressions. */
     public static final List<ConfigKey<String>> PATTERNS = List.of(GROUPS, CONFIGS_EXCLUDE, GAPS);
 
     private static final Map<String, ResourceKey<?>> BY_NAME = ResourceKey.byName(

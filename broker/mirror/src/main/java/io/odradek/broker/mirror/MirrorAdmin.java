@@ -23,13 +23,16 @@ import io.odradek.wire.api.MirrorAction;
 import io.odradek.wire.control.mirror.ChangePhase;
 import io.odradek.wire.control.mirror.ConfigureMirror;
 import io.odradek.wire.control.mirror.MirrorCommand;
+import io.odradek.wire.control.mirror.MirrorPhase;
 import io.odradek.wire.control.mirror.TopicError;
 import io.odradek.wire.message.AlterMirrorsRequest;
 import io.odradek.wire.message.AlterMirrorsResponse;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -162,11 +165,27 @@ final class MirrorAdmin {
                 .setKnownTopics(image.mirrors().topicsOf(mirror).size())
                 .addAllTopicIds(
                         Uuids.toProto(topics.stream().map(TopicImage::id).toList()));
+        if (action == ChangePhase.Action.PAUSE || action == ChangePhase.Action.RESUME) {
+            change.addAllCancelledSwitches(cancelledSwitches(settings, pattern, image));
+        }
         return submit(
                 client,
                 request,
                 MirrorCommand.newBuilder().setChangePhase(change),
                 topics.stream().map(TopicImage::name).toList());
+    }
+
+    /** The waiting switches all of whose topics match {@code withdrawn}. */
+    private static Set<String> cancelledSwitches(MirrorSettings settings, Pattern withdrawn, ClusterImage image) {
+        Set<String> cancelled = new TreeSet<>();
+        Set<String> continuing = new TreeSet<>();
+        image.mirrors().topicsOf(settings.name()).stream()
+                .filter(topic -> topic.phase() == MirrorPhase.DRAINING)
+                .flatMap(topic -> image.topic(topic.id()).stream())
+                .map(TopicImage::name)
+                .forEach(name -> (withdrawn.matches(name) ? cancelled : continuing).addAll(settings.switchesOf(name)));
+        cancelled.removeAll(continuing);
+        return cancelled;
     }
 
     /** Whether a stop leaves no topic, running or yet to be created, that needs {@code _schemas} to be copied. */

@@ -91,18 +91,43 @@ final class MirrorDraft {
         }
     }
 
-    /** Rules that the new one replaces are dropped. */
-    void addRule(TopicRule rule) throws ItemRejectedException {
-        List<TopicRule> rules = new ArrayList<>(mirror().getRulesList());
-        rules.removeIf(old -> rule.getRegex().equals(".*") || old.getRegex().equals(rule.getRegex()));
+    /** Rules that the new one replaces are dropped. That of a waiting switch replaces none until it has finished. */
+    private static List<TopicRule> with(List<TopicRule> before, TopicRule rule) {
+        List<TopicRule> rules = new ArrayList<>(before);
+        rules.removeIf(old -> rule.getSwitching()
+                ? old.equals(rule)
+                : rule.getRegex().equals(".*") || old.getRegex().equals(rule.getRegex()));
         rules.add(rule);
-        rules = rules.stream().dropWhile(first -> !first.getInclude()).toList();
+        return rules.stream().dropWhile(first -> !first.getInclude()).toList();
+    }
+
+    void addRule(TopicRule rule) throws ItemRejectedException {
+        List<TopicRule> rules = with(mirror().getRulesList(), rule);
         // A stop must always be possible, so it may exceed the limit, by at most as much.
         if (rules.size() > (rule.getInclude() ? RULES_MAX : 2 * RULES_MAX)) {
             throw invalid("Mirror '%s' has %d topic patterns already: use '.*', which replaces them all."
                     .formatted(name, rules.size() - 1));
         }
         set(mirror().toBuilder().clearRules().addAllRules(rules).build());
+    }
+
+    void cancelSwitches(List<String> regexes) throws ItemRejectedException {
+        List<TopicRule> rules = mirror().getRulesList().stream()
+                .filter(rule -> !rule.getSwitching() || !regexes.contains(rule.getRegex()))
+                .toList();
+        set(mirror().toBuilder().clearRules().addAllRules(rules).build());
+    }
+
+    /** Makes each rule of a waiting switch an exclusion, in its place among the others. */
+    void finishSwitches() throws ItemRejectedException {
+        List<TopicRule> rules = mirror().getRulesList();
+        if (rules.stream().anyMatch(TopicRule::getSwitching)) {
+            List<TopicRule> finished = List.of();
+            for (TopicRule rule : rules) {
+                finished = with(finished, rule.toBuilder().clearSwitching().build());
+            }
+            set(mirror().toBuilder().clearRules().addAllRules(finished).build());
+        }
     }
 
     /** A failover no longer goes back to the running topics' checkpoints. */

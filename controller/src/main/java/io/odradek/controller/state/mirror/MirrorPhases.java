@@ -37,8 +37,17 @@ record MirrorPhases(MirrorDraft draft) {
                     ErrorCode.INVALID_UPDATE_VERSION, "The mirror has just added a topic; try again.");
         }
         if (action == ChangePhase.Action.STOP || action == ChangePhase.Action.FAIL_OVER) {
-            draft.addRule(TopicRule.newBuilder().setRegex(request.getRegex()).build());
+            boolean waits = action == ChangePhase.Action.STOP
+                    && request.getTopicIdsList().stream()
+                            .anyMatch(id -> draft.topic(id)
+                                    .filter(MirrorTopic::isRunning)
+                                    .isPresent());
+            draft.addRule(TopicRule.newBuilder()
+                    .setRegex(request.getRegex())
+                    .setSwitching(waits)
+                    .build());
         }
+        draft.cancelSwitches(request.getCancelledSwitchesList());
         for (Uuid id : request.getTopicIdsList()) {
             @Nullable
             MirrorTopic topic = draft.topic(id).filter(MirrorTopic::isRunning).orElse(null);
@@ -59,6 +68,13 @@ record MirrorPhases(MirrorDraft draft) {
                 draft.add(MirrorRecords.topic(topic.id(), next.build()));
             }
         }
+        afterPhaseChange();
+    }
+
+    private void afterPhaseChange() throws ItemRejectedException {
+        if (draft.topics().stream().noneMatch(topic -> topic.phase() == MirrorPhase.DRAINING)) {
+            draft.finishSwitches();
+        }
         if (draft.topics().stream().noneMatch(MirrorTopic::isRunning)) {
             draft.dropCut();
         }
@@ -74,6 +90,7 @@ record MirrorPhases(MirrorDraft draft) {
                         index,
                         state.toBuilder()
                                 .clearFailure()
+                                .clearFirstCopy()
                                 .setMaySkipBelow(accepted)
                                 .build()));
             }
@@ -118,9 +135,7 @@ record MirrorPhases(MirrorDraft draft) {
                                         .build()));
                     });
         }
-        if (draft.topics().stream().noneMatch(MirrorTopic::isRunning)) {
-            draft.dropCut();
-        }
+        afterPhaseChange();
     }
 
     void finalOffsets(FinalOffsets request) {

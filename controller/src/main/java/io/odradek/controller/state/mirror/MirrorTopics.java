@@ -16,6 +16,7 @@ import io.odradek.wire.control.mirror.AddTopics;
 import io.odradek.wire.control.mirror.ConfigureTopics;
 import io.odradek.wire.control.mirror.GrowTopics;
 import io.odradek.wire.control.mirror.MirrorPartitionRecord;
+import io.odradek.wire.control.mirror.MirrorPhase;
 import io.odradek.wire.control.mirror.MirrorRecord;
 import io.odradek.wire.control.mirror.MirrorTopicRecord;
 import io.odradek.wire.control.mirror.NewMirrorTopic;
@@ -91,6 +92,7 @@ record MirrorTopics(MirrorDraft draft, PolicyVerdicts policies) {
     private MirrorTopicRecord.Builder record(NewMirrorTopic topic, long wallMs) {
         return MirrorTopicRecord.newBuilder()
                 .setMirror(draft.name())
+                .setPhase(topic.getSwitching() ? MirrorPhase.DRAINING : MirrorPhase.MIRRORING)
                 .setSourceTopicId(topic.getSourceTopicId())
                 .addAllUpstream(topic.getUpstreamList())
                 .setGeneration(draft.context().nextOffset())
@@ -106,6 +108,7 @@ record MirrorTopics(MirrorDraft draft, PolicyVerdicts policies) {
                         partition,
                         MirrorPartitionRecord.newBuilder()
                                 .setMaySkipBelow(sourceEnds.get(partition))
+                                .setFirstCopy(true)
                                 .build()));
             }
         }
@@ -138,6 +141,7 @@ record MirrorTopics(MirrorDraft draft, PolicyVerdicts policies) {
                     MirrorPartitionRecord.newBuilder()
                             .setRejoin(rejoin)
                             .setMaySkipBelow(history)
+                            .setFirstCopy(history > 0)
                             .build()));
         }
     }

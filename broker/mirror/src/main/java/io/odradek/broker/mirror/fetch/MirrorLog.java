@@ -216,11 +216,14 @@ final class MirrorLog {
         }
     }
 
-    /** Moves the log end towards {@code offset} with {@link ProducerReset}s, and returns whether it is there. */
-    boolean skipTo(long offset) {
+    /**
+     * Moves the log end towards {@code offset} with {@link ProducerReset}s, and returns whether it is there.
+     *
+     * @param timestampMs no later than that of the records that follow, or their segment would neither roll nor expire in time
+     */
+    boolean skipTo(long offset, long timestampMs) {
         for (int i = 0; i < RESETS_PER_CALL && end() < offset; i++) {
-            writeOwn(ProducerReset.batch(
-                    Math.min(offset - 1, end() + SPAN_MAX), hosted.context().wallClockMs()));
+            writeOwn(ProducerReset.batch(Math.min(offset - 1, end() + SPAN_MAX), timestampMs));
         }
         return end() >= offset;
     }

@@ -318,10 +318,7 @@ final class MirroredPartition {
         long asked = fetchOffset();
         ByteBuffer batches = SourceBatches.from(records, asked);
         if (skipTo >= 0) {
-            long next = batches.hasRemaining()
-                    ? new RecordBatchView().wrap(batches, 0).baseOffset()
-                    : skipTo;
-            if ((batches.hasRemaining() || data.highWatermark() <= skipTo) && open.skipTo(next)) {
+            if (skipGap(open, batches, data.highWatermark())) {
                 skipTo = -1;
                 verified = true;
             }
@@ -343,6 +340,16 @@ final class MirroredPartition {
             }
         }
         step();
+    }
+
+    /** Returns whether the log now ends where the source's records continue. */
+    private boolean skipGap(MirrorLog open, ByteBuffer batches, long sourceEnd) {
+        long nowMs = shard.loop().wallClockMs();
+        if (!batches.hasRemaining()) {
+            return sourceEnd <= skipTo && open.skipTo(skipTo, nowMs);
+        }
+        RecordBatchView next = new RecordBatchView().wrap(batches, 0);
+        return open.skipTo(next.baseOffset(), Math.min(nowMs, next.maxTimestamp()));
     }
 
     /** Compares the last batch with the source's, and returns the batches that follow it. */
@@ -391,7 +398,8 @@ final class MirroredPartition {
      */
     private boolean mayHaveMissedTombstones(MirrorLog open, ByteBuffer batches) {
         OptionalLong precedingMs = open.hosted().isCompacted() && open.start() < open.end()
-                ? SourceBatches.timestampBeforeHole(batches, open.end(), state().getMaySkipBelow())
+                ? SourceBatches.timestampBeforeHole(
+                        batches, open.end(), state().getFirstCopy() ? 0 : state().getMaySkipBelow())
                 : OptionalLong.empty();
         if (precedingMs.isEmpty()) {
             return false;

@@ -2,12 +2,14 @@ package io.odradek.broker.mirror.host;
 
 import com.google.re2j.Pattern;
 import io.odradek.broker.regex.BoundedRegex;
+import io.odradek.common.text.RegexList;
 import io.odradek.config.MirrorKeys;
 import io.odradek.config.key.ConfigKey;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.SchemasTopic;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.control.mirror.MirrorRecord;
+import io.odradek.wire.control.mirror.TopicRule;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,22 +20,24 @@ import org.jspecify.annotations.Nullable;
 
 /** The configs and topic rules of one mirror, with their expressions compiled. Immutable. */
 public final class MirrorSettings {
-    private record Rule(Pattern pattern, boolean include) {}
+    private record Rule(Pattern pattern, TopicRule stored) {}
 
     private final String name;
     private final MirrorRecord record;
     private final Map<String, String> configs;
     private final List<Rule> rules;
-    private final Map<String, Pattern> patterns = new HashMap<>();
+    private final Map<String, List<Pattern>> patterns = new HashMap<>();
 
     private MirrorSettings(String name, MirrorRecord record, Map<String, String> configs) {
         this.name = name;
         this.record = record;
         this.configs = Map.copyOf(configs);
         this.rules = record.getRulesList().stream()
-                .map(rule -> new Rule(compile(rule.getRegex()), rule.getInclude()))
+                .map(rule -> new Rule(compile(rule.getRegex()), rule))
                 .toList();
-        MirrorKeys.PATTERNS.forEach(key -> patterns.put(key.name(), compile(key.in(configs))));
+        // A group's name may contain a comma, so the value also counts as one expression.
+        MirrorKeys.PATTERNS.forEach(
+                key -> patterns.put(key.name(), List.of(compile(key.in(configs)), compileOne(key.in(configs)))));
     }
 
     /** @throws MirrorException if there is no such mirror */
@@ -51,8 +55,17 @@ public final class MirrorSettings {
         return names.isEmpty() ? "" : " The mirrors are " + String.join(", ", names) + ".";
     }
 
-    /** @throws MirrorException if it is invalid or too costly */
-    public static Pattern compile(String regex) {
+    /**
+     * @param list regular expressions, separated by commas
+     * @throws MirrorException if it is invalid or too costly
+     */
+    public static Pattern compile(String list) {
+        // An error quotes the text as it was typed.
+        Pattern whole = compileOne(list);
+        return list.contains(",") ? compileOne(RegexList.asAlternatives(list)) : whole;
+    }
+
+    private static Pattern compileOne(String regex) {
         try {
             return BoundedRegex.compile(regex);
         } catch (IllegalArgumentException e) {
@@ -86,18 +99,28 @@ public final class MirrorSettings {
 
     /** @param key one of {@link MirrorKeys#PATTERNS} */
     public boolean matches(ConfigKey<String> key, String text) {
-        return Objects.requireNonNull(patterns.get(key.name())).matches(text);
+        return Objects.requireNonNull(patterns.get(key.name())).stream().anyMatch(pattern -> pattern.matches(text));
     }
 
     /** Whether the rules choose this source topic. */
     public boolean follows(String topic) {
         boolean chosen = false;
         for (Rule rule : rules) {
-            if (rule.include ? includes(rule.pattern, topic) : rule.pattern.matches(topic)) {
-                chosen = rule.include;
+            boolean include = rule.stored.getInclude();
+            if (!rule.stored.getSwitching()
+                    && (include ? includes(rule.pattern, topic) : rule.pattern.matches(topic))) {
+                chosen = include;
             }
         }
         return chosen;
+    }
+
+    /** The expressions of the waiting planned switches that choose this topic. */
+    public List<String> switchesOf(String topic) {
+        return rules.stream()
+                .filter(rule -> rule.stored.getSwitching() && rule.pattern.matches(topic))
+                .map(rule -> rule.stored.getRegex())
+                .toList();
     }
 
     /** Whether starting the topics that match {@code pattern} starts this one. */

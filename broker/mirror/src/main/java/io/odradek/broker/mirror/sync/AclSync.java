@@ -20,10 +20,11 @@ import io.odradek.wire.message.DescribeAclsRequest;
 import io.odradek.wire.message.DescribeAclsResponse;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Objects;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -35,7 +36,6 @@ import org.jspecify.annotations.Nullable;
  * cluster, a token or a user: those would let the source's administrators run this cluster. Confined to {@link MirrorHost#loop}.
  */
 record AclSync(SyncContext context) {
-    private static final int TOPIC = 2;
     private static final int GROUP = 3;
     private static final int TRANSACTIONAL_ID = 5;
     private static final byte ANY = 1;
@@ -47,38 +47,32 @@ record AclSync(SyncContext context) {
                         .isEmpty()) {
             return SyncLoop.Round.IDLE.done();
         }
-        return sync().thenApply(failed -> new SyncLoop.Round(
-                context.settings().get(MirrorKeys.REFRESH_MS),
-                SyncContext.summarize("Some ACLs were refused", SyncContext.describe(failed))));
+        return sync().thenApply(problem -> new SyncLoop.Round(context.settings().get(MirrorKeys.REFRESH_MS), problem));
     }
 
-    /** Completes with the resources whose ACLs were refused. */
-    CompletableFuture<List<TopicError>> sync() {
+    /** Completes with a description of the differences that remain; empty if there are none. */
+    CompletableFuture<String> sync() {
         var all = new DescribeAclsRequest(ANY, null, ANY, null, null, ANY, ANY);
-        // The metadata request makes sure of the cluster.
+        // The metadata request makes sure of the cluster. The image is read last, so that it has every stop that a
+        // revocation followed.
         return context.source()
                 .metadata(List.of())
                 .thenCompose(_ -> SourceClient.call(context.source().any(), all, 1, 3, DescribeAclsResponse.class))
-                .thenCompose(response -> Async.inChunks(changes(response), _ -> 1, CHANGES_PER_COMMAND, chunk -> {
-                    SyncAcls.Builder command = SyncAcls.newBuilder();
-                    chunk.forEach(command::mergeFrom);
-                    return context.submit(MirrorCommand.newBuilder().setSyncAcls(command))
-                            .thenApply(MirrorResult::getTopicErrorsList);
-                }));
+                .thenCompose(response -> response.errorCode() == ErrorCode.SECURITY_DISABLED.code()
+                        ? CompletableFuture.completedFuture("")
+                        : Async.on(
+                                        context.host().loop(),
+                                        context.host().controller().latestImage())
+                                .thenCompose(image -> follow(parse(response), image)));
     }
 
-    private List<SyncAcls> changes(DescribeAclsResponse response) {
-        if (response.errorCode() == ErrorCode.SECURITY_DISABLED.code()) {
-            return List.of();
-        }
+    private static Set<AccessImage.Acl> parse(DescribeAclsResponse response) {
         if (response.errorCode() == ErrorCode.CLUSTER_AUTHORIZATION_FAILED.code()) {
             throw new MirrorException(
                     ErrorCode.CLUSTER_AUTHORIZATION_FAILED,
                     "The mirror's user needs Describe on the source cluster; or set acls.enable=false.");
         }
         MirrorException.check(response.errorCode(), "list the source's ACLs");
-        ClusterImage image = context.host().image();
-        var topics = new TreeSet<>(context.topics(image, MirrorTopic::isCopying).keySet());
         Set<AccessImage.Acl> ofSource = new LinkedHashSet<>();
         response.resources()
                 .forEach(resource -> resource.acls()
@@ -90,33 +84,77 @@ record AclSync(SyncContext context) {
                                 acl.host(),
                                 acl.operation(),
                                 acl.permissionType()))));
-        List<SyncAcls> changes = new ArrayList<>();
+        return ofSource;
+    }
+
+    private CompletableFuture<String> follow(Set<AccessImage.Acl> ofSource, ClusterImage image) {
+        var topics = new TreeSet<>(context.topics(image, MirrorTopic::isCopying).keySet());
         Set<AccessImage.Acl> own = new HashSet<>(image.access().acls().values());
-        // Denials are added first, so that no allowance is ever in effect without them.
-        ofSource.stream()
+        var moved = MovedApplications.of(
+                new TreeSet<>(context.topics(image, topic -> !topic.isRunning()).keySet()), own);
+        List<SyncAcls> changes = new ArrayList<>();
+        List<AccessImage.Acl> withheld = new ArrayList<>();
+        // No allowance is ever in effect without the denials, so those are added first, and one that is withheld holds
+        // it back.
+        Map<Integer, Set<String>> deniedByType = new HashMap<>();
+        for (AccessImage.Acl acl : ofSource.stream()
                 .filter(acl -> isFollowed(acl, topics) && !own.contains(acl))
                 .sorted(Comparator.comparingInt(AccessImage.Acl::permission))
-                .forEach(acl -> changes.add(SyncAcls.newBuilder()
+                .toList()) {
+            Set<String> denied = deniedByType.computeIfAbsent(acl.resourceType(), _ -> new HashSet<>());
+            boolean allows = acl.permission() == MovedApplications.ALLOW;
+            if (moved.areAffectedBy(acl) || (allows && MovedApplications.appliesTo(acl, denied))) {
+                withheld.add(acl);
+                if (!allows) {
+                    denied.add(acl.principal());
+                }
+            } else {
+                changes.add(SyncAcls.newBuilder()
                         .addAdd(AccessRecords.acl(Uuids.ZERO, acl).getAcl())
-                        .build()));
+                        .build());
+            }
+        }
         new TreeMap<>(image.mirrors().acls()).forEach((id, mirror) -> {
             AccessImage.@Nullable Acl acl = image.access().acls().get(id);
-            if (mirror.equals(context.settings().name())
-                    && (acl == null || (isFollowed(acl, topics) && !ofSource.contains(acl)))) {
+            if (!mirror.equals(context.settings().name())
+                    || (acl != null && (!isFollowed(acl, topics) || ofSource.contains(acl)))) {
+                return;
+            }
+            if (acl != null && moved.areAffectedBy(acl)) {
+                withheld.add(acl);
+            } else {
                 changes.add(SyncAcls.newBuilder().addRemove(Uuids.toProto(id)).build());
             }
         });
-        return changes;
+        return submit(changes).thenApply(failed -> describe(failed, withheld));
+    }
+
+    /** Completes with the resources whose ACLs were refused. */
+    private CompletableFuture<List<TopicError>> submit(List<SyncAcls> changes) {
+        return Async.inChunks(changes, _ -> 1, CHANGES_PER_COMMAND, chunk -> {
+            SyncAcls.Builder command = SyncAcls.newBuilder();
+            chunk.forEach(command::mergeFrom);
+            return context.submit(MirrorCommand.newBuilder().setSyncAcls(command))
+                    .thenApply(MirrorResult::getTopicErrorsList);
+        });
+    }
+
+    private static String describe(List<TopicError> failed, List<AccessImage.Acl> withheld) {
+        String refused = SyncContext.summarize("Some ACLs were refused", SyncContext.describe(failed));
+        String kept = SyncContext.summarize(
+                "Some changes of the source's ACLs would affect the applications of stopped topics, so make them here if they should apply",
+                withheld.stream()
+                        .map(acl -> "%s on '%s'".formatted(acl.principal(), acl.resourceName()))
+                        .distinct()
+                        .toList());
+        return (refused + " " + kept).strip();
     }
 
     private boolean isFollowed(AccessImage.Acl acl, TreeSet<String> topics) {
         String name = acl.resourceName();
         boolean prefixed = acl.patternType() == AclFilter.PREFIXED;
         return switch (acl.resourceType()) {
-            case TOPIC ->
-                prefixed
-                        ? Objects.requireNonNullElse(topics.ceiling(name), "").startsWith(name)
-                        : name.equals("*") || topics.contains(name);
+            case MovedApplications.TOPIC -> MovedApplications.covers(acl, topics);
             case GROUP ->
                 !context.settings().get(MirrorKeys.GROUPS).isEmpty()
                         && (prefixed || name.equals("*") || context.settings().matches(MirrorKeys.GROUPS, name));

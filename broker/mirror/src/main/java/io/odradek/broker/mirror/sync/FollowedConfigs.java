@@ -11,6 +11,7 @@ import io.odradek.wire.message.DescribeConfigsResponse;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -19,13 +20,14 @@ import org.jspecify.annotations.Nullable;
 record FollowedConfigs(SyncContext context) {
     private static final byte TOPIC = 2;
     private static final byte DYNAMIC_TOPIC_CONFIG = 1;
+    private static final byte DEFAULT_CONFIG = 5;
     private static final int TOPICS_PER_REQUEST = 500;
 
     /** These describe a cluster's own replication and storage. */
     private static final Pattern OWN = Pattern.compile(
             "min[.]insync[.].*|leaders[.]preference|unclean[.].*|.*[.]throttled[.]replicas|remote[.].*|local[.].*|flush[.].*|internal[.].*");
 
-    /** These decide which records a topic keeps and accepts, so they are copied even if the source inherits them. */
+    /** These decide which records a topic keeps and accepts, so they are copied even if nobody has set them at the source. */
     private static final List<ResourceKey<?>> INHERITED = List.of(
             TopicKeys.CLEANUP_POLICY,
             TopicKeys.RETENTION_MS,
@@ -48,7 +50,8 @@ record FollowedConfigs(SyncContext context) {
                     Map<String, Map<String, String>> overrides = new TreeMap<>();
                     results.stream()
                             .filter(result -> result.errorCode() == 0)
-                            .forEach(result -> overrides.put(result.resourceName(), overrides(result.configs())));
+                            .forEach(result -> overrides.put(
+                                    result.resourceName(), overrides(result.resourceName(), result.configs())));
                     return overrides;
                 });
     }
@@ -66,30 +69,42 @@ record FollowedConfigs(SyncContext context) {
                 .thenApply(DescribeConfigsResponse::results);
     }
 
-    private Map<String, String> overrides(List<DescribeConfigsResponse.DescribeConfigsResourceResult> configs) {
+    private Map<String, String> overrides(
+            String topic, List<DescribeConfigsResponse.DescribeConfigsResourceResult> configs) {
         Map<String, String> overrides = new TreeMap<>();
         for (DescribeConfigsResponse.DescribeConfigsResourceResult config : configs) {
             @Nullable ResourceKey<?> key = TopicKeys.all().get(config.name());
             @Nullable String value = config.value();
-            if (key == null || value == null || !isFollowed(config.name())) {
-                continue;
-            }
-            // An invalid value is passed on, so that the controller reports it.
-            String normalized =
-                    key.key().problem(value).isPresent() ? value : key.key().normalize(value);
-            if (config.configSource() == DYNAMIC_TOPIC_CONFIG
-                    || (INHERITED.contains(key) && !normalized.equals(inherited(key)))) {
-                overrides.put(config.name(), normalized);
+            if (key != null && value != null) {
+                override(topic, key, value, config.configSource())
+                        .ifPresent(found -> overrides.put(config.name(), found));
             }
         }
         return overrides;
     }
 
-    private String inherited(ResourceKey<?> key) {
+    private Optional<String> override(String topic, ResourceKey<?> key, String value, byte source) {
+        boolean valid = key.key().problem(value).isEmpty();
+        String normalized = valid ? key.key().normalize(value) : value;
+        if (key.equals(TopicKeys.MIN_INSYNC)) {
+            // It is only raised, so that an acknowledgement means no less after the move.
+            return Optional.of(normalized)
+                    .filter(_ -> valid && !context.settings().matches(MirrorKeys.CONFIGS_EXCLUDE, key.name()))
+                    .filter(wanted -> Integer.parseInt(wanted) > Integer.parseInt(effective(topic, key)));
+        }
+        // An invalid value that matters is passed on, so that the controller reports it.
+        boolean copied = source == DYNAMIC_TOPIC_CONFIG
+                || ((INHERITED.contains(key) || (valid && source != DEFAULT_CONFIG))
+                        && !normalized.equals(effective("", key)));
+        return Optional.of(normalized).filter(_ -> copied && isFollowed(key.name()));
+    }
+
+    /** @param topic empty for the default of this cluster */
+    private String effective(String topic, ResourceKey<?> key) {
         return key.key()
                 .normalize(context.host()
                         .configs()
-                        .effectiveCandidate(context.host().image(), "", key)
+                        .effectiveCandidate(context.host().image(), topic, key)
                         .text());
     }
 }

@@ -160,7 +160,7 @@ final class OffsetSync {
             SourceMetadata source, ClusterImage image, Map<String, MirrorTopic> running, String problem) {
         Map<String, MirrorTopic> copying = new TreeMap<>(running);
         copying.values().removeIf(topic -> !topic.isCopying());
-        return SourceGroups.read(context, source, false)
+        return SourceGroups.read(context, source, copying.keySet(), false)
                 .thenCompose(groups -> context.arrived(copying.values()).thenCompose(arrived -> {
                     List<GroupOffsets> offsets = new ArrayList<>();
                     copying.forEach((name, topic) -> Optional.ofNullable(arrived.get(topic.id()))

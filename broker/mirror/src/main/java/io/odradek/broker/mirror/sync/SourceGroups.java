@@ -23,11 +23,12 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The committed offsets of a source's groups, as Kafka's APIs report them.
  *
- * @param byTopic their topic ids are not set
+ * @param byTopic has an entry for each requested topic; the offsets' topic ids are not set
  * @param hidden the groups that the source lists, but does not let the mirror describe
  * @param complete whether every coordinator has responded
  */
@@ -36,8 +37,10 @@ record SourceGroups(Map<String, List<GroupOffsets>> byTopic, Set<String> hidden,
     private static final int STABLE_VERSION = 7;
 
     /** @param stable whether an offset that a transaction is about to replace makes the result incomplete */
-    static CompletableFuture<SourceGroups> read(SyncContext context, SourceMetadata source, boolean stable) {
+    static CompletableFuture<SourceGroups> read(
+            SyncContext context, SourceMetadata source, Set<String> topics, boolean stable) {
         var found = new SourceGroups(new HashMap<>(), new TreeSet<>(), false);
+        topics.forEach(topic -> found.byTopic.put(topic, new ArrayList<>()));
         List<CompletableFuture<Boolean>> brokers = new ArrayList<>();
         if (!context.settings().get(MirrorKeys.GROUPS).isEmpty()) {
             source.brokers()
@@ -83,6 +86,10 @@ record SourceGroups(Map<String, List<GroupOffsets>> byTopic, Set<String> hidden,
                     boolean answered =
                             response.errorCode() == 0 || response.errorCode() == ErrorCode.GROUP_ID_NOT_FOUND.code();
                     for (OffsetFetchResponse.OffsetFetchResponseTopic topic : response.topics()) {
+                        @Nullable List<GroupOffsets> ofTopic = byTopic.get(topic.name());
+                        if (ofTopic == null) {
+                            continue;
+                        }
                         GroupOffsets.Builder offsets = GroupOffsets.newBuilder().setGroup(group);
                         for (OffsetFetchResponse.OffsetFetchResponsePartition partition : topic.partitions()) {
                             answered &= partition.errorCode() == 0;
@@ -91,8 +98,7 @@ record SourceGroups(Map<String, List<GroupOffsets>> byTopic, Set<String> hidden,
                                     .setOffset(partition.committedOffset())
                                     .setMetadata(Objects.requireNonNullElse(partition.metadata(), ""));
                         }
-                        byTopic.computeIfAbsent(topic.name(), _ -> new ArrayList<>())
-                                .add(offsets.build());
+                        ofTopic.add(offsets.build());
                     }
                     return answered;
                 });

@@ -2,6 +2,7 @@ package io.odradek.broker.mirror.sync;
 
 import io.odradek.broker.mirror.host.MirrorException;
 import io.odradek.broker.mirror.host.MirrorHost;
+import io.odradek.broker.mirror.host.MirrorSettings;
 import io.odradek.broker.mirror.source.SourceClient;
 import io.odradek.broker.mirror.source.SourceMetadata;
 import io.odradek.config.MirrorKeys;
@@ -14,7 +15,6 @@ import io.odradek.wire.control.mirror.MirrorCheckpoint;
 import io.odradek.wire.control.mirror.MirrorCommand;
 import io.odradek.wire.control.mirror.MirrorPartitionRecord;
 import io.odradek.wire.control.mirror.MirrorPhase;
-import io.odradek.wire.control.mirror.TopicError;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -30,11 +30,13 @@ final class SwitchSync {
     /** The source counts as quiet if two samples that far apart are equal. */
     private static final long QUIET_MS = 500;
 
+    private static final long PARTING_POLL_MS = 50;
+
     private final SyncContext context;
     private final Runnable refreshTopics;
     private Map<String, MirrorCheckpoint> previous = Map.of();
 
-    /** @param refreshTopics called if the source has partitions that are missing here */
+    /** @param refreshTopics called if the source has topics or partitions that are missing here */
     SwitchSync(SyncContext context, Runnable refreshTopics) {
         this.context = context;
         this.refreshTopics = refreshTopics;
@@ -76,7 +78,7 @@ final class SwitchSync {
                         .filter(topic::mayBeSourceOf)
                         .isPresent())
                 .toList();
-        return SourceGroups.read(context, source, true).thenCompose(groups -> {
+        return SourceGroups.read(context, source, draining.keySet(), true).thenCompose(groups -> {
             if (!groups.complete()) {
                 throw MirrorException.retriable(
                         "A group coordinator of the source is unavailable, or a transaction is committing offsets there.");
@@ -137,11 +139,13 @@ final class SwitchSync {
             Map<String, MirrorTopic> draining, Collection<MirrorCheckpoint> sample) {
         var acls = context.settings().get(MirrorKeys.ACLS)
                 ? new AclSync(context).sync()
-                : CompletableFuture.completedFuture(List.<TopicError>of());
+                : CompletableFuture.completedFuture("");
         return TopicSync.configure(context, draining)
                 .thenCombine(acls, (_, _) -> true)
-                .thenCompose(_ -> {
+                .thenCompose(_ -> context.source().metadata(null))
+                .thenCompose(source -> {
                     ClusterImage image = context.host().image();
+                    requireNoNewTopic(source, image);
                     Map<String, MirrorTopic> current =
                             context.topics(image, topic -> topic.phase() == MirrorPhase.DRAINING);
                     if (!current.values().stream()
@@ -161,6 +165,20 @@ final class SwitchSync {
                 });
     }
 
+    private void requireNoNewTopic(SourceMetadata source, ClusterImage image) {
+        MirrorSettings settings = context.settings();
+        List<String> missing = source.topics().keySet().stream()
+                .filter(name -> image.topic(name).isEmpty()
+                        && settings.follows(name)
+                        && !settings.switchesOf(name).isEmpty())
+                .map("'%s'"::formatted)
+                .toList();
+        if (!missing.isEmpty()) {
+            refreshTopics.run();
+            throw MirrorException.retriable(SyncContext.summarize("New topics have yet to join it", missing));
+        }
+    }
+
     /** Gives the groups the offsets of the checkpoints at which the SEALING topics end. It does not need the source. */
     CompletableFuture<SyncLoop.Round> storeFinalOffsets() {
         ClusterImage image = context.host().image();
@@ -172,18 +190,32 @@ final class SwitchSync {
         if (sealing.isEmpty()) {
             return SyncLoop.Round.IDLE.done();
         }
+        List<MirrorTopic> ready =
+                sealing.stream().filter(topic -> isEndKnown(topic, image)).toList();
+        var next = new SyncLoop.Round(ready.size() < sealing.size() ? PARTING_POLL_MS : QUIET_MS, "");
+        if (ready.isEmpty()) {
+            return next.done();
+        }
         CommitOffsets.Builder request = CommitOffsets.newBuilder()
                 .setMetadataOffset(image.offset())
                 .setFinal(true)
-                .addAllRewoundTopicIds(OffsetSync.rewound(sealing));
-        sealing.forEach(topic -> request.addAllGroups(topic.checkpoint().getGroupsList()));
+                .addAllRewoundTopicIds(OffsetSync.rewound(ready));
+        ready.forEach(topic -> request.addAllGroups(topic.checkpoint().getGroupsList()));
         return context.cluster()
                 .commit(request.build())
                 .thenCompose(skipped -> context.submit(MirrorCommand.newBuilder()
                         .setFinalOffsets(FinalOffsets.newBuilder()
                                 .addAllTopics(
-                                        sealing.stream().map(MirrorTopic::ref).toList())
+                                        ready.stream().map(MirrorTopic::ref).toList())
                                 .addAllSkippedGroups(skipped.stream().limit(100).toList()))))
-                .thenApply(_ -> new SyncLoop.Round(QUIET_MS, ""));
+                .thenApply(_ -> next);
+    }
+
+    /** A failover to a cut may rewind a partition, and the offsets of the groups that have read further must follow. */
+    private static boolean isEndKnown(MirrorTopic topic, ClusterImage image) {
+        return !topic.failsOverToCut()
+                || image.topic(topic.id()).orElseThrow().partitions().stream()
+                        .allMatch(partition ->
+                                topic.partition(partition.partition()).hasParting());
     }
 }

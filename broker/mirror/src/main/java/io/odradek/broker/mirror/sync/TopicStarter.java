@@ -242,6 +242,8 @@ public final class TopicStarter {
                                 ? replicas
                                 : Math.clamp(
                                         ofSource, 1, Math.max(1, image.brokers().size())))
+                .setSwitching(order == null
+                        && !context.settings().switchesOf(topic.name()).isEmpty())
                 .putAllConfigs(configs)
                 .addAllSourceEndOffsets(ends);
     }

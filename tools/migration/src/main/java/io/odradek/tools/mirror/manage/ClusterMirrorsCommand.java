@@ -2,6 +2,7 @@ package io.odradek.tools.mirror.manage;
 
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
+import io.odradek.common.text.RegexList;
 import io.odradek.tools.cli.AdminConnection;
 import io.odradek.tools.cli.CommandException;
 import io.odradek.tools.cli.Launcher;
@@ -102,7 +103,7 @@ public final class ClusterMirrorsCommand extends Tool {
             names = "--topics",
             paramLabel = "<regex>",
             description =
-                    "Matches whole topic names; a|b chooses two. Required with --start, and otherwise all by default.")
+                    "Matches whole topic names; a,b or a|b chooses two. Required with --start, and otherwise all by default.")
     private String topics = ".*";
 
     @Option(
@@ -169,13 +170,16 @@ public final class ClusterMirrorsCommand extends Tool {
                 "--%s applies only to --%s".formatted(option, String.join(", --", actions)));
     }
 
-    private void describe(MirrorsClient client, MirrorText text) {
-        Pattern pattern;
+    private Pattern topicPattern() {
         try {
-            pattern = Pattern.compile(topics);
+            return Pattern.compile(RegexList.asAlternatives(topics));
         } catch (PatternSyntaxException e) {
             throw new CommandException("%s is an invalid regex: %s".formatted(topics, e.getDescription()), e);
         }
+    }
+
+    private void describe(MirrorsClient client, MirrorText text) {
+        Pattern pattern = topicPattern();
         List<DescribedMirror> mirrors = client.describe(mirror, true).stream()
                 .map(found -> found.toBuilder()
                         .topics(found.topics().stream()
@@ -266,12 +270,17 @@ public final class ClusterMirrorsCommand extends Tool {
         long startNanos = System.nanoTime();
         List<String> shown = List.of();
         Set<String> stopping = new TreeSet<>();
+        Pattern pattern = topicPattern();
         while (true) {
             List<String> obstacles;
             try {
                 DescribedMirror found = client.describe(mirror, true).getFirst();
+                // A topic that is created at the source meanwhile joins the switch.
                 List<DescribedTopic> chosen = found.topics().stream()
-                        .filter(topic -> names.contains(topic.name()))
+                        .filter(topic -> names.contains(topic.name())
+                                || (pattern.matches(topic.name())
+                                        && (topic.state().equals(MirrorState.STOPPING.name())
+                                                || MirrorText.isStopped(topic))))
                         .toList();
                 if (chosen.stream().allMatch(MirrorText::isStopped)) {
                     return chosen;
