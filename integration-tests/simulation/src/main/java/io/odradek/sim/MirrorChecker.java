@@ -239,6 +239,22 @@ final class MirrorChecker {
                 original);
     }
 
+    /** A group that has read the copy before a failover keeps its offsets, unless the log now ends below them. */
+    static void standbyGroupSkipsNothing(MirrorSite copy, Map<SimPartition, Long> before) {
+        before.forEach((at, offset) -> {
+            long end =
+                    copy.describe(at.topic()).partitions().get(at.partition()).offset();
+            long committed = copy.committed(MirrorWorkload.STANDBY_GROUP, at.topic(), at.partition());
+            require(
+                    committed == Math.min(offset, end),
+                    "the standby's group went from %d to %d in %s, which ends at %d",
+                    offset,
+                    committed,
+                    at,
+                    end);
+        });
+    }
+
     /** Returns the number of partitions that were rewound. */
     static long discardedIsQuarantined(MirrorSite site) {
         long rewound = 0;

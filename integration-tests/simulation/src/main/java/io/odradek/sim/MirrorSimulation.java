@@ -1,6 +1,7 @@
 package io.odradek.sim;
 
 import io.odradek.sim.check.ClusterChecker;
+import io.odradek.sim.client.SimPartition;
 import io.odradek.sim.node.BugHooks;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.api.MirrorAction;
@@ -143,6 +144,7 @@ final class MirrorSimulation {
     private void failOver(MirrorSite to, MirrorSite from, MirrorWorkload workload, MirrorFaults faults) {
         faults.separate(random.nextBoolean());
         workload.run(random.nextInt(500), this::nowMs);
+        Map<SimPartition, Long> standby = MirrorWorkload.readOnStandby(to);
         to.alter(MirrorAction.STOP, ALL, true);
         workload.run(random.nextInt(1_000), this::nowMs);
         workload.end();
@@ -159,6 +161,7 @@ final class MirrorSimulation {
         MirrorChecker.stoppedCopyMatches(to, from, false);
         MirrorChecker.transactionsAreWhole(to, from, workload, whole);
         MirrorChecker.offsetsMatch(to, from, false);
+        MirrorChecker.standbyGroupSkipsNothing(to, standby);
     }
 
     /** Does what the message of a refused failback says. Any other failure is a bug. */

@@ -9,6 +9,7 @@ import io.odradek.sim.client.SimPartition;
 import io.odradek.sim.client.TransactionalProducer;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
@@ -29,6 +30,8 @@ final class MirrorWorkload {
 
     static final List<String> TOPICS = List.of(PLAIN, TRANSACTIONAL, INPUT, COMPACTED, PURGED);
     static final String GROUP = "readers";
+
+    static final String STANDBY_GROUP = "standby";
 
     private static final long MS = 1_000_000;
 
@@ -90,6 +93,17 @@ final class MirrorWorkload {
                 Map.of("cleanup.policy", "compact", "segment.ms", "500", "min.cleanable.dirty.ratio", "0.01"));
         site.createTopic(PURGED, 1, Map.of());
         var _ = site.produce(INPUT, 0, site.batch(2_000, null, null).compression(Compression.GZIP));
+    }
+
+    /** A group of the copy reads all that has arrived of the transactions. Returns the offsets that it has committed. */
+    static Map<SimPartition, Long> readOnStandby(MirrorSite copy) {
+        Map<SimPartition, Long> committed = new LinkedHashMap<>();
+        for (int partition = 0; partition < copy.partitions(TRANSACTIONAL); partition++) {
+            long end = copy.offset(TRANSACTIONAL, partition, -1);
+            copy.commit(STANDBY_GROUP, TRANSACTIONAL, partition, end);
+            committed.put(new SimPartition(TRANSACTIONAL, partition), end);
+        }
+        return committed;
     }
 
     /** Runs for about {@code ms}, with an operator's writes, deletions and commits in between. */

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.sim.check.ClusterChecker.Violation;
+import io.odradek.sim.client.SimPartition;
 import io.odradek.sim.client.TransactionAttempt;
 import io.odradek.sim.node.BugHooks;
 import io.odradek.sim.plant.PlantedMirrorBug;
@@ -61,8 +62,10 @@ final class PlantedMirrorBugsTest {
         MirrorWorkload late = writeUntilACommit(a, random, 1);
         awaitCopy(b, a);
         faults.separate(true);
+        Map<SimPartition, Long> standby = MirrorWorkload.readOnStandby(b);
         stop(b, true);
         MirrorChecker.transactionsAreWhole(b, a, late, true);
+        MirrorChecker.standbyGroupSkipsNothing(b, standby);
         MirrorChecker.noProducerIdCollides(b);
 
         // Both clusters write a record at the first offset that they do not share.

@@ -104,11 +104,13 @@ record CoordinatorMirrorAccess(
                 .collect(Collectors.toSet());
         BiPredicate<String, Integer> kept =
                 (group, partition) -> !mirrored.failsOverToCut() || inCut.contains(Map.entry(group, partition));
+        Map<Integer, Long> rewoundEnds = mirrored.rewoundEnds();
         var result = new CompletableFuture<Boolean>();
         groups.<Boolean>submitToAll(
                 CoordinatorAccess.WRITE,
                 (state, to, now, out) -> {
                     state.lowerMirrored(topic(topicId, image), limits, kept, rules(request), now, out);
+                    state.lowerOwnOffsets(topic(topicId, image), rewoundEnds, now, out);
                     out.reply(to, true);
                 },
                 all -> {

@@ -420,6 +420,12 @@ public final class GroupCoordinator implements CoordinatorStateMachine, GroupReq
         rules.lower(offsets, topic, replacedFrom, kept, now, replaying(out));
     }
 
+    /** See {@link MirroredOffsets#lowerOwn}. */
+    public void lowerOwnOffsets(
+            MirroredOffsets.Topic topic, Map<Integer, Long> ends, StepTime now, CoordinatorEffects out) {
+        MirroredOffsets.lowerOwn(offsets, topic, ends, now, replaying(out));
+    }
+
     /** Passes on the committed offsets for these topics, by group. */
     public void forEachOffsets(Set<String> topics, OffsetsVisitor visitor) {
         for (String group : offsets.groupIds()) {

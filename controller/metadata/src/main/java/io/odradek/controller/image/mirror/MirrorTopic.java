@@ -7,7 +7,9 @@ import io.odradek.wire.control.mirror.MirrorPartitionRecord;
 import io.odradek.wire.control.mirror.MirrorPhase;
 import io.odradek.wire.control.mirror.MirrorTopicRecord;
 import io.odradek.wire.control.mirror.TopicRef;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import org.pcollections.PMap;
 
@@ -64,6 +66,18 @@ public record MirrorTopic(
     /** An offset of a list by partition. A partition that was added later has 0. */
     public static long at(List<Long> offsets, int partition) {
         return partition < offsets.size() ? offsets.get(partition) : 0;
+    }
+
+    /** By partition, the offsets at which the copies ended that a rewind had shortened to there. */
+    public Map<Integer, Long> rewoundEnds() {
+        Map<Integer, Long> ends = new HashMap<>();
+        partitions.forEach((index, state) -> {
+            if (state.hasParting()
+                    && state.getDiscardedTo() > state.getParting().getOffset()) {
+                ends.put(index, state.getParting().getOffset());
+            }
+        });
+        return ends;
     }
 
     public boolean failsOverToCut() {

@@ -86,6 +86,24 @@ public record MirroredOffsets(long mirroredAt, boolean always) {
     }
 
     /**
+     * Lowers the clients' own offsets that point into records that a failover has discarded. They remain the clients' own.
+     *
+     * @param ends by partition, where the log ends after its rewind
+     */
+    public static void lowerOwn(
+            OffsetTable table, Topic topic, Map<Integer, Long> ends, StepTime now, CoordinatorEffects out) {
+        for (String group : new TreeSet<>(table.groupIds())) {
+            new TreeMap<>(table.of(group).getOrDefault(topic.name, Map.of())).forEach((partition, stored) -> {
+                long end = ends.getOrDefault(partition, Long.MAX_VALUE);
+                if (stored.mirroredAt() < 0 && stored.offset() > end) {
+                    var value = new CommittedOffset(end, -1, "", now.wallMs(), stored.expireTimestampMs(), topic.id);
+                    out.append(value.record(new OffsetCommitKey(group, topic.name, partition)));
+                }
+            });
+        }
+    }
+
+    /**
      * Lowers the offsets that point into records that a failback has replaced.
      *
      * @param kept by group and partition, which of the mirror's own offsets stay
