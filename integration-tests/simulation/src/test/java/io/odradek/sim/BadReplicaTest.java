@@ -9,6 +9,7 @@ import io.odradek.controller.image.PartitionImage;
 import io.odradek.log.batch.BatchFormat;
 import io.odradek.log.io.Disk;
 import io.odradek.log.io.DiskFile;
+import io.odradek.log.io.FlakyDisk.Errno;
 import io.odradek.sim.DamageCase.Target;
 import io.odradek.sim.ScriptedCluster.Shutdown;
 import io.odradek.sim.check.ClusterChecker;
@@ -201,6 +202,60 @@ final class BadReplicaTest {
         intact.start();
         cluster.awaitInSync();
         cluster.verify(AT);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "partition.metadata, CLEAN_STOP",
+        "partition.metadata, POWER_CUT",
+        "replica.state, KILL",
+        ".log, CLEAN_STOP",
+        ".log, KILL",
+        ".timeindex, POWER_CUT"
+    })
+    void aLogThatLacksAPermissionIsNotGivenUpForOneThatIsBehind(String file, Shutdown shutdown) {
+        var cluster = filled(2, Map.of("min.insync.replicas", "1"), BugHooks.NONE);
+        SimHost ahead = denyTheOnlyCompleteLog(cluster, file, shutdown);
+        assertEquals(PartitionImage.NO_LEADER, cluster.partition(AT).leader());
+
+        ahead.kill();
+        ahead.brokerDisk().heal();
+        ahead.start();
+        cluster.awaitInSync();
+        cluster.verify(AT);
+    }
+
+    @Test
+    void anUncleanElectionPassesOverALogThatLacksAPermission() {
+        var cluster =
+                filled(2, Map.of("min.insync.replicas", "1", "unclean.leader.election.enable", "true"), BugHooks.NONE);
+        var _ = denyTheOnlyCompleteLog(cluster, "partition.metadata", Shutdown.KILL);
+        assertEquals(
+                List.of(cluster.replicas(AT).getLast().id()),
+                cluster.partition(AT).isr());
+    }
+
+    /** Restarts the cluster while one replica is behind. Returns the other one, whose broker may not open {@code file}. */
+    private static SimHost denyTheOnlyCompleteLog(ScriptedCluster cluster, String file, Shutdown shutdown) {
+        SimHost ahead = cluster.replicas(AT).getFirst();
+        SimHost behind = cluster.replicas(AT).getLast();
+        // No checkpoint shows that the last records are committed.
+        cluster.run(6_000);
+        behind.kill();
+        cluster.produce(AT, 200);
+        cluster.shutDown(shutdown);
+        ahead.brokerDisk()
+                .fail(
+                        Errno.EACCES,
+                        0,
+                        Long.MAX_VALUE,
+                        path -> path.startsWith(DamageCase.LOG_DIR.resolve("t-0"))
+                                && path.toString().endsWith(file));
+        cluster.hosts.stream().filter(host -> host != behind).forEach(SimHost::start);
+        cluster.run(3_000);
+        behind.start();
+        cluster.run(20_000);
+        return ahead;
     }
 
     @Test

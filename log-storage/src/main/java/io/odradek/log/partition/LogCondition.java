@@ -19,8 +19,11 @@ public enum LogCondition {
     INCOMPLETE,
     /** Records before its end are missing or wrong. Fetching from its end cannot repair it. */
     CORRUPT,
-    /** It cannot be opened or read. */
-    UNREADABLE;
+    /** Its contents are too damaged to be opened or read. */
+    UNREADABLE,
+
+    /** It cannot be opened for another reason, such as a missing permission, and may be intact. */
+    INACCESSIBLE;
 
     private static final List<LogCondition> ALL = List.of(values());
 

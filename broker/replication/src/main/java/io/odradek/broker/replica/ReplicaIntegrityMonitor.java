@@ -314,6 +314,9 @@ final class ReplicaIntegrityMonitor implements CorruptionListener {
     }
 
     private static LogCondition condition(AssignedPartition assigned) {
+        if (assigned.hosted == null && !assigned.corrupt) {
+            return LogCondition.INACCESSIBLE;
+        }
         return assigned.hosted == null || assigned.integrityState.unreadable
                 ? LogCondition.UNREADABLE
                 : assigned.hosted.log().integrity().condition();

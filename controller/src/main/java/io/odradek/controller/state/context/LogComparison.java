@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param candidates the eligible leader replicas, or else the last known leader
  * @param reports from the replicas that could lead now, in their order of preference
- * @param withoutDisk replicas whose broker runs without their log directory
+ * @param withoutDisk replicas whose broker runs without their log directory, or without access to their files
  * @param waited whether {@link #WAIT_MS} have passed since the first report, and no further report is expected
  */
 public record LogComparison(

@@ -12,11 +12,13 @@ import io.odradek.controller.state.context.LogComparison;
 import io.odradek.controller.state.context.ReplicationRules;
 import io.odradek.controller.state.topic.LogDirPlacement;
 import io.odradek.controller.state.topic.RestoreTopic;
+import io.odradek.log.partition.LogCondition;
 import io.odradek.wire.control.metadata.MetadataRecord;
 import io.odradek.wire.control.metadata.PartitionChangeRecord;
 import io.odradek.wire.control.metadata.RackList;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -318,16 +320,20 @@ final class PartitionEdit {
     private List<Integer> electWithoutIsr() {
         List<Integer> eligible = eligible(List.of());
         List<Integer> candidates = eligible.isEmpty() ? lastKnown(NO_LEADER) : eligible;
-        var brokers = new LogComparison.Brokers(
-                replicas.stream().filter(this::active).toList(), adding, this::sendsReports, this::isOpeningLogs);
-        LogComparison.Outcome outcome = compareLogs(candidates, !eligible.isEmpty())
-                .elect(
-                        brokers,
-                        uncleanAllowed || election == Election.UNCLEAN,
-                        eligible.isEmpty() || recovering,
-                        context.image().tiering().head(topicId, old.partition()));
+        LogComparison comparison = compareLogs(candidates, !eligible.isEmpty());
+        List<Integer> usable = replicas.stream()
+                .filter(id -> active(id) && !comparison.withoutDisk().contains(id))
+                .toList();
+        var brokers = new LogComparison.Brokers(usable, adding, this::sendsReports, this::isOpeningLogs);
+        LogComparison.Outcome outcome = comparison.elect(
+                brokers,
+                uncleanAllowed || election == Election.UNCLEAN,
+                eligible.isEmpty() || recovering,
+                context.image().tiering().head(topicId, old.partition()));
         List<Integer> elected =
-                election == Election.UNCLEAN && brokers.active().isEmpty() ? electEmptyReplica() : outcome.isr();
+                election == Election.UNCLEAN && replicas.stream().noneMatch(this::active)
+                        ? electEmptyReplica()
+                        : outcome.isr();
         unclean = !elected.isEmpty() && (eligible.isEmpty() || !outcome.clean());
         unverified = outcome.unverified();
         return elected;
@@ -351,8 +357,15 @@ final class PartitionEdit {
         boolean waited =
                 election == Election.UNCLEAN || hasWaited(context.nowMs() - firstMs, reports.keySet(), anyEligible);
         Set<Integer> withoutDisk = candidates.stream()
-                .filter(id -> context.isActive(id) && !context.isActive(id, directory(id)))
-                .collect(Collectors.toSet());
+                .filter(id -> context.isActive(id) && !active(id) && !context.isActive(id, directory(id)))
+                .collect(Collectors.toCollection(HashSet::new));
+        // Such a log may return with every record, like one whose directory is missing.
+        reports.forEach((id, report) -> {
+            if (report.condition() == LogCondition.INACCESSIBLE) {
+                withoutDisk.add(id);
+            }
+        });
+        reports.keySet().removeAll(withoutDisk);
         return new LogComparison(replicas, candidates, reports, withoutDisk, waited);
     }
 
