@@ -103,6 +103,8 @@ final class BootstrapControllerIT {
                     .all()
                     .get();
             cluster.node(kept).kill();
+            // Until then, having lost every broker, it would hand over to a second voter.
+            active.awaitLog("Fenced broker " + kept + ";");
 
             quorum(cluster, active, controllers.getLast());
             configs(active.id(), controllers.getLast().id(), kept);
