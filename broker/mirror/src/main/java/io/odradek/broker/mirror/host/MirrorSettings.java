@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The configs and topic rules of one mirror, with their expressions compiled. Immutable. */
@@ -36,8 +37,7 @@ public final class MirrorSettings {
                 .map(rule -> new Rule(compile(rule.getRegex()), rule))
                 .toList();
         // A group's name may contain a comma, so the value also counts as one expression.
-        MirrorKeys.PATTERNS.forEach(
-                key -> patterns.put(key.name(), List.of(compile(key.in(configs)), compileOne(key.in(configs)))));
+        MirrorKeys.PATTERNS.forEach(key -> patterns.put(key.name(), readings(key.in(configs))));
     }
 
     /** @throws MirrorException if there is no such mirror */
@@ -60,9 +60,15 @@ public final class MirrorSettings {
      * @throws MirrorException if it is invalid or too costly
      */
     public static Pattern compile(String list) {
-        // An error quotes the text as it was typed.
-        Pattern whole = compileOne(list);
-        return list.contains(",") ? compileOne(RegexList.asAlternatives(list)) : whole;
+        return readings(list).getLast();
+    }
+
+    /** The text as one expression, so that an error quotes it as it was typed; then as a list, if that differs. */
+    private static List<Pattern> readings(String text) {
+        return Stream.of(text, RegexList.asAlternatives(text))
+                .distinct()
+                .map(MirrorSettings::compileOne)
+                .toList();
     }
 
     private static Pattern compileOne(String regex) {
