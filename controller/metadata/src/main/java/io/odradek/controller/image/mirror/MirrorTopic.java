@@ -68,7 +68,7 @@ public record MirrorTopic(
         return partition < offsets.size() ? offsets.get(partition) : 0;
     }
 
-    /** By partition, the offsets at which the copies ended that a rewind had shortened to there. */
+    /** The offset at which the copy ended, for each partition that was rewound. */
     public Map<Integer, Long> rewoundEnds() {
         Map<Integer, Long> ends = new HashMap<>();
         partitions.forEach((index, state) -> {
