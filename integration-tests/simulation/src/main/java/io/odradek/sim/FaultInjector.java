@@ -37,6 +37,8 @@ final class FaultInjector {
     private int faultCount;
     private final Map<String, Integer> injected = new TreeMap<>();
     private boolean stopped;
+    private boolean suspended;
+    private boolean restarting;
     private @Nullable SimHost damaged;
 
     /** Null in runs that replace no disks. */
@@ -108,7 +110,7 @@ final class FaultInjector {
             if (!stopped) {
                 // Each fault has its own generator, so that skipping one does not change the others.
                 random = faultRandom.split();
-                if (!skipped.contains(faultCount++)) {
+                if (!skipped.contains(faultCount++) && !suspended) {
                     injectFault();
                 }
                 next();
@@ -126,6 +128,28 @@ final class FaultInjector {
             storeFaults.end();
             injected.putAll(storeFaults.injected());
         }
+        recoverHosts();
+        if (diskFaults != null) {
+            diskFaults.settle();
+        }
+    }
+
+    /** Heals the network and the hosts, and injects nothing until {@link #resume}. A removed disk returns in its own time. */
+    void suspend() {
+        if (!suspended) {
+            suspended = true;
+            world.note("faults pause");
+            heal();
+            repair();
+            recoverHosts();
+        }
+    }
+
+    void resume() {
+        suspended = false;
+    }
+
+    private void recoverHosts() {
         for (SimHost host : hosts) {
             host.resume();
             host.disk().crashAtOperation(-1);
@@ -136,9 +160,8 @@ final class FaultInjector {
         }
         List.copyOf(denied).forEach(this::restorePermission);
         hosts.stream().filter(host -> !host.isUp()).forEach(SimHost::start);
-        restartCrashedHosts();
-        if (diskFaults != null) {
-            diskFaults.settle();
+        if (!restarting) {
+            restartCrashedHosts();
         }
     }
 
@@ -147,10 +170,14 @@ final class FaultInjector {
      * failed.
      */
     private void restartCrashedHosts() {
+        restarting = true;
         scheduler().after(500 * MS, () -> {
-            hosts.stream().filter(SimHost::hasFailedDirectory).forEach(SimHost::kill);
-            hosts.stream().filter(h -> !h.isUp()).forEach(SimHost::start);
-            restartCrashedHosts();
+            restarting = false;
+            if (stopped || suspended) {
+                hosts.stream().filter(SimHost::hasFailedDirectory).forEach(SimHost::kill);
+                hosts.stream().filter(h -> !h.isUp()).forEach(SimHost::start);
+                restartCrashedHosts();
+            }
         });
     }
 

@@ -52,7 +52,8 @@ final class MirrorChecker {
             List<MirrorSite.Batch> original = source.read(topic, partition);
             List<MirrorSite.Batch> copied = copy.read(topic, partition);
             require(
-                    copied.stream().allMatch(batch -> batch.baseOffset() < end || batch.control()),
+                    topic.equals(MovingClients.PARTITION.topic())
+                            || copied.stream().allMatch(batch -> batch.baseOffset() < end || batch.control()),
                     "%s-%d has records after its end %d",
                     topic,
                     partition,
@@ -124,8 +125,12 @@ final class MirrorChecker {
     }
 
     private static Set<RecordId> committedRecords(MirrorSite site) {
+        return committedRecords(site, List.of(MirrorWorkload.INPUT, MirrorWorkload.TRANSACTIONAL));
+    }
+
+    private static Set<RecordId> committedRecords(MirrorSite site, List<String> topics) {
         Set<RecordId> records = new HashSet<>();
-        for (String topic : List.of(MirrorWorkload.INPUT, MirrorWorkload.TRANSACTIONAL)) {
+        for (String topic : topics) {
             for (int partition = 0; partition < site.partitions(topic); partition++) {
                 visible(site.read(topic, partition))
                         .flatMap(record -> Stream.ofNullable(record.value()))
@@ -170,6 +175,25 @@ final class MirrorChecker {
                     committed,
                     offset);
         }
+    }
+
+    /** No transaction that wrote to the scratch topic is partly visible. */
+    static void scratchTransactionsAreWhole(MirrorSite copy, TransactionalProducer application) {
+        Set<RecordId> copied = committedRecords(copy, List.of(TopicFault.TOPIC, MirrorWorkload.TRANSACTIONAL));
+        for (TransactionAttempt attempt : application.attempts()) {
+            Set<RecordId> records = attempt.records().keySet();
+            require(
+                    copied.containsAll(records) || Collections.disjoint(copied, records),
+                    "%s of the scratch application is partly visible",
+                    attempt);
+        }
+    }
+
+    /** A failover has kept what was committed long before it, whatever happened to a topic of another application. */
+    static void healthyTopicsKept(MirrorSite copy, Set<RecordId> due) {
+        Set<RecordId> missing = new HashSet<>(due);
+        missing.removeAll(committedRecords(copy));
+        require(missing.isEmpty(), "a healthy topic has lost %d of %d records", missing.size(), due.size());
     }
 
     static void acknowledgedIsKept(MirrorSite site, MirrorWorkload workload) {
@@ -276,11 +300,5 @@ final class MirrorChecker {
             }
         }
         return rewound;
-    }
-
-    static void replicasAgree(MirrorSite site) {
-        site.awaitInSync();
-        new LogsAgree(topic -> topic.equals(MirrorWorkload.COMPACTED) || topic.equals(MirrorWorkload.PURGED))
-                .finished(site.hosts);
     }
 }

@@ -1,12 +1,17 @@
 package io.odradek.sim;
 
 import io.odradek.sim.check.ClusterChecker;
+import io.odradek.sim.client.IdempotentProducer;
+import io.odradek.sim.client.LogReader;
+import io.odradek.sim.client.RecordId;
 import io.odradek.sim.client.SimPartition;
 import io.odradek.sim.node.BugHooks;
+import io.odradek.sim.node.SimHost;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.api.MirrorAction;
 import io.odradek.wire.api.MirrorState;
 import io.odradek.wire.message.DescribeMirrorsResponse;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -16,17 +21,26 @@ import java.util.SplittableRandom;
 
 /**
  * One run of two clusters under faults. Applications write to A, and B mirrors it. B takes over, in a planned switch or a
- * failover, and the applications write there. Then A fails back, and takes over again in a planned switch.
+ * failover, and the applications write there. Then A fails back, and takes over again in a planned switch. Some clients
+ * keep running throughout, and each cluster also has a topic of its own.
  */
 final class MirrorSimulation {
     private static final long MS = 1_000_000;
     private static final String ALL = ".*";
+    private static final String MIRRORED = String.join("|", MirrorWorkload.TOPICS);
+
+    /** Without faults, a cut takes in what was committed this long ago. */
+    private static final long SETTLING_MS = 6_000;
 
     private final long seed;
     private final SplittableRandom random;
     private final FaultFreeWorld world;
     private final EventTrace trace;
     private final Set<Outcome> outcomes = EnumSet.noneOf(Outcome.class);
+    private final List<SiteEnvironment> sites = new ArrayList<>();
+    private final MirrorSite a;
+    private final MirrorSite b;
+    private final MirrorFaults links;
 
     /** What a run came across. */
     enum Outcome {
@@ -34,6 +48,7 @@ final class MirrorSimulation {
         FAILOVER_AT_CUT,
         FAILOVER_WITHOUT_CUT,
         FAILOVER_REWOUND,
+        FAILOVER_BESIDE_A_FAULT,
         FAILBACK_REWOUND,
         FAILBACK_REFUSED,
         TIERED
@@ -44,6 +59,11 @@ final class MirrorSimulation {
         this.random = new SplittableRandom(seed ^ 0x6a09e667f3bcc908L);
         this.world = new FaultFreeWorld(random, this::note, bugs);
         this.trace = new EventTrace(world.scheduler(), verbose);
+        sites.add(new SiteEnvironment(world, random.split(), 0));
+        sites.add(new SiteEnvironment(world, random.split(), 1));
+        this.a = sites.getFirst().site;
+        this.b = sites.getLast().site;
+        this.links = new MirrorFaults(world, random.split(), a, b);
     }
 
     private void note(String event) {
@@ -54,7 +74,12 @@ final class MirrorSimulation {
     Set<Outcome> run() {
         try {
             world.streams().delay(50_000, List.of(1, 5, 20).get(random.nextInt(3)) * MS);
-            run(site(0), site(1));
+            sites.forEach(each -> each.site.hosts.forEach(SimHost::start));
+            List<Runnable> finalChecks = sites.stream().map(this::startOwnTopic).toList();
+            moveThereAndBack();
+            links.end();
+            sites.forEach(SiteEnvironment::endFaults);
+            finalChecks.forEach(Runnable::run);
             return outcomes;
         } catch (RuntimeException e) {
             String property = e instanceof ClusterChecker.Violation violation ? violation.property() : "NoSurprises";
@@ -65,73 +90,119 @@ final class MirrorSimulation {
                     e.getMessage() + (e.getCause() == null ? "" : ": " + e.getCause()),
                     trace.toString(),
                     e);
+        } finally {
+            sites.forEach(SiteEnvironment::endIoPauses);
         }
     }
 
-    private MirrorSite site(int number) {
-        boolean tiered = random.nextInt(3) == 0;
-        if (tiered) {
+    /** Returns what ends its clients and checks the cluster. */
+    private Runnable startOwnTopic(SiteEnvironment environment) {
+        MirrorSite site = environment.site;
+        if (environment.tiered) {
             outcomes.add(Outcome.TIERED);
         }
-        return new MirrorSite(
-                world,
-                random.split(),
-                number,
-                !tiered
-                        ? Map.of()
-                        : Map.of(
-                                "remote.log.storage.system.enable", "true",
-                                "remote.log.storage.default.enable", "true",
-                                "log.local.retention.ms", "300",
-                                "log.remote.copy.max.age.ms", "1000",
-                                "remote.log.object.bytes", "2000",
-                                "remote.log.manager.task.interval.ms", "300"));
+        site.onLongWait(this::suspendFaults);
+        site.awaitInSync();
+        var at = new SimPartition("own-" + site.name, 0);
+        site.createTopic(at.topic(), 1, Map.of());
+        var producer = new IdempotentProducer(site.client(), environment, List.of(at), 2, 1_000 * MS, 1_500);
+        producer.begin();
+        return () -> {
+            producer.end();
+            site.await(producer::pending);
+            var reader = new LogReader(site.client(), environment, at);
+            reader.begin();
+            reader.finish();
+            site.await(() -> reader.isDone() ? "" : at + " is read to " + reader.position());
+            environment.finish();
+        };
     }
 
-    private void run(MirrorSite a, MirrorSite b) {
-        a.awaitInSync();
-        b.awaitInSync();
-        var faults = new MirrorFaults(world, random.split(), a, b);
-        int pauseMsMax = List.of(1_500, 4_000, 20_000).get(random.nextInt(3));
-        Map<String, String> settings = Map.of("cuts.enable", Boolean.toString(random.nextInt(5) > 0));
+    /** Under lasting faults, an operator may never get an answer. */
+    private void suspendFaults() {
+        links.end();
+        sites.forEach(each -> each.faults.suspend());
+    }
+
+    private void resumeFaults() {
+        links.begin(List.of(3_000, 20_000).get(random.nextInt(2)));
+        sites.forEach(each -> each.faults.resume());
+    }
+
+    private void moveThereAndBack() {
+        boolean cuts = random.nextInt(5) > 0;
+        Map<String, String> settings = Map.of("cuts.enable", Boolean.toString(cuts));
+        boolean planned = random.nextInt(3) == 0;
+        TopicFault fault = List.of(TopicFault.values())
+                .get(random.nextInt(sites.stream().anyMatch(each -> each.losesDisks) ? 2 : 3));
+        boolean faulty = !planned && cuts && random.nextInt(3) == 0;
+
         MirrorWorkload.createTopics(a);
+        var clients = new MovingClients(a, random.split());
+        clients.addProducers(a);
+        clients.write();
+        if (random.nextBoolean()) {
+            clients.addProducers(b);
+        }
         var first = new MirrorWorkload(a, random.split(), 0);
+        if (faulty) {
+            fault.createTopic(a);
+        }
         first.run(random.nextInt(2_000), this::nowMs);
-        faults.begin(pauseMsMax);
+        sites.forEach(each -> each.faults.begin());
+        resumeFaults();
         b.createMirror(a, settings);
-        b.alter(MirrorAction.START, ALL, false);
+        b.alter(MirrorAction.START, faulty ? MIRRORED + "|" + TopicFault.TOPIC : MIRRORED, false);
         first.run(1_000 + random.nextInt(6_000), this::nowMs);
-        boolean planned = random.nextInt(4) == 0;
+
+        resumeFaults();
         if (planned) {
-            switchOver(b, a, first);
+            switchOver(b, a, first, clients);
+        } else if (faulty) {
+            failOverBeside(fault, first, clients);
         } else {
-            failOver(b, a, first, faults);
+            failOver(first, clients, () -> {});
         }
         MirrorChecker.noProducerIdCollides(b);
+
+        resumeFaults();
+        clients.addProducers(b);
+        clients.write();
         var second = new MirrorWorkload(b, random.split(), 1);
         second.run(random.nextInt(2_000), this::nowMs);
-        faults.separate(false);
+        links.separate(false);
+        if (!planned) {
+            clients.excuse(a, b.describe(MovingClients.PARTITION.topic()).partitions().getFirst().offset());
+        }
         a.createMirror(b, settings);
-        a.alter(MirrorAction.START, ALL, !planned);
+        a.alter(MirrorAction.START, MIRRORED, !planned);
+        if (!planned) {
+            clients.excuse(a, b.describe(MovingClients.PARTITION.topic()).partitions().getFirst().offset());
+        }
         second.run(1_000 + random.nextInt(3_000), this::nowMs);
         copyRefusedTopicsAnew(a);
         if (MirrorChecker.discardedIsQuarantined(a) > 0) {
             outcomes.add(Outcome.FAILBACK_REWOUND);
         }
-        switchOver(a, b, second);
+
+        resumeFaults();
+        switchOver(a, b, second, clients);
         MirrorChecker.noProducerIdCollides(a);
-        faults.end();
-        MirrorChecker.replicasAgree(a);
-        MirrorChecker.replicasAgree(b);
+        clients.addProducers(a);
+        clients.write();
+        a.run(1_500);
+        clients.check(a, planned);
     }
 
     private long nowMs() {
         return world.scheduler().nowNanos() / MS;
     }
 
-    private void switchOver(MirrorSite to, MirrorSite from, MirrorWorkload workload) {
+    private void switchOver(MirrorSite to, MirrorSite from, MirrorWorkload workload, MovingClients clients) {
         workload.end();
+        clients.pause();
         to.alter(MirrorAction.STOP, ALL, false);
+        clients.moveTo(to);
         to.awaitState(ALL, MirrorState.STOPPED);
         outcomes.add(Outcome.PLANNED_SWITCH);
         MirrorChecker.stoppedCopyMatches(to, from, true);
@@ -140,28 +211,61 @@ final class MirrorSimulation {
         MirrorChecker.offsetsMatch(to, from, true);
     }
 
-    /** In half of the runs the source is still reachable. Either way its applications go on for a while. */
-    private void failOver(MirrorSite to, MirrorSite from, MirrorWorkload workload, MirrorFaults faults) {
-        faults.separate(random.nextBoolean());
+    /** The other faults pause, so that the scratch topic is the only reason for which a cut could be late. */
+    private void failOverBeside(TopicFault fault, MirrorWorkload workload, MovingClients clients) {
+        suspendFaults();
+        boolean shares = fault != TopicFault.CREATED_AGAIN && random.nextBoolean();
+        if (fault != TopicFault.CREATED_AGAIN) {
+            workload.addScratchApplication(shares);
+        }
+        a.awaitInSync();
+        b.awaitInSync();
+        workload.run(SETTLING_MS, this::nowMs);
+        Runnable repair = fault.inject(a, b);
+        workload.run(2_000, this::nowMs);
+        Set<RecordId> due = workload.committedSoFar();
+        workload.run(2 * SETTLING_MS, this::nowMs);
+        boolean whole = failOver(workload, clients, repair);
+        outcomes.add(Outcome.FAILOVER_BESIDE_A_FAULT);
+        if (!shares) {
+            MirrorChecker.healthyTopicsKept(b, due);
+        } else if (whole) {
+            MirrorChecker.scratchTransactionsAreWhole(b, Objects.requireNonNull(workload.scratch));
+        }
+    }
+
+    /**
+     * In half of the runs the source is still reachable. Either way its applications go on for a while. Returns whether the
+     * report says that transactions are whole.
+     */
+    private boolean failOver(MirrorWorkload workload, MovingClients clients, Runnable afterwards) {
+        links.separate(random.nextBoolean());
+        if (random.nextBoolean()) {
+            clients.moveTo(b);
+        }
         workload.run(random.nextInt(500), this::nowMs);
-        Map<SimPartition, Long> standby = MirrorWorkload.readOnStandby(to);
-        to.alter(MirrorAction.STOP, ALL, true);
+        Map<SimPartition, Long> standby = MirrorWorkload.readOnStandby(b);
+        b.alter(MirrorAction.STOP, ALL, true);
+        clients.moveTo(b);
+        afterwards.run();
         workload.run(random.nextInt(1_000), this::nowMs);
         workload.end();
-        to.awaitState(ALL, MirrorState.STOPPED);
-        boolean whole = to.describe().topics().stream()
+        b.awaitState(ALL, MirrorState.STOPPED);
+        boolean whole = b.describe().topics().stream()
+                .filter(topic -> List.of(MirrorWorkload.INPUT, MirrorWorkload.TRANSACTIONAL).contains(topic.name()))
                 .allMatch(topic -> topic.endedAtCut()
                         && topic.partitions().stream()
                                 .noneMatch(partition ->
                                         Objects.requireNonNull(partition.end()).beyondCut()));
         outcomes.add(whole ? Outcome.FAILOVER_AT_CUT : Outcome.FAILOVER_WITHOUT_CUT);
-        if (MirrorChecker.discardedIsQuarantined(to) > 0) {
+        if (MirrorChecker.discardedIsQuarantined(b) > 0) {
             outcomes.add(Outcome.FAILOVER_REWOUND);
         }
-        MirrorChecker.stoppedCopyMatches(to, from, false);
-        MirrorChecker.transactionsAreWhole(to, from, workload, whole);
-        MirrorChecker.offsetsMatch(to, from, false);
-        MirrorChecker.standbyGroupSkipsNothing(to, standby);
+        MirrorChecker.stoppedCopyMatches(b, a, false);
+        MirrorChecker.transactionsAreWhole(b, a, workload, whole);
+        MirrorChecker.offsetsMatch(b, a, false);
+        MirrorChecker.standbyGroupSkipsNothing(b, standby);
+        return whole;
     }
 
     /** Does what the message of a refused failback says. Any other failure is a bug. */

@@ -1,5 +1,6 @@
 package io.odradek.sim;
 
+import java.util.function.UnaryOperator;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.PartitionImage;
 import io.odradek.controller.image.Uuids;
@@ -70,9 +71,11 @@ final class MirrorSite {
     static final String MIRROR = "dr";
 
     private static final long MS = 1_000_000;
+    private static final long LONG_WAIT_MS = 6_000;
     private static final long DEADLINE_MS = 120_000;
 
     final String name;
+    final List<Integer> ids;
     final List<SimHost> hosts = new ArrayList<>();
 
     /** The highest offset that the operator has given to DeleteRecords. */
@@ -80,9 +83,9 @@ final class MirrorSite {
 
     private final SimEnvironment world;
     private final SplittableRandom random;
-    private final List<Integer> ids;
     private final SimClient operator;
     private int clients;
+    private Runnable onLongWait = () -> {};
 
     /** A batch as a consumer sees it, without the leader epoch. */
     record Batch(
@@ -100,6 +103,15 @@ final class MirrorSite {
 
     /** @param number 0 or 1; the nodes have the ids 1 to 3, or 11 to 13 */
     MirrorSite(SimEnvironment world, SplittableRandom random, int number, Map<String, String> settings) {
+        this(world, random, number, plan -> {
+            plan.properties().putAll(settings);
+            return plan;
+        });
+        hosts.forEach(SimHost::start);
+    }
+
+    /** Leaves it to the caller to start the hosts. */
+    MirrorSite(SimEnvironment world, SplittableRandom random, int number, UnaryOperator<HostPlan> variation) {
         this.world = world;
         this.random = random;
         this.name = number == 0 ? "A" : "B";
@@ -115,18 +127,19 @@ final class MirrorSite {
                 "replica.lag.time.max.ms", "3000",
                 "log.cleaner.backoff.ms", "300",
                 "log.retention.check.interval.ms", "700"));
-        properties.putAll(settings);
         int shards = 1 + random.nextInt(2);
         for (int id : ids) {
-            hosts.add(new SimHost(
-                    world,
-                    new HostPlan(
-                            id, "c2ltdWxhdGVkLXNpdGUt" + name + "Q", true, true, ids, properties, 0, 2 * MS, shards, 1),
-                    random.split()));
+            var plan =
+                    new HostPlan(id, "c2ltdWxhdGVkLXNpdGUt" + name + "Q", true, true, ids, properties, 0, 2 * MS, shards, 1);
+            hosts.add(new SimHost(world, variation.apply(plan), random.split()));
             hosts.getLast().varyIdleSettings(random.nextLong());
         }
-        hosts.forEach(SimHost::start);
         this.operator = client();
+    }
+
+    /** The operator calls it while waiting, once a wait has become long. */
+    void onLongWait(Runnable action) {
+        onLongWait = action;
     }
 
     SimClient client() {
@@ -143,9 +156,13 @@ final class MirrorSite {
 
     /** @param pending says what is still missing; empty once nothing is */
     void await(Supplier<String> pending) {
-        long deadline = world.scheduler().nowNanos() + DEADLINE_MS * MS;
+        long began = world.scheduler().nowNanos();
         for (String missing = pending.get(); !missing.isEmpty(); missing = pending.get()) {
-            if (world.scheduler().nowNanos() > deadline) {
+            long waitedMs = (world.scheduler().nowNanos() - began) / MS;
+            if (waitedMs > LONG_WAIT_MS) {
+                onLongWait.run();
+            }
+            if (waitedMs > DEADLINE_MS) {
                 throw new ClusterChecker.Violation(
                         MirrorSite.class,
                         "in cluster %s, %s; %s".formatted(name, missing, Convergence.describePending(hosts)));
@@ -223,8 +240,12 @@ final class MirrorSite {
     // ------------------------------------------------------------------ topics and groups
 
     void createTopic(String topic, int partitions, Map<String, String> configs) {
+        createTopic(topic, partitions, 3, configs);
+    }
+
+    void createTopic(String topic, int partitions, int replicas, Map<String, String> configs) {
         boolean[] created = {false};
-        new TopicAdmin(operator, new ClientHistory() {}).create(topic, partitions, 3, configs, () -> created[0] = true);
+        new TopicAdmin(operator, new ClientHistory() {}).create(topic, partitions, replicas, configs, () -> created[0] = true);
         await(() -> created[0] ? "" : topic + " is not created");
     }
 

@@ -1,5 +1,10 @@
 package io.odradek.sim;
 
+import io.odradek.sim.client.TransactionAttempt;
+import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
+import java.util.stream.Collectors;
+import java.util.Set;
 import io.odradek.log.batch.Compression;
 import io.odradek.sim.check.ClusterChecker;
 import io.odradek.sim.client.ClientHistory;
@@ -28,7 +33,7 @@ final class MirrorWorkload {
     /** Its records are deleted all the time, and a mirror may skip them. */
     static final String PURGED = "purged-repartition";
 
-    static final List<String> TOPICS = List.of(PLAIN, TRANSACTIONAL, INPUT, COMPACTED, PURGED);
+    static final List<String> TOPICS = List.of(PLAIN, TRANSACTIONAL, INPUT, COMPACTED, PURGED, MovingClients.PARTITION.topic());
     static final String GROUP = "readers";
 
     static final String STANDBY_GROUP = "standby";
@@ -39,6 +44,9 @@ final class MirrorWorkload {
 
     /** The offsets of the idempotent producer's acknowledged records, by partition. */
     final Map<SimPartition, Map<RecordId, Long>> acknowledged = new HashMap<>();
+
+    @Nullable
+    TransactionalProducer scratch;
 
     private final MirrorSite site;
     private final SplittableRandom random;
@@ -83,6 +91,25 @@ final class MirrorWorkload {
         producer.begin();
     }
 
+    /** Adds an application whose transactions write to the scratch topic, and perhaps to the other applications' output. */
+    void addScratchApplication(boolean sharesTransactions) {
+        List<SimPartition> partitions = new ArrayList<>(List.of(new SimPartition(TopicFault.TOPIC, 0)));
+        if (sharesTransactions) {
+            partitions.add(new SimPartition(TRANSACTIONAL, 0));
+        }
+        scratch = new TransactionalProducer("scratch-app", partitions, new ClientHistory() {}, site::client);
+        scratch.begin();
+    }
+
+    /** The records of the applications' transactions that are known to be committed. */
+    Set<RecordId> committedSoFar() {
+        return transactions.stream()
+                .flatMap(application -> application.attempts().stream())
+                .filter(attempt -> attempt.outcome() == TransactionAttempt.Outcome.COMMITTED)
+                .flatMap(attempt -> attempt.records().keySet().stream())
+                .collect(Collectors.toSet());
+    }
+
     static void createTopics(MirrorSite site) {
         site.createTopic(PLAIN, 2, Map.of("segment.ms", "2000"));
         site.createTopic(TRANSACTIONAL, 3, Map.of("segment.ms", "2000"));
@@ -92,6 +119,7 @@ final class MirrorWorkload {
                 1,
                 Map.of("cleanup.policy", "compact", "segment.ms", "500", "min.cleanable.dirty.ratio", "0.01"));
         site.createTopic(PURGED, 1, Map.of());
+        site.createTopic(MovingClients.PARTITION.topic(), 1, Map.of());
         var _ = site.produce(INPUT, 0, site.batch(2_000, null, null).compression(Compression.GZIP));
     }
 
@@ -141,8 +169,10 @@ final class MirrorWorkload {
     /** Returns once its clients are done, and every transaction has ended. */
     void end() {
         producer.end();
-        transactions.forEach(TransactionalProducer::settle);
-        site.await(() -> producer.isDone() && transactions.stream().allMatch(TransactionalProducer::isDone)
+        List<TransactionalProducer> all =
+                Stream.concat(transactions.stream(), Stream.ofNullable(scratch)).toList();
+        all.forEach(TransactionalProducer::settle);
+        site.await(() -> producer.isDone() && all.stream().allMatch(TransactionalProducer::isDone)
                 ? ""
                 : "clients are still writing: " + producer.pending() + transactions);
     }

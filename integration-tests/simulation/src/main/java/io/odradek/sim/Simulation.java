@@ -1,5 +1,6 @@
 package io.odradek.sim;
 
+import java.util.function.Predicate;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.raft.RaftMessage;
 import io.odradek.raft.core.Input;
@@ -187,15 +188,20 @@ public final class Simulation implements SimEnvironment {
 
     /** The checkers that need nothing from a workload. */
     static List<ClusterChecker> generalCheckers() {
+        return generalCheckers(MixedWorkload::ownsTopic);
+    }
+
+    /** @param trimmed the topics whose replicas differ through compaction and retention */
+    static List<ClusterChecker> generalCheckers(Predicate<String> trimmed) {
         return List.of(
                 new ReadsAgree(),
                 new WrittenOnceInOrder(),
                 new LeaderEpochsUnique(),
                 new WatermarkNeverFalls(LossyWorkload::ownsTopic),
                 new InSyncHoldCommitted(LossyWorkload::ownsTopic),
-                new ChecksumsAgree(topic -> MixedWorkload.ownsTopic(topic) || LossyWorkload.ownsTopic(topic)),
+                new ChecksumsAgree(trimmed.or(LossyWorkload::ownsTopic)),
                 new MetadataAgrees(),
-                new LogsAgree(MixedWorkload::ownsTopic),
+                new LogsAgree(trimmed),
                 new NoStrayReplicas(),
                 new OneOwner(),
                 new CommittedOffsetsKept(),
@@ -232,43 +238,7 @@ public final class Simulation implements SimEnvironment {
         if (layout.hasRacks()) {
             properties.putAll(ZoneRules.draw(Stress.ZONES.random(~seed)).properties());
         }
-        properties.put("log.flush.policy", swarm.syncFlush() ? "sync" : "page-cache");
-        // Small enough to wrap around many times. One host in eight has no journal.
-        properties.put("log.journal.bytes", String.valueOf(random.nextInt(8) == 0 ? 0 : 64 << 10));
-        if (seed % 3 != 0) {
-            // From 2 KiB, at which appends often wait for recovery marks, to 256 KiB.
-            properties.put("log.recovery.max.bytes", String.valueOf(2048 << Math.floorMod(seed / 3 + id, 8)));
-        }
-        if (id == FaultyDiskInjector.HOST && FaultyDiskInjector.existsIn(seed, swarm)) {
-            properties.put("log.scrub.interval.ms", String.valueOf(FaultyDiskInjector.SCRUB_MS));
-        }
-        properties.put("log.roll.ms", String.valueOf(swarm.load().rollMs()));
-        properties.put("min.insync.replicas", String.valueOf(swarm.load().minInSync()));
-        properties.put("metadata.log.max.record.bytes.between.snapshots", String.valueOf(swarm.snapshotBytes()));
-        properties.put("metadata.log.segment.bytes", String.valueOf(Math.max(1024, swarm.snapshotBytes() / 4)));
-        properties.put("broker.session.timeout.ms", "3000");
-        // Few enough that three runs in five fence a broker in several steps.
-        properties.put(
-                "broker.fencing.batch.partitions",
-                List.of("1000", "1", "3", "1000", "1").get(Math.floorMod(seed, 5)));
-        properties.put("broker.heartbeat.interval.ms", "500");
-        properties.put("replica.lag.time.max.ms", "3000");
-        // Few enough to force fetch session evictions.
-        properties.put("max.incremental.fetch.session.cache.slots", "40");
-        properties.put("offsets.topic.num.partitions", "2");
-        properties.put(
-                "offsets.topic.replication.factor", String.valueOf(swarm.load().replicas()));
-        properties.put("transaction.state.log.num.partitions", "2");
-        properties.put(
-                "transaction.state.log.replication.factor",
-                String.valueOf(swarm.load().replicas()));
-        properties.put(
-                "transaction.state.log.min.isr", String.valueOf(swarm.load().minInSync()));
-        properties.put("group.initial.rebalance.delay.ms", "300");
-        for (String timeout : List.of("", "min.")) {
-            properties.put("group.consumer." + timeout + "session.timeout.ms", "6000");
-            properties.put("group.consumer." + timeout + "heartbeat.interval.ms", "800");
-        }
+        properties.putAll(SwarmSettings.of(seed, swarm, id, random));
         return properties;
     }
 

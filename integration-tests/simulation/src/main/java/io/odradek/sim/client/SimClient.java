@@ -32,11 +32,12 @@ public final class SimClient {
     private final SimProcess process;
     private final Scheduler scheduler;
     private final SplittableRandom random;
-    private final List<Integer> brokers;
     private final ClientNetwork network;
     private final StreamNetwork streams;
     private final Map<SimPartition, Integer> leaders = new HashMap<>();
+    private final Map<SimPartition, Integer> leaderEpochs = new HashMap<>();
     private final Map<UUID, String> names = new HashMap<>();
+    private List<Integer> brokers;
     private boolean refreshing;
     private boolean triesAllBrokers;
 
@@ -121,6 +122,18 @@ public final class SimClient {
         return network.connection(broker);
     }
 
+    /** Forgets the metadata, and asks these brokers from now on. */
+    public void rebootstrap(List<Integer> others) {
+        brokers = List.copyOf(others);
+        leaders.clear();
+        leaderEpochs.clear();
+    }
+
+    /** That of {@link #leader}; -1 if unknown. */
+    int leaderEpoch(SimPartition at) {
+        return leaderEpochs.getOrDefault(at, -1);
+    }
+
     public int anyBroker() {
         return brokers.get(random.nextInt(brokers.size()));
     }
@@ -170,7 +183,9 @@ public final class SimClient {
                         METADATA_VERSION,
                         response -> {
                             refreshing = false;
-                            updateMetadata((MetadataResponse) response);
+                            if (brokers.contains(broker)) {
+                                updateMetadata((MetadataResponse) response);
+                            }
                         },
                         reason -> {
                             refreshing = attempts > 1;
@@ -190,7 +205,9 @@ public final class SimClient {
             }
             names.put(topic.topicId(), topic.name());
             for (MetadataResponsePartition partition : topic.partitions()) {
-                leaders.put(new SimPartition(topic.name(), partition.partitionIndex()), partition.leaderId());
+                var at = new SimPartition(topic.name(), partition.partitionIndex());
+                leaders.put(at, partition.leaderId());
+                leaderEpochs.put(at, partition.leaderEpoch());
             }
         }
     }

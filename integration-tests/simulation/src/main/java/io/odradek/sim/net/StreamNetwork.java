@@ -57,6 +57,7 @@ public final class StreamNetwork {
     private final Map<Integer, List<Stream>> byHost = new HashMap<>();
     private final Set<Integer> vanished = new HashSet<>();
     private final Set<Link> cut = new HashSet<>();
+    private final Set<Link> severed = new HashSet<>();
     private final Set<Route> blocked = new HashSet<>();
     private final Set<Route> rejected = new HashSet<>();
     private final Map<Route, Integer> misdirected = new HashMap<>();
@@ -222,6 +223,17 @@ public final class StreamNetwork {
         cut.add(new Link(from, to));
     }
 
+    /** Cuts both directions until {@link #rejoin}, whatever is healed meanwhile. */
+    public void sever(int one, int other) {
+        severed.add(new Link(one, other));
+        severed.add(new Link(other, one));
+    }
+
+    public void rejoin() {
+        severed.clear();
+        heal();
+    }
+
     /** Holds back both directions of the connections that {@code from} makes to one service, as a firewall does. */
     public void block(int from, int to, String service) {
         blocked.add(new Route(from, new Address(to, service)));
@@ -250,7 +262,8 @@ public final class StreamNetwork {
     }
 
     boolean isCut(int from, int to) {
-        return cut.contains(new Link(from, to));
+        var link = new Link(from, to);
+        return cut.contains(link) || severed.contains(link);
     }
 
     /** Schedules {@code arrival} after a network delay, but not before {@code earliest}. */

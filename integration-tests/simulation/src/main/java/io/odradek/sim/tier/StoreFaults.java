@@ -22,7 +22,7 @@ public final class StoreFaults {
     private final TierPlan plan;
     private boolean ended;
 
-    StoreFaults(SimEnvironment world, SimStore store, TierPlan plan) {
+    public StoreFaults(SimEnvironment world, SimStore store, TierPlan plan) {
         this.world = world;
         this.store = store;
         this.plan = plan;

@@ -1,0 +1,143 @@
+package io.odradek.sim;
+
+import io.odradek.sim.check.ClusterChecker;
+import io.odradek.sim.client.MovingConsumer;
+import io.odradek.sim.client.MovingProducer;
+import io.odradek.sim.client.RecordId;
+import io.odradek.sim.client.SimClient;
+import io.odradek.sim.client.SimPartition;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Clients of one partition that are never restarted, and follow the bootstrap name, each after a delay of its own. */
+final class MovingClients {
+    static final SimPartition PARTITION = new SimPartition("moving", 0);
+    private static final long MS = 1_000_000;
+
+    private final SplittableRandom random;
+    private final List<MovingProducer> producers = new ArrayList<>();
+    private final List<MovingConsumer> consumers = new ArrayList<>();
+    private final List<SimClient> following = new ArrayList<>();
+
+    /** The records that a failover has given up. */
+    private final Set<RecordId> excused = new HashSet<>();
+
+    private MirrorSite name;
+
+    MovingClients(MirrorSite first, SplittableRandom random) {
+        this.random = random;
+        this.name = first;
+        for (int i = 0; i < 3; i++) {
+            consumers.add(new MovingConsumer(first.client(), PARTITION));
+            following.add(consumers.getLast().client());
+        }
+    }
+
+    /** They get their ids from that cluster at once, and write from the next {@link #write} on. */
+    void addProducers(MirrorSite site) {
+        for (int i = random.nextInt(3); i >= 0; i--) {
+            producers.add(new MovingProducer(site.client(), PARTITION));
+        }
+    }
+
+    void write() {
+        for (MovingProducer producer : producers) {
+            producer.setWriting(true);
+            if (!following.contains(producer.client())) {
+                following.add(producer.client());
+            }
+        }
+    }
+
+    /** Returns once no record is in flight. */
+    void pause() {
+        producers.forEach(producer -> producer.setWriting(false));
+        name.await(() -> producers.stream().allMatch(MovingProducer::isIdle) ? "" : "a moving producer is retrying");
+    }
+
+    void moveTo(MirrorSite site) {
+        name = site;
+        for (SimClient client : following) {
+            client.after(random.nextLong(random.nextInt(4) == 0 ? 12_000 : 2_000) * MS, () -> client.rebootstrap(name.ids));
+        }
+    }
+
+    /** The records that {@code from} acknowledges from that offset on do not reach the other cluster. */
+    void excuse(MirrorSite from, long offset) {
+        Map<RecordId, List<Long>> stored = stored(from);
+        acknowledgements()
+                .filter(ack -> from.ids.contains(ack.broker()))
+                .filter(ack -> (ack.offset() < 0
+                                ? stored.getOrDefault(ack.record(), List.of(-1L)).getLast()
+                                : ack.offset())
+                        >= offset)
+                .forEach(ack -> excused.add(ack.record()));
+    }
+
+    private Stream<MovingProducer.Acknowledgement> acknowledgements() {
+        return producers.stream().flatMap(producer -> producer.acknowledged().stream());
+    }
+
+    private static Map<RecordId, List<Long>> stored(MirrorSite site) {
+        Map<RecordId, List<Long>> offsets = new HashMap<>();
+        site.read(PARTITION.topic(), 0).stream()
+                .filter(batch -> !batch.control())
+                .flatMap(batch -> batch.records().stream())
+                .forEach(record -> offsets.computeIfAbsent(
+                                RecordId.read(Objects.requireNonNull(record.value())), _ -> new ArrayList<>())
+                        .add(record.offset()));
+        return offsets;
+    }
+
+    /**
+     * Ends the writes. The owner has every acknowledged record, and every consumer has seen all that it has.
+     *
+     * @param planned whether every move was a planned switch, so that nothing is repeated either
+     */
+    void check(MirrorSite owner, boolean planned) {
+        pause();
+        Map<RecordId, List<Long>> stored = stored(owner);
+        Map<Long, Long> users =
+                producers.stream().collect(Collectors.groupingBy(MovingProducer::producerId, Collectors.counting()));
+        for (MovingProducer producer : producers) {
+            for (MovingProducer.Acknowledgement ack : producer.acknowledged()) {
+                List<Long> offsets = stored.getOrDefault(ack.record(), List.of());
+                require(
+                        !offsets.isEmpty() || excused.contains(ack.record()),
+                        "%s of producer id %d is lost".formatted(ack, producer.producerId()));
+                // Two producers that were given the same id before the clusters met fence each other's retries.
+                require(
+                        offsets.size() < 2 || !planned || users.getOrDefault(producer.producerId(), 0L) > 1,
+                        "%s is stored at %s".formatted(ack, offsets));
+            }
+        }
+        long end = owner.offset(PARTITION.topic(), 0, -1);
+        owner.await(() -> consumers.stream()
+                        .allMatch(consumer -> consumer.hasReached(owner.leader(PARTITION.topic(), 0), end))
+                ? ""
+                : "a moving consumer has not reached offset " + end);
+        for (MovingConsumer consumer : consumers) {
+            Set<MovingConsumer.Delivery> seen = new HashSet<>(consumer.delivered());
+            stored.forEach((record, offsets) -> require(
+                    seen.contains(new MovingConsumer.Delivery(offsets.getFirst(), record)),
+                    "consumer %d has skipped %s at %s".formatted(consumer.client().host(), record, offsets)));
+            require(
+                    !planned || seen.size() == consumer.delivered().size(),
+                    "consumer %d has read records twice".formatted(consumer.client().host()));
+        }
+    }
+
+    private static void require(boolean holds, String otherwise) {
+        if (!holds) {
+            throw new ClusterChecker.Violation(MovingClients.class, otherwise);
+        }
+    }
+}
