@@ -96,8 +96,29 @@ public final class MirrorKeys {
             1_000,
             "The last cut is given up if the source is reachable for this long and no later one arrives. Compaction and uploads wait at the cut.");
 
+    public static final ConfigKey<Boolean> USERS = ConfigKey.ofBoolean(
+            "users.enable",
+            true,
+            "Whether the SCRAM users of an Odradek source are copied, if the mirror's user may read them.");
+    public static final ConfigKey<Boolean> QUOTAS = ConfigKey.ofBoolean(
+            "quotas.enable", true, "Whether client quotas are copied, if the mirror's user may describe them.");
+    public static final ConfigKey<String> TIERED = ConfigKey.ofString(
+            "remote.storage.topics",
+            "",
+            "The mirror topics that are created with remote.storage.enable=true, as a list of regular expressions.");
+    public static final ConfigKey<Integer> QUIET_MS = ConfigKey.ofInt(
+            "switch.quiet.ms",
+            10_000,
+            0,
+            "A planned switch takes a topic's clients for stopped once its records and group offsets have not changed for this long.");
+    public static final ConfigKey<Integer> REDIRECT_MS = ConfigKey.ofInt(
+            "clients.redirect.ms",
+            600_000,
+            1,
+            "After a stop with --move-clients, an Odradek source tells the topics' clients for this long to resolve their bootstrap name again.");
+
     /** The keys whose values are lists of regular expressions. */
-    public static final List<ConfigKey<String>> PATTERNS = List.of(GROUPS, CONFIGS_EXCLUDE, GAPS);
+    public static final List<ConfigKey<String>> PATTERNS = List.of(GROUPS, CONFIGS_EXCLUDE, GAPS, TIERED);
 
     private static final Map<String, ResourceKey<?>> BY_NAME = ResourceKey.byName(
             SERVERS,
@@ -116,6 +137,11 @@ public final class MirrorKeys {
             GAPS,
             CUTS,
             CUT_TIMEOUT_MS,
+            USERS,
+            QUOTAS,
+            TIERED,
+            QUIET_MS,
+            REDIRECT_MS,
             TlsKeys.KEYSTORE_TYPE,
             TlsKeys.KEYSTORE,
             TlsKeys.KEYSTORE_PASSWORD,

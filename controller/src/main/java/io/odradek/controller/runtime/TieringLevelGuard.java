@@ -32,7 +32,7 @@ public final class TieringLevelGuard {
     private volatile @Nullable GatedFeature required;
 
     private volatile boolean reported;
-    private String requiredBySnapshot = "";
+    private FeatureRecord requiredBySnapshot = FeatureRecord.getDefaultInstance();
 
     /** Notes the level in a peer's Raft message, and returns whether the message may be passed to Raft. */
     public boolean admits(int peer, int level) {
@@ -48,10 +48,11 @@ public final class TieringLevelGuard {
         if (!reported) {
             reported = true;
             LOG.error(
-                    "Ignoring controller {}: its release has no {}, and the cluster is at {}=1. Upgrade it.",
+                    "Ignoring controller {}: its release has no {}, and the cluster is at {}={}. Upgrade it.",
                     peer,
                     feature.description(),
-                    feature.feature());
+                    feature.feature(),
+                    feature.level());
         }
         return false;
     }
@@ -72,32 +73,35 @@ public final class TieringLevelGuard {
     }
 
     /** Empty if there is none. */
-    private String requiredName() {
+    private FeatureRecord requiredRecord() {
         @Nullable GatedFeature feature = required;
-        return feature == null ? "" : feature.feature();
+        return feature == null
+                ? FeatureRecord.getDefaultInstance()
+                : FeatureRecord.newBuilder()
+                        .setName(feature.feature())
+                        .setLevel(feature.level())
+                        .build();
     }
 
     void restored(List<MetadataRecord> snapshot) {
         requiredBySnapshot = snapshot.stream()
                 .filter(MetadataRecord::hasRequiredFeature)
-                .map(record -> record.getRequiredFeature().getName())
+                .map(MetadataRecord::getRequiredFeature)
                 .findFirst()
-                .orElse("");
+                .orElse(FeatureRecord.getDefaultInstance());
     }
 
     /** Whether the level has changed since the last snapshot, which decides whether an earlier release starts on this log. */
     boolean needsSnapshot() {
-        return !requiredName().equals(requiredBySnapshot);
+        return !requiredRecord().equals(requiredBySnapshot);
     }
 
     /** The records to add to the snapshot that is being taken: while the feature is on, one that stops earlier releases. */
     List<MetadataRecord> onSnapshot() {
-        requiredBySnapshot = requiredName();
-        return !requiredBySnapshot.isEmpty()
+        requiredBySnapshot = requiredRecord();
+        return !requiredBySnapshot.getName().isEmpty()
                 ? List.of(MetadataRecord.newBuilder()
-                        .setRequiredFeature(FeatureRecord.newBuilder()
-                                .setName(requiredBySnapshot)
-                                .setLevel(1))
+                        .setRequiredFeature(requiredBySnapshot)
                         .build())
                 : List.of();
     }

@@ -1,5 +1,6 @@
 package io.odradek.controller.state;
 
+import io.odradek.controller.image.mirror.ProducerIdRanges;
 import io.odradek.controller.record.MetadataRecords;
 import io.odradek.controller.state.context.ApiError;
 import io.odradek.controller.state.context.BrokerEpochs;
@@ -21,8 +22,8 @@ public final class ProducerIds {
         if (error.isError()) {
             return Decision.reply(new Reply(error, -1, 0));
         }
-        long first = context.image().nextProducerId();
-        if (first > Long.MAX_VALUE - BLOCK) {
+        long first = ProducerIdRanges.nextBlock(context.image(), BLOCK);
+        if (first < 0 || first > Long.MAX_VALUE - BLOCK) {
             return Decision.reply(new Reply(
                     new ApiError(ErrorCode.UNKNOWN_SERVER_ERROR, "The producer id space is exhausted."), -1, 0));
         }

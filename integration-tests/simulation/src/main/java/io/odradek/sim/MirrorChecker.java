@@ -1,8 +1,9 @@
 package io.odradek.sim;
 
+import io.odradek.controller.image.mirror.ProducerIdRanges;
+import io.odradek.controller.image.mirror.TopicOwners;
 import io.odradek.log.batch.LogRecord;
 import io.odradek.sim.check.ClusterChecker;
-import io.odradek.sim.check.LogsAgree;
 import io.odradek.sim.client.RecordId;
 import io.odradek.sim.client.SimPartition;
 import io.odradek.sim.client.TransactionAttempt;
@@ -221,8 +222,12 @@ final class MirrorChecker {
 
     private static final String PROBE = "new";
 
-    /** A producer of this cluster may have any of the ids in the mirrored records. */
+    /**
+     * A producer of this cluster may have one of the ids in the mirrored records, if it is older than the mirror. Its records
+     * are not taken for duplicates, and a new producer gets another id.
+     */
     static void noProducerIdCollides(MirrorSite site) {
+        boolean hasOwners = new TopicOwners(site.image()).isEnabled();
         for (SimPartition at :
                 List.of(new SimPartition(MirrorWorkload.PLAIN, 0), new SimPartition(MirrorWorkload.TRANSACTIONAL, 0))) {
             List<MirrorSite.Batch> batches = site.read(at.topic(), at.partition());
@@ -239,15 +244,58 @@ final class MirrorChecker {
                                 ErrorCode.INVALID_PRODUCER_EPOCH,
                                 ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER);
                         require(
-                                result.errorCode() == 0 && result.baseOffset() >= end,
+                                result.errorCode() == 0 ? result.baseOffset() >= end : hasOwners,
                                 "a new producer with the id %d got %s in %s, which ended at %d",
                                 id,
                                 result,
                                 at,
                                 end);
-                        require(site.image().nextProducerId() > id, "the next producer id is not above %d", id);
+                        require(
+                                hasOwners
+                                        ? ProducerIdRanges.isOutsideOwn(site.image(), id)
+                                        : site.image().nextProducerId() > id,
+                                "the next producer id may be %d",
+                                id);
                     });
         }
+    }
+
+    static void leaderEpochsRose(MirrorSite from, MirrorSite to) {
+        forEachPartition(to, (topic, partition) -> {
+            List<Integer> epochs = Stream.of(from, to)
+                    .map(site -> site.image()
+                            .topic(topic)
+                            .orElseThrow()
+                            .partitions()
+                            .get(partition)
+                            .leaderEpoch())
+                    .toList();
+            require(
+                    epochs.getFirst() < epochs.getLast(),
+                    "the leader epochs of %s-%d went %s",
+                    topic,
+                    partition,
+                    epochs);
+        });
+    }
+
+    /** The former owner learns of the move without an operator, and then refuses a write. */
+    static void formerOwnerIsFenced(MirrorSite former) {
+        former.await(() -> former.isFenced(MirrorWorkload.PURGED) ? "" : "the former owner is not fenced");
+        long offset = former.image().offset();
+        former.await(() -> former.hosts.stream()
+                        .flatMap(host -> Stream.ofNullable(host.broker()))
+                        .allMatch(broker -> broker.view().current().offset() >= offset)
+                ? ""
+                : "a broker is behind");
+        former.run(100);
+        var result = former.produce(
+                MirrorWorkload.PURGED,
+                0,
+                former.batch(1, null, PROBE),
+                ErrorCode.POLICY_VIOLATION,
+                ErrorCode.NOT_LEADER_OR_FOLLOWER);
+        require(result.errorCode() != 0, "the former owner has accepted a write: %s", result);
     }
 
     /** No offset points beyond the copied records, where a consumer would skip new ones. */
@@ -279,8 +327,12 @@ final class MirrorChecker {
         });
     }
 
-    /** Returns the number of partitions that were rewound. */
-    static long discardedIsQuarantined(MirrorSite site) {
+    /**
+     * Returns the number of partitions that were rewound.
+     *
+     * @param losesDisks whether the files may be gone with their disk
+     */
+    static long discardedIsQuarantined(MirrorSite site, boolean losesDisks) {
         long rewound = 0;
         for (DescribeMirrorsResponse.DescribedTopic topic : site.describe().topics()) {
             for (DescribeMirrorsResponse.DescribedPartition partition : topic.partitions()) {
@@ -289,9 +341,10 @@ final class MirrorChecker {
                     String pattern =
                             ".*/[.]quarantine/[0-9]+/%s-%d/.*[.]log".formatted(topic.name(), partition.partition());
                     require(
-                            site.hosts.stream()
-                                    .flatMap(host -> host.disk().files().stream())
-                                    .anyMatch(file -> file.toString().matches(pattern)),
+                            losesDisks
+                                    || site.hosts.stream()
+                                            .flatMap(host -> host.disk().files().stream())
+                                            .anyMatch(file -> file.toString().matches(pattern)),
                             "%s-%d has nothing in quarantine",
                             topic.name(),
                             partition.partition());

@@ -7,10 +7,8 @@ import io.odradek.sim.client.RecordId;
 import io.odradek.sim.client.SimPartition;
 import io.odradek.sim.node.BugHooks;
 import io.odradek.sim.node.SimHost;
-import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.api.MirrorAction;
 import io.odradek.wire.api.MirrorState;
-import io.odradek.wire.message.DescribeMirrorsResponse;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -45,12 +43,14 @@ final class MirrorSimulation {
     /** What a run came across. */
     enum Outcome {
         PLANNED_SWITCH,
+        SWITCH_UNDER_LOAD,
+        SWITCH_CANCELLED,
         FAILOVER_AT_CUT,
         FAILOVER_WITHOUT_CUT,
         FAILOVER_REWOUND,
         FAILOVER_BESIDE_A_FAULT,
         FAILBACK_REWOUND,
-        FAILBACK_REFUSED,
+        FAILBACK_COPIED_AGAIN,
         TIERED
     }
 
@@ -161,7 +161,7 @@ final class MirrorSimulation {
         } else if (faulty) {
             failOverBeside(fault, first, clients);
         } else {
-            failOver(first, clients, () -> {});
+            failOver(first, clients, true, () -> {});
         }
         MirrorChecker.noProducerIdCollides(b);
 
@@ -171,17 +171,15 @@ final class MirrorSimulation {
         var second = new MirrorWorkload(b, random.split(), 1);
         second.run(random.nextInt(2_000), this::nowMs);
         links.separate(false);
-        if (!planned) {
-            clients.excuse(a, b.describe(MovingClients.PARTITION.topic()).partitions().getFirst().offset());
+        if (random.nextBoolean()) {
+            MirrorChecker.formerOwnerIsFenced(a);
         }
         a.createMirror(b, settings);
         a.alter(MirrorAction.START, MIRRORED, !planned);
-        if (!planned) {
-            clients.excuse(a, b.describe(MovingClients.PARTITION.topic()).partitions().getFirst().offset());
-        }
         second.run(1_000 + random.nextInt(3_000), this::nowMs);
-        copyRefusedTopicsAnew(a);
-        if (MirrorChecker.discardedIsQuarantined(a) > 0) {
+        awaitFailback(a);
+        clients.endExcuses();
+        if (MirrorChecker.discardedIsQuarantined(a, sites.getFirst().losesDisks) > 0) {
             outcomes.add(Outcome.FAILBACK_REWOUND);
         }
 
@@ -199,16 +197,40 @@ final class MirrorSimulation {
     }
 
     private void switchOver(MirrorSite to, MirrorSite from, MirrorWorkload workload, MovingClients clients) {
-        workload.end();
-        clients.pause();
-        to.alter(MirrorAction.STOP, ALL, false);
-        clients.moveTo(to);
+        boolean underLoad = random.nextBoolean();
+        if (underLoad) {
+            outcomes.add(Outcome.SWITCH_UNDER_LOAD);
+            workload.expectFence();
+        } else {
+            workload.end();
+            clients.pause();
+        }
+        if (underLoad && random.nextInt(3) == 0) {
+            cancelSwitch(to);
+        }
+        to.stop(ALL, options -> options.moveClients(underLoad));
+        boolean early = random.nextInt(3) == 0;
+        if (early) {
+            clients.moveTo(to, true);
+        }
         to.awaitState(ALL, MirrorState.STOPPED);
+        clients.moveTo(to, early);
+        workload.kill();
+        MirrorChecker.leaderEpochsRose(from, to);
         outcomes.add(Outcome.PLANNED_SWITCH);
         MirrorChecker.stoppedCopyMatches(to, from, true);
         MirrorChecker.transactionsAreWhole(to, from, workload, true);
         MirrorChecker.acknowledgedIsKept(to, workload);
         MirrorChecker.offsetsMatch(to, from, true);
+    }
+
+    /** The switch may also finish first. */
+    private void cancelSwitch(MirrorSite to) {
+        outcomes.add(Outcome.SWITCH_CANCELLED);
+        to.stop(ALL, options -> options.moveClients(true));
+        to.run(random.nextInt(600));
+        to.alter(MirrorAction.RESUME, ALL, false);
+        to.run(random.nextInt(1_000));
     }
 
     /** The other faults pause, so that the scratch topic is the only reason for which a cut could be late. */
@@ -225,7 +247,7 @@ final class MirrorSimulation {
         workload.run(2_000, this::nowMs);
         Set<RecordId> due = workload.committedSoFar();
         workload.run(2 * SETTLING_MS, this::nowMs);
-        boolean whole = failOver(workload, clients, repair);
+        boolean whole = failOver(workload, clients, false, repair);
         outcomes.add(Outcome.FAILOVER_BESIDE_A_FAULT);
         if (!shares) {
             MirrorChecker.healthyTopicsKept(b, due);
@@ -238,27 +260,38 @@ final class MirrorSimulation {
      * In half of the runs the source is still reachable. Either way its applications go on for a while. Returns whether the
      * report says that transactions are whole.
      */
-    private boolean failOver(MirrorWorkload workload, MovingClients clients, Runnable afterwards) {
+    private boolean failOver(MirrorWorkload workload, MovingClients clients, boolean mayKeepAll, Runnable afterwards) {
         links.separate(random.nextBoolean());
         if (random.nextBoolean()) {
-            clients.moveTo(b);
+            clients.moveTo(b, true);
         }
         workload.run(random.nextInt(500), this::nowMs);
         Map<SimPartition, Long> standby = MirrorWorkload.readOnStandby(b);
-        b.alter(MirrorAction.STOP, ALL, true);
-        clients.moveTo(b);
+        workload.expectFence();
+        boolean keepsAll = mayKeepAll && random.nextInt(6) == 0;
+        boolean redirects = random.nextBoolean();
+        b.stop(ALL, options -> options.force(true).keepAllRecords(keepsAll).moveClients(redirects));
+        clients.moveTo(b, true);
         afterwards.run();
-        workload.run(random.nextInt(1_000), this::nowMs);
-        workload.end();
+        a.run(random.nextInt(1_000));
+        workload.kill();
         b.awaitState(ALL, MirrorState.STOPPED);
+        clients.excuse(
+                a,
+                b.describe(MovingClients.PARTITION.topic())
+                        .partitions()
+                        .getFirst()
+                        .offset());
+        MirrorChecker.leaderEpochsRose(a, b);
         boolean whole = b.describe().topics().stream()
-                .filter(topic -> List.of(MirrorWorkload.INPUT, MirrorWorkload.TRANSACTIONAL).contains(topic.name()))
+                .filter(topic -> List.of(MirrorWorkload.INPUT, MirrorWorkload.TRANSACTIONAL)
+                        .contains(topic.name()))
                 .allMatch(topic -> topic.endedAtCut()
                         && topic.partitions().stream()
                                 .noneMatch(partition ->
                                         Objects.requireNonNull(partition.end()).beyondCut()));
         outcomes.add(whole ? Outcome.FAILOVER_AT_CUT : Outcome.FAILOVER_WITHOUT_CUT);
-        if (MirrorChecker.discardedIsQuarantined(b) > 0) {
+        if (MirrorChecker.discardedIsQuarantined(b, sites.getLast().losesDisks) > 0) {
             outcomes.add(Outcome.FAILOVER_REWOUND);
         }
         MirrorChecker.stoppedCopyMatches(b, a, false);
@@ -268,22 +301,16 @@ final class MirrorSimulation {
         return whole;
     }
 
-    /** Does what the message of a refused failback says. Any other failure is a bug. */
-    private void copyRefusedTopicsAnew(MirrorSite site) {
+    private void awaitFailback(MirrorSite site) {
         site.await(() -> site.image().mirrors().topics().values().stream()
                         .flatMap(topic -> topic.partitions().values().stream())
-                        .anyMatch(state -> state.hasRejoin() && !state.hasFailure())
+                        .anyMatch(
+                                state -> state.hasRejoin() || state.getFailure().getCopyAgain())
                 ? "a failback is undecided: " + site.describe()
                 : "");
-        for (DescribeMirrorsResponse.DescribedTopic topic : site.describe().topics()) {
-            if (topic.partitions().stream()
-                    .anyMatch(partition -> partition.message().contains("differ from the source's, and are already"))) {
-                outcomes.add(Outcome.FAILBACK_REFUSED);
-                site.alter(MirrorAction.STOP, topic.name(), true);
-                site.awaitState(topic.name(), MirrorState.STOPPED);
-                var _ = site.deleteTopic(topic.name(), ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
-                site.alter(MirrorAction.START, topic.name(), false);
-            }
+        if (site.image().mirrors().topics().values().stream()
+                .anyMatch(topic -> topic.record().getCopiedAgain())) {
+            outcomes.add(Outcome.FAILBACK_COPIED_AGAIN);
         }
     }
 }

@@ -1,9 +1,9 @@
 package io.odradek.sim;
 
-import java.util.function.UnaryOperator;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.PartitionImage;
 import io.odradek.controller.image.Uuids;
+import io.odradek.controller.image.mirror.TopicOwners;
 import io.odradek.log.batch.AbortedBatches;
 import io.odradek.log.batch.BatchBuilder;
 import io.odradek.log.batch.BatchCursor;
@@ -59,6 +59,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -129,8 +130,8 @@ final class MirrorSite {
                 "log.retention.check.interval.ms", "700"));
         int shards = 1 + random.nextInt(2);
         for (int id : ids) {
-            var plan =
-                    new HostPlan(id, "c2ltdWxhdGVkLXNpdGUt" + name + "Q", true, true, ids, properties, 0, 2 * MS, shards, 1);
+            var plan = new HostPlan(
+                    id, "c2ltdWxhdGVkLXNpdGUt" + name + "Q", true, true, ids, properties, 0, 2 * MS, shards, 1);
             hosts.add(new SimHost(world, variation.apply(plan), random.split()));
             hosts.getLast().varyIdleSettings(random.nextLong());
         }
@@ -245,7 +246,8 @@ final class MirrorSite {
 
     void createTopic(String topic, int partitions, int replicas, Map<String, String> configs) {
         boolean[] created = {false};
-        new TopicAdmin(operator, new ClientHistory() {}).create(topic, partitions, replicas, configs, () -> created[0] = true);
+        new TopicAdmin(operator, new ClientHistory() {})
+                .create(topic, partitions, replicas, configs, () -> created[0] = true);
         await(() -> created[0] ? "" : topic + " is not created");
     }
 
@@ -470,7 +472,14 @@ final class MirrorSite {
 
     void createMirror(MirrorSite source, Map<String, String> settings) {
         var configs = new TreeMap<>(Map.of(
-                "bootstrap.servers", source.servers(), "sync.interval.ms", "300", "refresh.interval.ms", "1000"));
+                "bootstrap.servers",
+                source.servers(),
+                "sync.interval.ms",
+                "300",
+                "refresh.interval.ms",
+                "1000",
+                "switch.quiet.ms",
+                "500"));
         configs.putAll(settings);
         configureMirror(MirrorAction.CREATE, configs);
     }
@@ -502,6 +511,37 @@ final class MirrorSite {
                 0,
                 AlterMirrorsResponse.class,
                 MirrorSite::errors);
+    }
+
+    /** Stops the topics, with the options that {@code options} sets. */
+    void stop(String topics, UnaryOperator<AlterMirrorsRequest.Builder> options) {
+        AlterMirrorsRequest request = request(MirrorAction.STOP, topics, options);
+        world.note(name + ": " + request);
+        var _ = call(request, 1, AlterMirrorsResponse.class, MirrorSite::errors);
+    }
+
+    /** What a planned switch would leave behind. */
+    List<AlterMirrorsResponse.Finding> check(String topics) {
+        return call(
+                        request(MirrorAction.CHECK, topics, options -> options),
+                        1,
+                        AlterMirrorsResponse.class,
+                        MirrorSite::errors)
+                .findings();
+    }
+
+    private static AlterMirrorsRequest request(
+            MirrorAction action, String topics, UnaryOperator<AlterMirrorsRequest.Builder> options) {
+        return options.apply(AlterMirrorsRequest.builder()
+                        .mirror(MIRROR)
+                        .action(action.name())
+                        .topics(topics))
+                .build();
+    }
+
+    boolean isFenced(String topic) {
+        ClusterImage image = image();
+        return new TopicOwners(image).isFenced(image.topic(topic).orElseThrow().id());
     }
 
     /** Tries it once, and returns its error messages. */

@@ -1,24 +1,25 @@
 package io.odradek.sim;
 
-import io.odradek.sim.client.TransactionAttempt;
-import org.jspecify.annotations.Nullable;
-import java.util.stream.Stream;
-import java.util.stream.Collectors;
-import java.util.Set;
 import io.odradek.log.batch.Compression;
 import io.odradek.sim.check.ClusterChecker;
 import io.odradek.sim.client.ClientHistory;
 import io.odradek.sim.client.IdempotentProducer;
 import io.odradek.sim.client.RecordId;
 import io.odradek.sim.client.SimPartition;
+import io.odradek.sim.client.TransactionAttempt;
 import io.odradek.sim.client.TransactionalProducer;
+import io.odradek.wire.api.ErrorCode;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The applications that write to one cluster while it is the primary. */
 final class MirrorWorkload {
@@ -33,7 +34,8 @@ final class MirrorWorkload {
     /** Its records are deleted all the time, and a mirror may skip them. */
     static final String PURGED = "purged-repartition";
 
-    static final List<String> TOPICS = List.of(PLAIN, TRANSACTIONAL, INPUT, COMPACTED, PURGED, MovingClients.PARTITION.topic());
+    static final List<String> TOPICS =
+            List.of(PLAIN, TRANSACTIONAL, INPUT, COMPACTED, PURGED, MovingClients.PARTITION.topic());
     static final String GROUP = "readers";
 
     static final String STANDBY_GROUP = "standby";
@@ -52,6 +54,7 @@ final class MirrorWorkload {
     private final SplittableRandom random;
     private final IdempotentProducer producer;
     private long purgedEnd;
+    private boolean mayBeFenced;
 
     /** @param era distinguishes its groups and transactional ids from those of the other workloads */
     MirrorWorkload(MirrorSite site, SplittableRandom random, int era) {
@@ -69,7 +72,9 @@ final class MirrorWorkload {
 
             @Override
             public void unexpected(String client, String message) {
-                throw new ClusterChecker.Violation(MirrorWorkload.class, client + ": " + message);
+                if (!mayBeFenced || !message.startsWith(ErrorCode.POLICY_VIOLATION.name())) {
+                    throw new ClusterChecker.Violation(MirrorWorkload.class, client + ": " + message);
+                }
             }
         };
         this.producer = new IdempotentProducer(
@@ -166,13 +171,21 @@ final class MirrorWorkload {
         }
     }
 
+    /** From now on the cluster may refuse its writes for good. */
+    void expectFence() {
+        mayBeFenced = true;
+    }
+
+    void kill() {
+        producer.kill();
+        Stream.concat(transactions.stream(), Stream.ofNullable(scratch)).forEach(TransactionalProducer::kill);
+    }
+
     /** Returns once its clients are done, and every transaction has ended. */
     void end() {
         producer.end();
-        List<TransactionalProducer> all =
-                Stream.concat(transactions.stream(), Stream.ofNullable(scratch)).toList();
-        all.forEach(TransactionalProducer::settle);
-        site.await(() -> producer.isDone() && all.stream().allMatch(TransactionalProducer::isDone)
+        transactions.forEach(TransactionalProducer::settle);
+        site.await(() -> producer.isDone() && transactions.stream().allMatch(TransactionalProducer::isDone)
                 ? ""
                 : "clients are still writing: " + producer.pending() + transactions);
     }

@@ -14,8 +14,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Clients of one partition that are never restarted, and follow the bootstrap name, each after a delay of its own. */
 final class MovingClients {
@@ -30,7 +30,11 @@ final class MovingClients {
     /** The records that a failover has given up. */
     private final Set<RecordId> excused = new HashSet<>();
 
+    private Predicate<MovingProducer.Acknowledgement> isExcused = _ -> false;
     private MirrorSite name;
+
+    /** Whether a consumer may have been ahead of the cluster that it moved to. */
+    private boolean movedEarly;
 
     MovingClients(MirrorSite first, SplittableRandom random) {
         this.random = random;
@@ -63,27 +67,28 @@ final class MovingClients {
         name.await(() -> producers.stream().allMatch(MovingProducer::isIdle) ? "" : "a moving producer is retrying");
     }
 
-    void moveTo(MirrorSite site) {
+    /** @param early whether that cluster may still be copying */
+    void moveTo(MirrorSite site, boolean early) {
+        movedEarly |= early;
         name = site;
         for (SimClient client : following) {
-            client.after(random.nextLong(random.nextInt(4) == 0 ? 12_000 : 2_000) * MS, () -> client.rebootstrap(name.ids));
+            client.after(
+                    random.nextLong(random.nextInt(4) == 0 ? 12_000 : 2_000) * MS, () -> client.rebootstrap(name.ids));
         }
     }
 
-    /** The records that {@code from} acknowledges from that offset on do not reach the other cluster. */
+    /** A failover gives up what the cluster has acknowledged, or will before it owns the topic again, from that offset on. */
     void excuse(MirrorSite from, long offset) {
-        Map<RecordId, List<Long>> stored = stored(from);
-        acknowledgements()
-                .filter(ack -> from.ids.contains(ack.broker()))
-                .filter(ack -> (ack.offset() < 0
-                                ? stored.getOrDefault(ack.record(), List.of(-1L)).getLast()
-                                : ack.offset())
-                        >= offset)
-                .forEach(ack -> excused.add(ack.record()));
+        isExcused = ack -> from.ids.contains(ack.broker()) && (ack.offset() < 0 || ack.offset() >= offset);
     }
 
-    private Stream<MovingProducer.Acknowledgement> acknowledgements() {
-        return producers.stream().flatMap(producer -> producer.acknowledged().stream());
+    /** Called before the former owner takes the topic back. */
+    void endExcuses() {
+        producers.stream()
+                .flatMap(producer -> producer.acknowledged().stream())
+                .filter(isExcused)
+                .forEach(ack -> excused.add(ack.record()));
+        isExcused = _ -> false;
     }
 
     private static Map<RecordId, List<Long>> stored(MirrorSite site) {
@@ -120,18 +125,22 @@ final class MovingClients {
             }
         }
         long end = owner.offset(PARTITION.topic(), 0, -1);
-        owner.await(() -> consumers.stream()
-                        .allMatch(consumer -> consumer.hasReached(owner.leader(PARTITION.topic(), 0), end))
-                ? ""
-                : "a moving consumer has not reached offset " + end);
+        owner.await(() ->
+                consumers.stream().allMatch(consumer -> consumer.hasReached(owner.leader(PARTITION.topic(), 0), end))
+                        ? ""
+                        : "a moving consumer has not reached offset " + end);
         for (MovingConsumer consumer : consumers) {
             Set<MovingConsumer.Delivery> seen = new HashSet<>(consumer.delivered());
             stored.forEach((record, offsets) -> require(
                     seen.contains(new MovingConsumer.Delivery(offsets.getFirst(), record)),
-                    "consumer %d has skipped %s at %s".formatted(consumer.client().host(), record, offsets)));
+                    "consumer %d has skipped %s at %s"
+                            .formatted(consumer.client().host(), record, offsets)));
             require(
-                    !planned || seen.size() == consumer.delivered().size(),
-                    "consumer %d has read records twice".formatted(consumer.client().host()));
+                    !planned
+                            || movedEarly
+                            || seen.size() == consumer.delivered().size(),
+                    "consumer %d has read records twice"
+                            .formatted(consumer.client().host()));
         }
     }
 

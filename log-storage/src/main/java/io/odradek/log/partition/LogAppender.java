@@ -36,7 +36,7 @@ final class LogAppender {
     }
 
     /** See {@link PartitionLog#appendAsLeader}. */
-    AppendOutcome appendAsLeader(ByteBuffer records, int leaderEpoch, long nowMs, BatchRules rules)
+    AppendOutcome appendAsLeader(ByteBuffer records, int leaderEpoch, long nowMs, BatchRules rules, boolean sharedId)
             throws LogException {
         parts.health.requireUsable();
         requireCurrent(leaderEpoch);
@@ -58,7 +58,8 @@ final class LogAppender {
                             + batches);
         }
         if (idempotent) {
-            switch (parts.producers.check(view.wrap(records, records.position()))) {
+            view.wrap(records, records.position());
+            switch (sharedId ? parts.producers.checkWithContent(view) : parts.producers.check(view)) {
                 case ProducerCheckResult.Accepted _ -> {}
                 case ProducerCheckResult.Duplicate(long first, long last, long timestamp) -> {
                     return new AppendOutcome.Duplicate(first, last, logAppendTime(timestamp));

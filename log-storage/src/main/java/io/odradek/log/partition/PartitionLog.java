@@ -280,7 +280,13 @@ public final class PartitionLog {
      * @param leaderEpoch this leader's epoch, at least {@link #latestEpoch}
      */
     public AppendOutcome appendAsLeader(ByteBuffer records, int leaderEpoch, long nowMs) throws LogException {
-        return helpers().appender.appendAsLeader(records, leaderEpoch, nowMs, parts.config.rules());
+        return appendAsLeader(records, leaderEpoch, nowMs, false);
+    }
+
+    /** @param sharedId whether two producers may have the batch's id, so that a duplicate must also have the same content */
+    public AppendOutcome appendAsLeader(ByteBuffer records, int leaderEpoch, long nowMs, boolean sharedId)
+            throws LogException {
+        return helpers().appender.appendAsLeader(records, leaderEpoch, nowMs, parts.config.rules(), sharedId);
     }
 
     /**
@@ -291,7 +297,7 @@ public final class PartitionLog {
         return helpers()
                 .appender
                 .appendAsLeader(
-                        records, leaderEpoch, nowMs, parts.config.rules().withMaxMessageBytes(bytesMax));
+                        records, leaderEpoch, nowMs, parts.config.rules().withMaxMessageBytes(bytesMax), false);
     }
 
     /** Whether these records repeat an idempotent producer's batch, so that {@link #appendAsLeader} would write nothing. */

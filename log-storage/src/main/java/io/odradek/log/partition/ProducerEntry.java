@@ -1,7 +1,9 @@
 package io.odradek.log.partition;
 
 import io.odradek.log.batch.BatchFormat;
+import io.odradek.log.batch.RecordBatchView;
 import io.odradek.log.batch.Sequences;
+import io.odradek.log.batch.TimestampType;
 import java.util.Arrays;
 import java.util.List;
 
@@ -13,8 +15,41 @@ final class ProducerEntry {
     /** Sequence numbers wrap, so their order is ambiguous over longer distances. */
     private static final int RUN_MAX = 1 << 29;
 
-    /** One remembered batch. */
-    record Batch(int lastSequence, long lastOffset, int offsetDelta, long timestamp) {
+    /**
+     * One remembered batch.
+     *
+     * @param fingerprint see {@link #fingerprint}; 0 if the batch is from a snapshot, which has none
+     */
+    record Batch(int lastSequence, long lastOffset, int offsetDelta, long timestamp, int fingerprint) {
+        Batch(int lastSequence, long lastOffset, int offsetDelta, long timestamp) {
+            this(lastSequence, lastOffset, offsetDelta, timestamp, 0);
+        }
+
+        static Batch of(RecordBatchView batch) {
+            return new Batch(
+                    batch.lastSequence(),
+                    batch.lastOffset(),
+                    batch.lastOffsetDelta(),
+                    batch.maxTimestamp(),
+                    fingerprint(batch));
+        }
+
+        /** What a retry has in common with the original. An append time changes the checksum. */
+        private static int fingerprint(RecordBatchView batch) {
+            return hasAppendTime(batch) ? 31 * Long.hashCode(batch.baseTimestamp()) + batch.sizeInBytes() : batch.crc();
+        }
+
+        private static boolean hasAppendTime(RecordBatchView batch) {
+            return batch.timestampType() == TimestampType.LOG_APPEND_TIME;
+        }
+
+        boolean hasContentOf(RecordBatchView retry) {
+            if (fingerprint != 0) {
+                return fingerprint == fingerprint(retry);
+            }
+            return hasAppendTime(retry) ? retry.baseTimestamp() <= timestamp : retry.maxTimestamp() == timestamp;
+        }
+
         long firstOffset() {
             return lastOffset - offsetDelta;
         }

@@ -12,6 +12,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
@@ -98,6 +99,20 @@ final class ProducerStateTable {
                 : outOfOrder(batch, "its last sequence was " + entry.lastSequence());
     }
 
+    /** Like {@link #check}, if two producers may have the id: the sequence numbers alone do not make a duplicate. */
+    ProducerCheckResult checkWithContent(RecordBatchView batch) {
+        ProducerCheckResult result = check(batch);
+        if (!(result instanceof ProducerCheckResult.Duplicate)) {
+            return result;
+        }
+        ProducerEntry.@Nullable Batch original =
+                Objects.requireNonNull(find(batch.producerId())).find(batch.baseSequence(), batch.lastSequence());
+        return original != null && original.hasContentOf(batch)
+                ? result
+                : outOfOrder(
+                        batch, "a producer with that id, perhaps of another cluster, has used it for other records");
+    }
+
     private static ProducerCheckResult outOfOrder(RecordBatchView batch, String reason) {
         return new ProducerCheckResult.Rejected(
                 RejectReason.OUT_OF_ORDER_SEQUENCE,
@@ -157,8 +172,7 @@ final class ProducerStateTable {
         if (batch.isControl()) {
             throw new IllegalArgumentException("A control batch must be applied with its transaction marker");
         }
-        entry.add(new ProducerEntry.Batch(
-                batch.lastSequence(), batch.lastOffset(), batch.lastOffsetDelta(), batch.maxTimestamp()));
+        entry.add(ProducerEntry.Batch.of(batch));
         if (batch.isTransactional() && entry.transactionStart() < 0) {
             entry.transactionStart(batch.baseOffset());
             transactions().begin(batch.baseOffset());

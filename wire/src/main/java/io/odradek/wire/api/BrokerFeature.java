@@ -22,7 +22,9 @@ public enum BrokerFeature {
     WITNESS,
 
     /** Without it, a leader ignores {@code min.insync.racks}. */
-    RACK_RULES;
+    RACK_RULES,
+    /** Without it, a broker would accept writes to a topic that another cluster owns. */
+    TOPIC_OWNERS;
 
     /** Those of this release. */
     public static final List<String> NAMES = Stream.of(values()).map(Enum::name).toList();

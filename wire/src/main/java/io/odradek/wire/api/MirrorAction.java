@@ -13,5 +13,9 @@ public enum MirrorAction {
     /** Retries the failed partitions, and accepts the gaps that they reported. */
     RECOVER,
     /** Makes the topics writable: once the source is quiet and nothing is behind, or with {@code Force} at once. */
-    STOP
+    STOP,
+    /** Changes nothing, and reports what a planned switch would leave behind. */
+    CHECK,
+    /** On a source: makes topics writable again that another cluster has taken. It names no mirror. */
+    RECLAIM
 }

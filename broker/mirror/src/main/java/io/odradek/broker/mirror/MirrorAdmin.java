@@ -8,6 +8,7 @@ import io.odradek.broker.mirror.host.MirrorHost;
 import io.odradek.broker.mirror.host.MirrorSettings;
 import io.odradek.broker.mirror.source.SourceAccess;
 import io.odradek.broker.mirror.source.SourceClient;
+import io.odradek.broker.mirror.sync.SwitchCheck;
 import io.odradek.broker.mirror.sync.SyncContext;
 import io.odradek.broker.mirror.sync.TopicStarter;
 import io.odradek.broker.net.handler.RequestContext;
@@ -18,13 +19,16 @@ import io.odradek.controller.image.SchemasTopic;
 import io.odradek.controller.image.TopicImage;
 import io.odradek.controller.image.Uuids;
 import io.odradek.controller.image.mirror.MirrorTopic;
+import io.odradek.controller.image.mirror.TopicOwners;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.api.MirrorAction;
 import io.odradek.wire.control.mirror.ChangePhase;
 import io.odradek.wire.control.mirror.ConfigureMirror;
 import io.odradek.wire.control.mirror.MirrorCommand;
 import io.odradek.wire.control.mirror.MirrorPhase;
+import io.odradek.wire.control.mirror.StopOptions;
 import io.odradek.wire.control.mirror.TopicError;
+import io.odradek.wire.control.mirror.TopicIds;
 import io.odradek.wire.message.AlterMirrorsRequest;
 import io.odradek.wire.message.AlterMirrorsResponse;
 import java.util.Comparator;
@@ -34,16 +38,17 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Serves AlterMirrors. It resolves patterns and contacts the source, which the controller does not. Confined to {@link MirrorHost#loop}. */
 final class MirrorAdmin {
-    private static final int STARTS_MAX = 4;
+    private static final int SOURCE_CLIENTS_MAX = 4;
 
     private final MirrorHost host;
     private final OwnCluster cluster;
-    private int starts;
+    private int sourceClients;
 
     MirrorAdmin(MirrorHost host, OwnCluster cluster) {
         this.host = host;
@@ -61,22 +66,24 @@ final class MirrorAdmin {
         if (request.force() && action != MirrorAction.START && action != MirrorAction.STOP) {
             throw invalid(action + " cannot be forced.");
         }
+        StopOptions options = StopRequests.options(request, action);
         // The previous command may have gone to another broker.
-        return Async.on(host.loop(), host.controller().latestImage())
-                .thenCompose(image -> switch (action) {
+        CompletableFuture<ClusterImage> latest =
+                Async.on(host.loop(), host.controller().latestImage());
+        if (action == MirrorAction.CHECK) {
+            return latest.thenCompose(image -> check(request, options, image));
+        }
+        return latest.thenCompose(image -> switch (action) {
                     case CREATE, ALTER -> configure(client, request, action == MirrorAction.CREATE, image);
                     case DELETE ->
                         submit(client, request, MirrorCommand.newBuilder().setDelete(true), List.of());
                     case START -> start(client, request, MirrorSettings.of(image, request.mirror()));
-                    case PAUSE -> change(client, request, ChangePhase.Action.PAUSE, image);
-                    case RESUME -> change(client, request, ChangePhase.Action.RESUME, image);
-                    case RECOVER -> change(client, request, ChangePhase.Action.RECOVER, image);
-                    case STOP ->
-                        change(
-                                client,
-                                request,
-                                request.force() ? ChangePhase.Action.FAIL_OVER : ChangePhase.Action.STOP,
-                                image);
+                    case PAUSE -> change(client, request, ChangePhase.Action.PAUSE, options, image);
+                    case RESUME -> change(client, request, ChangePhase.Action.RESUME, options, image);
+                    case RECOVER -> change(client, request, ChangePhase.Action.RECOVER, options, image);
+                    case STOP -> change(client, request, StopRequests.action(request), options, image);
+                    case RECLAIM -> reclaim(client, request, image);
+                    case CHECK -> throw new IllegalStateException("A check changes no topic");
                 })
                 .thenApply(topics -> AlterMirrorsResponse.builder()
                         .topics(topics.stream()
@@ -132,25 +139,62 @@ final class MirrorAdmin {
 
     private CompletableFuture<List<TopicError>> start(
             RequestContext client, AlterMirrorsRequest request, MirrorSettings settings) {
-        if (starts >= STARTS_MAX) {
+        return withSource(settings, context -> TopicStarter.start(context, client, request.topics(), request.force()));
+    }
+
+    private <T> CompletableFuture<T> withSource(
+            MirrorSettings settings, Function<SyncContext, CompletableFuture<T>> work) {
+        if (sourceClients >= SOURCE_CLIENTS_MAX) {
             throw new MirrorException(
-                    ErrorCode.THROTTLING_QUOTA_EXCEEDED, "This broker is starting other topics; try again later.");
+                    ErrorCode.THROTTLING_QUOTA_EXCEEDED,
+                    "This broker is starting or checking other topics; try again later.");
         }
-        starts++;
+        sourceClients++;
         var context = new SyncContext(host, new SourceClient(host, settings, host.loop()), cluster);
-        return Async.start(host.loop(), () -> TopicStarter.start(context, client, request.topics(), request.force()))
-                .whenComplete((_, _) -> {
-                    starts--;
-                    context.source().close();
-                });
+        return Async.start(host.loop(), () -> work.apply(context)).whenComplete((_, _) -> {
+            sourceClients--;
+            context.source().close();
+        });
+    }
+
+    private CompletableFuture<AlterMirrorsResponse> check(
+            AlterMirrorsRequest request, StopOptions options, ClusterImage image) {
+        Pattern pattern = MirrorSettings.compile(request.topics());
+        return withSource(
+                        MirrorSettings.of(image, request.mirror()),
+                        context -> SwitchCheck.of(context, pattern::matches, options))
+                .thenApply(findings ->
+                        AlterMirrorsResponse.builder().findings(findings).build());
+    }
+
+    private CompletableFuture<List<TopicError>> reclaim(
+            RequestContext client, AlterMirrorsRequest request, ClusterImage image) {
+        Pattern pattern = MirrorSettings.compile(request.topics());
+        List<TopicImage> topics = image.mirrors().owners().keySet().stream()
+                .filter(new TopicOwners(image)::isFenced)
+                .flatMap(id -> image.topic(id).stream())
+                .filter(topic -> pattern.matches(topic.name()))
+                .sorted(Comparator.comparing(TopicImage::name))
+                .toList();
+        var ids = TopicIds.newBuilder()
+                .addAllIds(Uuids.toProto(topics.stream().map(TopicImage::id).toList()));
+        return submit(
+                client,
+                request,
+                MirrorCommand.newBuilder().setReclaim(ids),
+                topics.stream().map(TopicImage::name).toList());
     }
 
     private CompletableFuture<List<TopicError>> change(
-            RequestContext client, AlterMirrorsRequest request, ChangePhase.Action action, ClusterImage image) {
+            RequestContext client,
+            AlterMirrorsRequest request,
+            ChangePhase.Action action,
+            StopOptions options,
+            ClusterImage image) {
         MirrorSettings settings = MirrorSettings.of(image, request.mirror());
         String mirror = settings.name();
         Pattern pattern = MirrorSettings.compile(request.topics());
-        boolean stops = action == ChangePhase.Action.STOP || action == ChangePhase.Action.FAIL_OVER;
+        boolean stops = request.action().equals(MirrorAction.STOP.name());
         boolean withSchemas = stops && endsAllTopics(settings, request.topics(), pattern, image);
         List<TopicImage> topics = image.mirrors().topicsOf(mirror).stream()
                 .filter(topic -> topic.isRunning() || stops)
@@ -159,8 +203,10 @@ final class MirrorAdmin {
                         || (withSchemas && topic.name().equals(SchemasTopic.NAME)))
                 .sorted(Comparator.comparing(TopicImage::name))
                 .toList();
+        StopRequests.requireSupport(options, image);
         ChangePhase.Builder change = ChangePhase.newBuilder()
                 .setAction(action)
+                .setStop(options)
                 .setRegex(request.topics())
                 .setKnownTopics(image.mirrors().topicsOf(mirror).size())
                 .addAllTopicIds(

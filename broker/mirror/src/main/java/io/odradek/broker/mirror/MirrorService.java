@@ -2,7 +2,9 @@ package io.odradek.broker.mirror;
 
 import io.odradek.broker.metadata.MetadataListener;
 import io.odradek.broker.mirror.cluster.CutTaker;
+import io.odradek.broker.mirror.cluster.MirrorDescriber;
 import io.odradek.broker.mirror.cluster.OwnCluster;
+import io.odradek.broker.mirror.cluster.OwnersHandler;
 import io.odradek.broker.mirror.cluster.SyncRequestHandler;
 import io.odradek.broker.mirror.fetch.FetchThrottle;
 import io.odradek.broker.mirror.fetch.PartitionProgress;
@@ -15,16 +17,21 @@ import io.odradek.broker.mirror.sync.MirrorSync;
 import io.odradek.broker.net.handler.RequestContext;
 import io.odradek.broker.replica.ReplicaManager;
 import io.odradek.common.runtime.Futures;
+import io.odradek.controller.image.AccessRecords;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.ImageDelta;
+import io.odradek.wire.control.mirror.SyncAccess;
 import io.odradek.wire.message.AlterMirrorsRequest;
 import io.odradek.wire.message.AlterMirrorsResponse;
 import io.odradek.wire.message.DescribeMirrorsRequest;
 import io.odradek.wire.message.DescribeMirrorsResponse;
+import io.odradek.wire.message.ExportUsersResponse;
 import io.odradek.wire.message.SyncMirrorsRequest;
 import io.odradek.wire.message.SyncMirrorsResponse;
 import io.odradek.wire.message.TakeCutRequest;
 import io.odradek.wire.message.TakeCutResponse;
+import io.odradek.wire.message.TopicOwnersRequest;
+import io.odradek.wire.message.TopicOwnersResponse;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -93,9 +100,18 @@ public final class MirrorService implements MetadataListener {
                 shard.apply(image, changed);
             }
         }));
-        if (delta.mirrorsChanged() || !delta.brokers().isEmpty()) {
+        if (delta.mirrorsChanged() || !delta.brokers().isEmpty() || hasRecovered(delta)) {
             host.loop().execute(this::reconcileSyncs);
         }
+    }
+
+    /** A topic that a failback replaces waits for the end of its rewinds. */
+    private static boolean hasRecovered(ImageDelta delta) {
+        return delta.topics().values().stream()
+                .filter(topic -> delta.after().mirrors().readOnly(topic.id()) != null)
+                .flatMap(topic -> topic.partitions().stream())
+                .anyMatch(partition ->
+                        partition.before() != null && partition.before().recovering());
     }
 
     private void reconcileSyncs() {
@@ -150,10 +166,28 @@ public final class MirrorService implements MetadataListener {
     }
 
     public CompletableFuture<TakeCutResponse> takeCut(TakeCutRequest request) {
-        return Async.start(host.loop(), () -> cuts.take(request.topics()))
+        return Async.start(host.loop(), () -> cuts.take(request.topics(), request.historyMs()))
                 .thenApply(cut -> TakeCutResponse.builder()
                         .cut(ByteBuffer.wrap(cut.toByteArray()))
                         .build());
+    }
+
+    public CompletableFuture<TopicOwnersResponse> topicOwners(TopicOwnersRequest request) {
+        return Async.start(host.loop(), () -> new OwnersHandler(host).serve(request));
+    }
+
+    /** A broker that is behind would make the mirror remove users. */
+    public CompletableFuture<ExportUsersResponse> exportUsers() {
+        return Async.on(host.loop(), host.controller().latestImage()).thenApply(image -> {
+            SyncAccess.Builder users = SyncAccess.newBuilder();
+            image.access()
+                    .credentials()
+                    .forEach((user, credential) -> users.addCredentials(
+                            AccessRecords.scram(user, credential).getScram()));
+            return ExportUsersResponse.builder()
+                    .credentials(ByteBuffer.wrap(users.build().toByteArray()))
+                    .build();
+        });
     }
 
     public CompletableFuture<SyncMirrorsResponse> sync(SyncMirrorsRequest request) {

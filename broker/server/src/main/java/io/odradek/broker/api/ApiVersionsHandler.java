@@ -141,6 +141,7 @@ public final class ApiVersionsHandler implements ApiHandler<ApiVersionsRequest> 
         static List<Range> of(ClusterImage image) {
             boolean hasStore = !image.tiering().supportingBrokers().isEmpty();
             List<String> hidden = Stream.of(GatedFeature.values())
+                    .filter(gated -> gated.level() == 1)
                     .filter(gated -> !gated.isEnabled(image) && !(gated == GatedFeature.TIERED_STORAGE && hasStore))
                     .map(GatedFeature::feature)
                     .toList();

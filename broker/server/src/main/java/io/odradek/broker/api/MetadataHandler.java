@@ -9,6 +9,7 @@ import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.PartitionImage;
 import io.odradek.controller.image.SchemasTopic;
 import io.odradek.controller.image.TopicImage;
+import io.odradek.controller.image.mirror.TopicOwners;
 import io.odradek.wire.api.ApiKey;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.codec.Limits;
@@ -31,6 +32,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Handles Metadata: returns the brokers, topics and partition leaders, and triggers automatic topic creation. */
 public final class MetadataHandler implements ApiHandler<MetadataRequest> {
+    private static final int REBOOTSTRAP_VERSION = 13;
+
     private final MetadataView metadata;
     private final AutoTopicCreator autoTopicCreator;
     private final int nodeId;
@@ -110,6 +113,7 @@ public final class MetadataHandler implements ApiHandler<MetadataRequest> {
             }
         }
         return MetadataResponse.builder()
+                .errorCode(!all && redirects(context, view.image(), topics) ? ErrorCode.REBOOTSTRAP_REQUIRED.code() : 0)
                 .brokers(view.alive().stream().map(MetadataHandler::broker).toList())
                 .clusterId(
                         view.image().clusterId().isEmpty() ? null : view.image().clusterId())
@@ -120,6 +124,15 @@ public final class MetadataHandler implements ApiHandler<MetadataRequest> {
                                 ? AuthorizedOperations.CLUSTER
                                 : AuthorizedOperations.OMITTED)
                 .build();
+    }
+
+    /** A client that does not rebootstrap (KIP-1102), or only looks a topic up, uses the rest of the response. */
+    private static boolean redirects(RequestContext context, ClusterImage image, List<MetadataResponseTopic> topics) {
+        return context.apiVersion() >= REBOOTSTRAP_VERSION
+                && !image.mirrors().owners().isEmpty()
+                && topics.stream()
+                        .anyMatch(topic -> new TopicOwners(image)
+                                .redirects(topic.topicId(), context.shard().wallClockMs()));
     }
 
     private static MetadataResponseBroker broker(ListenerClusterView.Node node) {

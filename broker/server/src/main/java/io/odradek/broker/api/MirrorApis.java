@@ -10,10 +10,14 @@ import io.odradek.wire.message.AlterMirrorsRequest;
 import io.odradek.wire.message.AlterMirrorsResponse;
 import io.odradek.wire.message.DescribeMirrorsRequest;
 import io.odradek.wire.message.DescribeMirrorsResponse;
+import io.odradek.wire.message.ExportUsersRequest;
+import io.odradek.wire.message.ExportUsersResponse;
 import io.odradek.wire.message.SyncMirrorsRequest;
 import io.odradek.wire.message.SyncMirrorsResponse;
 import io.odradek.wire.message.TakeCutRequest;
 import io.odradek.wire.message.TakeCutResponse;
+import io.odradek.wire.message.TopicOwnersRequest;
+import io.odradek.wire.message.TopicOwnersResponse;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
@@ -42,6 +46,20 @@ public final class MirrorApis {
                         ApiKey.TAKE_CUT,
                         (_, request) -> mirrors.takeCut(request),
                         (code, message) -> TakeCutResponse.builder()
+                                .errorCode(code)
+                                .errorMessage(message)
+                                .build()),
+                MirrorApis.<TopicOwnersRequest>api(
+                        ApiKey.TOPIC_OWNERS,
+                        (_, request) -> mirrors.topicOwners(request),
+                        (code, message) -> TopicOwnersResponse.builder()
+                                .errorCode(code)
+                                .errorMessage(message)
+                                .build()),
+                MirrorApis.<ExportUsersRequest>api(
+                        ApiKey.EXPORT_USERS,
+                        (_, _) -> mirrors.exportUsers(),
+                        (code, message) -> ExportUsersResponse.builder()
                                 .errorCode(code)
                                 .errorMessage(message)
                                 .build()),

@@ -9,6 +9,7 @@ import io.odradek.wire.control.AllocateProducerIdsResponse;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.function.LongConsumer;
+import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -30,6 +31,7 @@ public final class ProducerIdManager {
     private final RequestIdGenerator ids;
     private final int brokerId;
     private final LongSupplier brokerEpoch;
+    private final LongPredicate isRetired;
     private final Queue<LongConsumer> waiters = new ArrayDeque<>();
     private long next;
     private long end;
@@ -38,6 +40,18 @@ public final class ProducerIdManager {
 
     public ProducerIdManager(
             Shard shard, ControlTransport transport, RequestIdGenerator ids, int brokerId, LongSupplier brokerEpoch) {
+        this(shard, transport, ids, brokerId, brokerEpoch, _ -> false);
+    }
+
+    /** @param isRetired whether an id must no longer be given out, although it is in a block of this broker */
+    public ProducerIdManager(
+            Shard shard,
+            ControlTransport transport,
+            RequestIdGenerator ids,
+            int brokerId,
+            LongSupplier brokerEpoch,
+            LongPredicate isRetired) {
+        this.isRetired = isRetired;
         this.shard = shard;
         this.transport = transport;
         this.ids = ids;
@@ -54,6 +68,12 @@ public final class ProducerIdManager {
     }
 
     private void take(LongConsumer callback) {
+        if (isRetired.test(next)) {
+            next = end;
+        }
+        if (nextBlock != null && isRetired.test(nextBlock.getFirstProducerId())) {
+            nextBlock = null;
+        }
         if (next == end && nextBlock != null) {
             next = nextBlock.getFirstProducerId();
             end = next + nextBlock.getCount();

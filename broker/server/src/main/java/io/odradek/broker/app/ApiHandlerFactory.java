@@ -53,6 +53,7 @@ import io.odradek.controller.image.BrokerImage;
 import io.odradek.controller.image.CoordinatorTopics;
 import io.odradek.controller.image.SchemasTopic;
 import io.odradek.controller.image.config.TopicConfigs;
+import io.odradek.controller.image.mirror.ProducerIdRanges;
 import io.odradek.controller.image.secret.TokenSecret;
 import io.odradek.log.shard.Shard;
 import java.util.ArrayList;
@@ -131,8 +132,13 @@ final class ApiHandlerFactory {
         ControlTransport transport = controllerClients.transport();
         RequestIdGenerator requestIds = controllerClients.requestIds();
         ControllerForwarder forwarder = controllerClients.forwarder();
-        ProducerIdManager ids =
-                new ProducerIdManager(control, transport, requestIds, nodeId, () -> registeredEpoch(view, nodeId));
+        ProducerIdManager ids = new ProducerIdManager(
+                control,
+                transport,
+                requestIds,
+                nodeId,
+                () -> registeredEpoch(view, nodeId),
+                id -> ProducerIdRanges.isOutsideOwn(view.current(), id));
         LogLevels levels = FixedLogLevels.unlessLog4j();
         List<ApiHandler<?>> handlers = new ArrayList<>(localHandlers);
         handlers.addAll(AdminApis.handlers(forwarder, levels, nodeId));

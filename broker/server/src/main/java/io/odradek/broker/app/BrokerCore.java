@@ -8,6 +8,8 @@ import io.odradek.broker.api.StandingHandler;
 import io.odradek.broker.api.data.DataApis;
 import io.odradek.broker.api.data.RackTraffic;
 import io.odradek.broker.api.data.SchemasAppender;
+import io.odradek.broker.api.share.ShareGroupHandlers;
+import io.odradek.broker.api.share.ShareGroupOffsetsHandlers;
 import io.odradek.broker.app.security.AuthorizerSetup;
 import io.odradek.broker.coordinator.CoordinatorBudgets;
 import io.odradek.broker.coordinator.GroupConfig;
@@ -427,6 +429,11 @@ public final class BrokerCore {
         var coordinators = new CoordinatorMirrorAccess(
                 transactions,
                 groups,
+                new ShareGroupOffsetsHandlers(
+                        new ShareGroupHandlers(groups, sharePartitions),
+                        sharePartitions,
+                        EndOffsetLookup.ofLeaders(replicas),
+                        view),
                 () -> controllers
                         .internalTopicCreator()
                         .create(

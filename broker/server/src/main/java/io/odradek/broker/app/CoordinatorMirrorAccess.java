@@ -1,10 +1,13 @@
 package io.odradek.broker.app;
 
+import io.odradek.broker.api.share.ShareGroupOffsetsHandlers;
 import io.odradek.broker.coordinator.group.GroupCoordinator;
 import io.odradek.broker.coordinator.group.offsets.MirroredOffsets;
 import io.odradek.broker.coordinator.runtime.CoordinatorAccess;
 import io.odradek.broker.coordinator.runtime.HostedCoordinators;
 import io.odradek.broker.coordinator.runtime.ReplyTo;
+import io.odradek.broker.coordinator.runtime.TransactionTopics;
+import io.odradek.broker.coordinator.share.SharePartitionKey;
 import io.odradek.broker.coordinator.txn.TransactionCoordinator;
 import io.odradek.broker.mirror.host.MirrorCoordinators;
 import io.odradek.broker.mirror.host.MirrorException;
@@ -16,15 +19,20 @@ import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.control.mirror.CommitOffsets;
 import io.odradek.wire.control.mirror.GroupOffsets;
 import io.odradek.wire.control.mirror.MirrorTopicRecord;
+import io.odradek.wire.control.mirror.TransactionHistory;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Connects cluster mirrors to a broker's coordinators. Thread-safe.
@@ -34,6 +42,7 @@ import java.util.stream.Collectors;
 record CoordinatorMirrorAccess(
         HostedCoordinators<TransactionCoordinator> transactions,
         HostedCoordinators<GroupCoordinator> groups,
+        ShareGroupOffsetsHandlers shareOffsets,
         Runnable creator)
         implements MirrorCoordinators {
     @Override
@@ -45,6 +54,72 @@ record CoordinatorMirrorAccess(
                 state.holdMarkers(id, leaseMs, to, now, out);
             }
         });
+    }
+
+    @Override
+    public CompletableFuture<Optional<List<Long>>> holdMarkersExceptStuck(
+            PartitionKey key, int leaderEpoch, long id, int leaseMs) {
+        List<Long> stuck = new ArrayList<>();
+        return transactions
+                .<Boolean>read(key, leaderEpoch, (state, to, now, out) -> {
+                    if (state.isHoldingMarkers()) {
+                        out.reply(to, false);
+                    } else {
+                        stuck.addAll(state.holdMarkersExceptStuck(id, leaseMs, to, now, out));
+                    }
+                })
+                .thenApply(held -> Optional.of(stuck).filter(_ -> held));
+    }
+
+    @Override
+    public CompletableFuture<TransactionHistory> readTransactions(PartitionKey key, int leaderEpoch, long windowMs) {
+        return transactions.read(
+                key, leaderEpoch, (state, to, now, out) -> out.reply(to, encode(state.history(windowMs, now))));
+    }
+
+    @Override
+    public CompletableFuture<TransactionHistory> readOffsetTransactions(PartitionKey key, int leaderEpoch) {
+        return groups.read(
+                key, leaderEpoch, (state, to, now, out) -> out.reply(to, encode(state.transactionHistory(now))));
+    }
+
+    private static TransactionHistory encode(TransactionTopics.History history) {
+        TransactionHistory.Builder encoded = TransactionHistory.newBuilder().setCompleteMs(history.completeMs());
+        history.agesMs()
+                .forEach((id, ages) ->
+                        encoded.addProducersBuilder().setProducerId(id).putAllAgesMs(ages));
+        return encoded.build();
+    }
+
+    @Override
+    public CompletableFuture<String> commitShare(String group, List<GroupOffsets> offsets, ClusterImage image) {
+        Map<SharePartitionKey, Long> starts = new LinkedHashMap<>();
+        List<String> topics = new ArrayList<>();
+        for (GroupOffsets ofTopic : offsets) {
+            UUID id = Uuids.fromProto(ofTopic.getTopicId());
+            topics.add(image.topic(id).orElseThrow().name());
+            ofTopic.getOffsetsList()
+                    .forEach(offset ->
+                            starts.put(new SharePartitionKey(group, id, offset.getPartition()), offset.getOffset()));
+        }
+        var result = new CompletableFuture<String>();
+        BiConsumer<ErrorCode, @Nullable String> done = (error, message) -> {
+            var _ = error.retriable()
+                    ? result.completeExceptionally(unavailable(error))
+                    : result.complete(error == ErrorCode.NONE ? "" : Objects.requireNonNullElse(message, error.name()));
+        };
+        shareOffsets.setStartOffsets(
+                group,
+                topics,
+                starts,
+                done,
+                errors -> done.accept(
+                        errors.values().stream()
+                                .filter(error -> error != ErrorCode.NONE)
+                                .findFirst()
+                                .orElse(ErrorCode.NONE),
+                        null));
+        return result;
     }
 
     @Override

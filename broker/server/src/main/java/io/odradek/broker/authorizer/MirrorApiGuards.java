@@ -8,8 +8,10 @@ import io.odradek.wire.control.mirror.Cut;
 import io.odradek.wire.message.DescribeMirrorsRequest;
 import io.odradek.wire.message.TakeCutRequest;
 import io.odradek.wire.message.TakeCutResponse;
+import io.odradek.wire.message.TopicOwnersRequest;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The permissions required by the APIs of cluster mirrors. */
 final class MirrorApiGuards {
@@ -19,6 +21,11 @@ final class MirrorApiGuards {
         return List.of(
                 new ApiGuard<>(ApiKey.ALTER_MIRRORS).requires(_ -> AclOperation.ALTER.cluster()),
                 new ApiGuard<>(ApiKey.UPDATE_MIRRORS).requires(_ -> AclOperation.ALTER.cluster()),
+                new ApiGuard<>(ApiKey.EXPORT_USERS).requires(_ -> AclOperation.ALTER.cluster()),
+                new ApiGuard<TopicOwnersRequest, Response>(ApiKey.TOPIC_OWNERS)
+                        .requiresAll(request -> Stream.concat(
+                                request.topics().stream().map(AclOperation.DESCRIBE::topic),
+                                request.changes().stream().map(change -> AclOperation.ALTER.topic(change.name())))),
                 new ApiGuard<>(ApiKey.SYNC_MIRRORS).requires(_ -> AclOperation.CLUSTER_ACTION.cluster()),
                 new ApiGuard<DescribeMirrorsRequest, Response>(ApiKey.DESCRIBE_MIRRORS)
                         .requires(request -> (request.local()
@@ -38,7 +45,14 @@ final class MirrorApiGuards {
         } catch (InvalidProtocolBufferException e) {
             throw new IllegalStateException("This broker built a malformed cut", e);
         }
-        Cut.Builder visible = Cut.newBuilder();
+        Cut.Builder visible = cut.toBuilder().clearTopics().clearOtherTopics();
+        if (cut.hasHistory()) {
+            visible.getHistoryBuilder()
+                    .getProducersBuilderList()
+                    .forEach(producer -> List.copyOf(producer.getAgesMsMap().keySet()).stream()
+                            .filter(topic -> !permissions.has(AclOperation.DESCRIBE.topic(topic)))
+                            .forEach(producer::removeAgesMs));
+        }
         cut.getOtherTopicsList().stream()
                 .filter(topic -> permissions.has(AclOperation.DESCRIBE.topic(topic)))
                 .forEach(visible::addOtherTopics);

@@ -17,6 +17,7 @@ public record MirrorMetrics(MirrorService mirrors) implements MultiCollector {
         Map<Labels, Double> states = new HashMap<>();
         Map<Labels, Double> records = new HashMap<>();
         Map<Labels, Double> seconds = new HashMap<>();
+        Map<Labels, Double> recovery = new HashMap<>();
         for (PartitionProgress partition : ScrapeTimeout.await(mirrors.progress(), List.of())) {
             Labels mirror = Labels.of("mirror", partition.mirror());
             for (MirrorState state : MirrorState.values()) {
@@ -26,6 +27,7 @@ public record MirrorMetrics(MirrorService mirrors) implements MultiCollector {
                 Labels topic = mirror.add("topic", partition.topic());
                 records.merge(topic, (double) partition.lag(), Double::sum);
                 seconds.merge(topic, partition.lagMs() / 1e3, Math::max);
+                recovery.merge(topic, partition.recoveryMs() / 1e3, Math::max);
             }
         }
         Map<Labels, Double> unsynced = new HashMap<>();
@@ -40,8 +42,12 @@ public record MirrorMetrics(MirrorService mirrors) implements MultiCollector {
                 "Longest time since one of them had everything that the source had",
                 seconds);
         metrics.gauges(
+                "odradek_mirror_recovery_point_seconds",
+                "Age of the oldest record of them that a failover might lose, with the way back to the cut",
+                recovery);
+        metrics.gauges(
                 "odradek_mirror_problems",
-                "Reasons why topics, configs, group offsets or ACLs do not follow the source, or a switch waits",
+                "Reasons why something does not follow the source, a switch waits, or a source is still written to",
                 unsynced);
         return metrics.snapshots();
     }

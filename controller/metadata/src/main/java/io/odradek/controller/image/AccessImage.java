@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 import org.pcollections.HashTreePMap;
 import org.pcollections.PMap;
 
@@ -34,6 +35,15 @@ public record AccessImage(
         PMap<UUID, Acl> copy =
                 acls.plus(Uuids.ZERO, new Acl(0, "", 0, "", "", 0, 0)).minus(Uuids.ZERO);
         return new AccessImage(quotas, credentials, copy, tokens);
+    }
+
+    /** Whether the user has a SCRAM credential. */
+    public boolean hasUser(String user) {
+        return credentials.containsKey(new ScramUser(user, 1)) || credentials.containsKey(new ScramUser(user, 2));
+    }
+
+    public @Nullable Double quota(QuotaEntity entity, String key) {
+        return quotas.getOrDefault(entity, HashTreePMap.empty()).get(key);
     }
 
     /** The name of a default quota entity. No user, client id or address has an empty name. */

@@ -30,12 +30,16 @@ public final class AccessRecords {
 
     // From records.
 
-    static AccessImage quota(AccessImage access, ClientQuotaRecord record) {
+    public static QuotaEntity entityOf(ClientQuotaRecord record) {
         Map<String, String> parts = new HashMap<>();
         for (QuotaEntityPart part : record.getEntityList()) {
             parts.put(part.getType(), part.hasName() ? part.getName() : AccessImage.DEFAULT_NAME);
         }
-        QuotaEntity entity = new QuotaEntity(parts);
+        return new QuotaEntity(parts);
+    }
+
+    static AccessImage quota(AccessImage access, ClientQuotaRecord record) {
+        QuotaEntity entity = entityOf(record);
         PMap<String, Double> values = access.quotas().getOrDefault(entity, HashTreePMap.empty());
         values = record.hasValue() ? values.plus(record.getKey(), record.getValue()) : values.minus(record.getKey());
         return new AccessImage(

@@ -8,9 +8,10 @@ public final class ControllerLevel {
     public static final int MIRRORING = 3;
 
     public static final int RACK_RULES = 4;
+    public static final int TOPIC_OWNERS = 5;
 
     /** The level of this release. */
-    public static final int CURRENT = RACK_RULES;
+    public static final int CURRENT = TOPIC_OWNERS;
 
     private ControllerLevel() {}
 }

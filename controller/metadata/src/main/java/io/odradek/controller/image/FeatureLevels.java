@@ -30,8 +30,8 @@ public final class FeatureLevels {
             Map.entry(TieringImage.FEATURE, new Range(0, TieringImage.LEVEL)),
             // Specific to Odradek: see SchemaValidationLevel.
             Map.entry(SchemaValidationLevel.FEATURE, new Range(0, SchemaValidationLevel.LEVEL)),
-            // 1: cluster mirrors (KIP-1279).
-            Map.entry(MirrorImage.FEATURE, new Range(0, 1)),
+            // 1: cluster mirrors (KIP-1279). 2, specific to Odradek: see TopicOwners.
+            Map.entry(MirrorImage.FEATURE, new Range(0, GatedFeature.TOPIC_OWNERS.level())),
             // Specific to Odradek. 1: min.insync.racks and leaders.preference.
             Map.entry(GatedFeature.RACK_RULES.feature(), new Range(0, 1))));
 

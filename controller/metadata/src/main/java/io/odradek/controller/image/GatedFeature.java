@@ -4,19 +4,26 @@ import io.odradek.controller.image.mirror.MirrorImage;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** A feature that excludes the nodes of earlier releases while it is at level 1. In the order of their introduction. */
+/** A feature that excludes the nodes of earlier releases while it is at its level or above. In the order of their introduction. */
 public enum GatedFeature {
     TIERED_STORAGE(TieringImage.FEATURE, ControllerLevel.TIERED_STORAGE, "tiered storage"),
     SCHEMA_VALIDATION(SchemaValidationLevel.FEATURE, ControllerLevel.SCHEMA_VALIDATION, "schema validation"),
     MIRRORING(MirrorImage.FEATURE, ControllerLevel.MIRRORING, "cluster mirrors"),
-    RACK_RULES("rack.rules.version", ControllerLevel.RACK_RULES, "rack rules");
+    RACK_RULES("rack.rules.version", ControllerLevel.RACK_RULES, "rack rules"),
+    TOPIC_OWNERS(MirrorImage.FEATURE, 2, ControllerLevel.TOPIC_OWNERS, "topic owners");
 
     private final String feature;
+    private final int level;
     private final int controllerLevel;
     private final String description;
 
     GatedFeature(String feature, int controllerLevel, String description) {
+        this(feature, 1, controllerLevel, description);
+    }
+
+    GatedFeature(String feature, int level, int controllerLevel, String description) {
         this.feature = feature;
+        this.level = level;
         this.controllerLevel = controllerLevel;
         this.description = description;
     }
@@ -27,12 +34,16 @@ public enum GatedFeature {
     }
 
     public boolean isEnabled(ClusterImage image) {
-        return image.features().getOrDefault(feature, 0) > 0;
+        return image.features().getOrDefault(feature, 0) >= level;
     }
 
     /** Its name in {@link ClusterImage#features}. */
     public String feature() {
         return feature;
+    }
+
+    public int level() {
+        return level;
     }
 
     /** The lowest {@link ControllerLevel} that has it. */

@@ -155,6 +155,7 @@ public final class ImageBuilder {
     private void mirror(ConfigRecord record) {
         mirrors = MirrorRecords.replay(mirrors, record);
         MirrorRecords.topicOf(record).ifPresent(changes::mirrorTopic);
+        MirrorRecords.ownedTopicOf(record).ifPresent(changes::mirrorTopic);
         MirrorRecords.mirrorOf(record)
                 .ifPresent(name -> mirrors.topicsOf(name).forEach(topic -> changes.mirrorTopic(topic.id())));
         changes.mirrors();

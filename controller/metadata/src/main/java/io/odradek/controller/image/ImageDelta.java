@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param deletedTopics the ids whose entry in {@link ClusterImage#deletedTopics} was added, changed or removed
  * @param remoteLogs the partitions whose head was added, changed or removed; that alone does not put them in {@code topics}
  * @param tieringChanged whether anything else in {@link ClusterImage#tiering} changed
- * @param mirrorTopics the topics whose mirror state, or whose mirror's record, changed
+ * @param mirrorTopics the topics whose mirror state or ownership, or whose mirror's record, changed
  * @param mirrorsChanged whether anything in {@link ClusterImage#mirrors} changed
  */
 public record ImageDelta(

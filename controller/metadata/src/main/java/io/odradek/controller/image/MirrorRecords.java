@@ -13,6 +13,7 @@ import io.odradek.wire.control.mirror.MirrorPartitionRecord;
 import io.odradek.wire.control.mirror.MirrorRecord;
 import io.odradek.wire.control.mirror.MirrorSecrets;
 import io.odradek.wire.control.mirror.MirrorTopicRecord;
+import io.odradek.wire.control.mirror.TopicOwnership;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -30,6 +31,7 @@ public final class MirrorRecords {
     private static final String BY_NAME = PREFIX + "name/";
     private static final String BY_TOPIC = PREFIX + "topic/";
     private static final String ACLS = PREFIX + "acls";
+    private static final String OWNERS = PREFIX + "owners";
     private static final String MIRROR = "mirror";
     private static final String SECRETS = "secrets";
     private static final String TOPIC = "topic";
@@ -57,6 +59,11 @@ public final class MirrorRecords {
         return suffix(record, BY_TOPIC).map(KafkaUuid::parse);
     }
 
+    /** The topic whose ownership {@code record} changes; empty for any other record. */
+    public static Optional<UUID> ownedTopicOf(ConfigRecord record) {
+        return suffix(record, OWNERS).map(_ -> KafkaUuid.parse(record.getKey()));
+    }
+
     private static Optional<String> suffix(ConfigRecord record, String prefix) {
         String name = record.getResourceName();
         return isMirror(record) && name.startsWith(prefix)
@@ -74,6 +81,22 @@ public final class MirrorRecords {
 
     public static MetadataRecord acl(UUID id, @Nullable String mirror) {
         return record(ACLS, KafkaUuid.print(id), mirror);
+    }
+
+    public static MetadataRecord owner(UUID topicId, @Nullable TopicOwnership value) {
+        return record(OWNERS, KafkaUuid.print(topicId), base64(value));
+    }
+
+    /** The records that forget a topic which is being deleted. */
+    public static List<MetadataRecord> onDeletion(MirrorImage image, UUID topicId) {
+        List<MetadataRecord> records = new ArrayList<>();
+        if (image.topic(topicId) != null) {
+            records.add(topic(topicId, null));
+        }
+        if (image.owners().containsKey(topicId)) {
+            records.add(owner(topicId, null));
+        }
+        return records;
     }
 
     /** Precedes the topic's other records. Removing it removes them too. */
@@ -108,6 +131,7 @@ public final class MirrorRecords {
         new TreeMap<>(image.mirrors()).forEach((name, value) -> records.add(mirror(name, value)));
         new TreeMap<>(image.secrets()).forEach((name, value) -> records.add(secrets(name, value)));
         new TreeMap<>(image.acls()).forEach((id, name) -> records.add(acl(id, name)));
+        new TreeMap<>(image.owners()).forEach((id, value) -> records.add(owner(id, value)));
         new TreeMap<>(image.topics()).forEach((id, topic) -> {
             records.add(topic(id, topic.record()));
             records.add(checkpoint(id, topic.checkpoint()));
@@ -122,10 +146,14 @@ public final class MirrorRecords {
         var secrets = image.secrets();
         var acls = image.acls();
         var topics = image.topics();
+        var owners = image.owners();
         Optional<String> name = mirrorOf(record);
+        Optional<UUID> ownedId = ownedTopicOf(record);
         Optional<UUID> topicId = topicOf(record);
         if (topicId.isPresent()) {
             topics = with(topics, topicId.get(), replay(topicId.get(), topics.get(topicId.get()), record));
+        } else if (ownedId.isPresent()) {
+            owners = with(owners, ownedId.get(), parse(record, TopicOwnership.parser()));
         } else if (name.isEmpty()) {
             acls = with(acls, KafkaUuid.parse(record.getKey()), record.hasValue() ? record.getValue() : null);
         } else if (record.getKey().equals(SECRETS)) {
@@ -133,7 +161,7 @@ public final class MirrorRecords {
         } else {
             mirrors = with(mirrors, name.get(), parse(record, MirrorRecord.parser()));
         }
-        return new MirrorImage(mirrors, secrets, acls, topics);
+        return new MirrorImage(mirrors, secrets, acls, topics, owners);
     }
 
     private static @Nullable MirrorTopic replay(UUID id, @Nullable MirrorTopic old, ConfigRecord record) {

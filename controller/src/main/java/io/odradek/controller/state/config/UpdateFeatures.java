@@ -61,15 +61,15 @@ public record UpdateFeatures(List<Item> features, boolean validateOnly) {
                         requireOfAllBrokers(BrokerFeature.STORAGE_LEVEL_1, item.name(), context.image());
                     } else if (item.name().equals(SchemaValidationLevel.FEATURE)) {
                         SchemaValidationFeature.validateUpdate(context, item.level());
-                    } else if (item.name().equals(MirrorImage.FEATURE)) {
-                        MirrorFeature.validateUpdate(context, item.level());
                     } else if (item.name().equals(GatedFeature.RACK_RULES.feature())) {
                         RackRulesFeature.validateUpdate(context, item.level());
                     }
                     records.addAll(
-                            item.name().equals(TieringImage.FEATURE)
-                                    ? TieringFeature.update(context, item.level())
-                                    : List.of(ImageRecords.feature(item.name(), item.level())));
+                            switch (item.name()) {
+                                case TieringImage.FEATURE -> TieringFeature.update(context, item.level());
+                                case MirrorImage.FEATURE -> MirrorFeature.update(context, item.level());
+                                default -> List.of(ImageRecords.feature(item.name(), item.level()));
+                            });
                 }
             } catch (ItemRejectedException rejection) {
                 return Decision.reply(new ApiError(

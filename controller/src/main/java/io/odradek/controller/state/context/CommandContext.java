@@ -69,6 +69,11 @@ public record CommandContext(
         return out.keySet();
     }
 
+    /** For a later part of the same decision, which must see the earlier parts. */
+    public CommandContext withImage(ClusterImage draft) {
+        return new CommandContext(draft, index, sessions, settings, random, nowMs, nextOffset, voterTieringLevels);
+    }
+
     public EffectiveConfigs configs() {
         return new EffectiveConfigs(image, settings);
     }

@@ -12,10 +12,25 @@ import io.odradek.wire.control.metadata.MetadataRecord;
 import io.odradek.wire.control.metadata.RemoveAclRecord;
 import io.odradek.wire.control.mirror.SyncAcls;
 import java.util.List;
+import java.util.TreeMap;
 import java.util.UUID;
 
-/** Applies the source's ACLs. A mirror removes only the ACLs that it has created, and none once its topics are stopped. */
+/** Applies the source's ACLs. A mirror removes only the ACLs that it has created or adopted, and none once its topics are stopped. */
 record MirrorAcls(MirrorDraft draft) {
+    private static final int TOPIC = 2;
+    private static final int LITERAL = 3;
+
+    /** After a failback, the ACLs of exactly this topic are the owner's, so they go if it has revoked them. */
+    void adopt(String topic) {
+        new TreeMap<>(draft.image().access().acls()).forEach((id, acl) -> {
+            if (acl.resourceType() == TOPIC
+                    && acl.patternType() == LITERAL
+                    && acl.resourceName().equals(topic)) {
+                draft.add(MirrorRecords.acl(id, draft.name()));
+            }
+        });
+    }
+
     void sync(SyncAcls request) {
         if (draft.topics().stream().noneMatch(MirrorTopic::isCopying)) {
             return;

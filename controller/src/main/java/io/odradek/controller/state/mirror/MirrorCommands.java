@@ -30,6 +30,12 @@ public final class MirrorCommands {
                 case DRAINED -> new MirrorPhases(draft).drained(command.getDrained());
                 case FINAL_OFFSETS -> new MirrorPhases(draft).finalOffsets(command.getFinalOffsets());
                 case REPORTS -> new PartitionReportRules(draft, command.getBrokerId()).apply(command.getReports());
+                case LEAVE_CUT -> new MirrorPhases(draft).leaveCut(command.getLeaveCut());
+                case CLAIMS -> new ClaimRules(draft).apply(command.getClaims());
+                case SOURCE_EPOCHS -> new ClaimRules(draft).noteSourceEpochs(command.getSourceEpochs());
+                case SYNC_ACCESS -> new MirrorAccess(draft).sync(command.getSyncAccess());
+                case CHANGE_OWNERS -> new OwnerRules(draft).change(command.getChangeOwners(), wallMs);
+                case RECLAIM -> new OwnerRules(draft).reclaim(command.getReclaim());
                 case COMMAND_NOT_SET -> throw MirrorDraft.invalid("This controller does not know the mirror command.");
             }
         } catch (ItemRejectedException rejection) {

@@ -3,7 +3,9 @@ package io.odradek.controller.state.mirror;
 import io.odradek.config.MirrorKeys;
 import io.odradek.controller.image.MirrorRecords;
 import io.odradek.controller.image.mirror.MirrorTopic;
+import io.odradek.controller.image.mirror.TopicOwners;
 import io.odradek.controller.record.MetadataRecords;
+import io.odradek.controller.state.config.MirrorFeature;
 import io.odradek.controller.state.context.ItemRejectedException;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.control.metadata.Uuid;
@@ -15,9 +17,15 @@ import io.odradek.wire.control.mirror.MirrorPhase;
 import io.odradek.wire.control.mirror.MirrorRecord;
 import io.odradek.wire.control.mirror.MirrorTopicRecord;
 import io.odradek.wire.control.mirror.Parting;
+import io.odradek.wire.control.mirror.StopOptions;
 import io.odradek.wire.control.mirror.TopicRef;
+import io.odradek.wire.control.mirror.TopicRefs;
 import io.odradek.wire.control.mirror.TopicRule;
+import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -29,46 +37,70 @@ record MirrorPhases(MirrorDraft draft) {
     /** A higher id was not allocated by a cluster, and would use up this one's. */
     private static final long PRODUCER_ID_MAX = 1L << 60;
 
+    private static final Set<ChangePhase.Action> STOPS = EnumSet.of(
+            ChangePhase.Action.STOP, ChangePhase.Action.FAIL_OVER, ChangePhase.Action.FAIL_OVER_WITH_ALL_RECORDS);
+
     void change(ChangePhase request) throws ItemRejectedException {
-        boolean hasCut = draft.mirror().getHasCut();
+        var _ = draft.mirror();
         ChangePhase.Action action = request.getAction();
+        if (action == ChangePhase.Action.UNRECOGNIZED) {
+            throw MirrorDraft.invalid("This controller does not know the action.");
+        }
         if (draft.topics().size() > request.getKnownTopics()) {
             throw new ItemRejectedException(
                     ErrorCode.INVALID_UPDATE_VERSION, "The mirror has just added a topic; try again.");
         }
-        if (action == ChangePhase.Action.STOP || action == ChangePhase.Action.FAIL_OVER) {
-            boolean waits = action == ChangePhase.Action.STOP
-                    && request.getTopicIdsList().stream()
-                            .anyMatch(id -> draft.topic(id)
-                                    .filter(MirrorTopic::isRunning)
-                                    .isPresent());
-            draft.addRule(TopicRule.newBuilder()
-                    .setRegex(request.getRegex())
-                    .setSwitching(waits)
-                    .build());
+        if (STOPS.contains(action)) {
+            prepareStop(request);
         }
         draft.cancelSwitches(request.getCancelledSwitchesList());
         for (Uuid id : request.getTopicIdsList()) {
-            @Nullable
-            MirrorTopic topic = draft.topic(id).filter(MirrorTopic::isRunning).orElse(null);
-            if (topic == null) {
-                continue;
-            }
-            MirrorTopicRecord.Builder next = topic.record().toBuilder();
-            switch (action) {
-                case PAUSE -> next.setPhase(MirrorPhase.PAUSED);
-                case RESUME -> next.setPhase(MirrorPhase.MIRRORING);
-                case RECOVER -> recover(topic);
-                case STOP -> next.setPhase(MirrorPhase.DRAINING);
-                case FAIL_OVER ->
-                    next.setPhase(MirrorPhase.SEALING).setForced(true).setEndsAtCheckpoint(hasCut);
-                case UNRECOGNIZED -> throw MirrorDraft.invalid("This controller does not know the action.");
-            }
-            if (!next.build().equals(topic.record())) {
-                draft.add(MirrorRecords.topic(topic.id(), next.build()));
-            }
+            draft.topic(id).filter(MirrorTopic::isRunning).ifPresent(topic -> change(topic, action, request.getStop()));
         }
         afterPhaseChange();
+    }
+
+    private void prepareStop(ChangePhase request) throws ItemRejectedException {
+        draft.addAll(MirrorFeature.raiseIfPossible(draft.context()));
+        boolean waits = request.getAction() == ChangePhase.Action.STOP
+                && request.getTopicIdsList().stream()
+                        .anyMatch(id ->
+                                draft.topic(id).filter(MirrorTopic::isRunning).isPresent());
+        draft.addRule(TopicRule.newBuilder()
+                .setRegex(request.getRegex())
+                .setSwitching(waits)
+                .build());
+    }
+
+    private void change(MirrorTopic topic, ChangePhase.Action action, StopOptions options) {
+        var claims = new ClaimRules(draft);
+        MirrorTopicRecord.Builder next = topic.record().toBuilder();
+        switch (action) {
+            case PAUSE, RESUME -> {
+                next.setPhase(action == ChangePhase.Action.PAUSE ? MirrorPhase.PAUSED : MirrorPhase.MIRRORING);
+                if (topic.phase() == MirrorPhase.DRAINING) {
+                    next.clearStop().setClaim(claims.withdrawn(topic));
+                }
+            }
+            case STOP -> next.setPhase(MirrorPhase.DRAINING).setStop(options).setClaim(claims.onSwitch(topic, options));
+            case FAIL_OVER, FAIL_OVER_WITH_ALL_RECORDS ->
+                next = sealing(topic)
+                        .setForced(true)
+                        .setEndsAtCheckpoint(action == ChangePhase.Action.FAIL_OVER
+                                && draft.image().mirrors().endsAtCheckpoint(topic))
+                        .setStop(options)
+                        .setClaim(claims.onFailover(topic, options));
+            case RECOVER, UNRECOGNIZED -> recover(topic);
+        }
+        if (!next.build().equals(topic.record())) {
+            draft.add(MirrorRecords.topic(topic.id(), next.build()));
+        }
+    }
+
+    private MirrorTopicRecord.Builder sealing(MirrorTopic topic) {
+        return topic.record().toBuilder()
+                .setPhase(MirrorPhase.SEALING)
+                .setMoveLeaderEpoch(new OwnerRules(draft).moveLeaderEpoch(topic));
     }
 
     private void afterPhaseChange() throws ItemRejectedException {
@@ -82,7 +114,7 @@ record MirrorPhases(MirrorDraft draft) {
 
     private void recover(MirrorTopic topic) {
         new TreeMap<>(topic.partitions()).forEach((index, state) -> {
-            if (state.hasFailure()) {
+            if (state.hasFailure() && !state.getFailure().getCopyAgain()) {
                 long accepted =
                         Math.max(state.getMaySkipBelow(), state.getFailure().getSkipBelow());
                 draft.add(MirrorRecords.partition(
@@ -105,12 +137,44 @@ record MirrorPhases(MirrorDraft draft) {
                 || draft.topics().stream().noneMatch(MirrorTopic::isRunning)) {
             return;
         }
-        for (MirrorCheckpoint checkpoint : cut.getTopicsList()) {
-            draft.topic(checkpoint.getTopicId())
-                    .filter(MirrorTopic::isRunning)
-                    .ifPresent(topic -> draft.add(MirrorRecords.checkpoint(topic.id(), checkpoint)));
+        Map<Uuid, MirrorCheckpoint> checkpoints = new HashMap<>();
+        cut.getTopicsList().forEach(checkpoint -> checkpoints.put(checkpoint.getTopicId(), checkpoint));
+        boolean partial = !mirror.getHasCut() && new TopicOwners(draft.image()).isEnabled();
+        for (MirrorTopic topic : draft.topics()) {
+            @Nullable MirrorCheckpoint checkpoint = checkpoints.get(topic.ref().getTopicId());
+            if (topic.isRunning() && checkpoint != null) {
+                draft.add(MirrorRecords.checkpoint(topic.id(), checkpoint));
+                setOutsideCut(topic, false);
+            } else if (topic.isRunning() && partial) {
+                setOutsideCut(topic, true);
+            }
         }
         draft.set(mirror.toBuilder().setHasCut(true).build());
+    }
+
+    private void setOutsideCut(MirrorTopic topic, boolean outside) {
+        if (topic.record().getOutsideCut() != outside) {
+            draft.add(MirrorRecords.topic(
+                    topic.id(),
+                    topic.record().toBuilder().setOutsideCut(outside).build()));
+        }
+    }
+
+    void leaveCut(TopicRefs request) throws ItemRejectedException {
+        if (!new TopicOwners(draft.image()).isEnabled()) {
+            throw MirrorDraft.invalid("Single topics can leave a cut only with mirror.version 2.");
+        }
+        for (TopicRef ref : request.getTopicsList()) {
+            draft.topic(ref).filter(MirrorTopic::isRunning).ifPresent(topic -> {
+                draft.add(MirrorRecords.checkpoint(topic.id(), null));
+                setOutsideCut(topic, true);
+            });
+        }
+        if (draft.topics().stream()
+                .filter(MirrorTopic::isRunning)
+                .allMatch(topic -> topic.record().getOutsideCut())) {
+            draft.dropCut();
+        }
     }
 
     private void requireCurrent(Checkpoints request) throws ItemRejectedException {
@@ -129,10 +193,7 @@ record MirrorPhases(MirrorDraft draft) {
                         draft.add(MirrorRecords.checkpoint(topic.id(), checkpoint));
                         draft.add(MirrorRecords.topic(
                                 topic.id(),
-                                topic.record().toBuilder()
-                                        .setPhase(MirrorPhase.SEALING)
-                                        .setEndsAtCheckpoint(true)
-                                        .build()));
+                                sealing(topic).setEndsAtCheckpoint(true).build()));
                     });
         }
         afterPhaseChange();
@@ -158,7 +219,7 @@ record MirrorPhases(MirrorDraft draft) {
         }
     }
 
-    /** Makes the topic writable, in the batch that raises the next producer id above those of its mirrored records. */
+    /** Makes the topic writable once nothing is left to prepare. */
     void stopIfSealed(TopicRef ref) {
         MirrorTopic topic = draft.topic(ref).orElseThrow();
         List<Parting> partings = IntStream.range(
@@ -168,6 +229,19 @@ record MirrorPhases(MirrorDraft draft) {
         if (!topic.record().getOffsetsFinal() || !partings.stream().allMatch(Parting::getSealed)) {
             return;
         }
+        if (topic.record().getMoveLeaderEpoch() > 0) {
+            new OwnerRules(draft).onStopped(topic);
+        } else {
+            skipProducerIds(partings);
+        }
+        draft.add(MirrorRecords.checkpoint(topic.id(), null));
+        draft.add(MirrorRecords.topic(
+                topic.id(),
+                topic.record().toBuilder().setPhase(MirrorPhase.STOPPED).build()));
+    }
+
+    /** Without a range of its own, the cluster's next producer id must at least be above those of the mirrored records. */
+    private void skipProducerIds(List<Parting> partings) {
         long highest = partings.stream()
                 .mapToLong(Parting::getMaxProducerId)
                 .filter(id -> id < PRODUCER_ID_MAX)
@@ -176,9 +250,5 @@ record MirrorPhases(MirrorDraft draft) {
         if (highest >= draft.image().nextProducerId()) {
             draft.add(MetadataRecords.producerIds(-1, -1, highest + 1));
         }
-        draft.add(MirrorRecords.checkpoint(topic.id(), null));
-        draft.add(MirrorRecords.topic(
-                topic.id(),
-                topic.record().toBuilder().setPhase(MirrorPhase.STOPPED).build()));
     }
 }

@@ -5,14 +5,20 @@ import io.odradek.controller.image.MirrorRecords;
 import io.odradek.controller.image.TopicImage;
 import io.odradek.controller.image.Uuids;
 import io.odradek.controller.image.mirror.MirrorTopic;
+import io.odradek.controller.image.mirror.ProducerIdRanges;
+import io.odradek.controller.image.mirror.TopicOwners;
 import io.odradek.controller.state.AlterConfigs;
+import io.odradek.controller.state.config.MirrorFeature;
 import io.odradek.controller.state.context.ApiError;
+import io.odradek.controller.state.context.DraftBatch;
 import io.odradek.controller.state.context.ItemRejectedException;
 import io.odradek.controller.state.context.PolicyVerdicts;
 import io.odradek.controller.state.topic.CreatePartitions;
 import io.odradek.controller.state.topic.CreateTopics;
+import io.odradek.controller.state.topic.DeleteTopics;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.control.mirror.AddTopics;
+import io.odradek.wire.control.mirror.Claim;
 import io.odradek.wire.control.mirror.ConfigureTopics;
 import io.odradek.wire.control.mirror.GrowTopics;
 import io.odradek.wire.control.mirror.MirrorPartitionRecord;
@@ -21,6 +27,7 @@ import io.odradek.wire.control.mirror.MirrorRecord;
 import io.odradek.wire.control.mirror.MirrorTopicRecord;
 import io.odradek.wire.control.mirror.NewMirrorTopic;
 import io.odradek.wire.control.mirror.Rejoin;
+import io.odradek.wire.control.mirror.TopicOwnership;
 import io.odradek.wire.control.mirror.TopicRef;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -31,9 +38,13 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /** Creates mirror topics, takes over existing topics, and applies the source's partitions and configs. */
 record MirrorTopics(MirrorDraft draft, PolicyVerdicts policies) {
+    private static final long QUARANTINE_MS = TimeUnit.DAYS.toMillis(7);
+
     void add(AddTopics request, long wallMs) throws ItemRejectedException {
         MirrorRecord mirror = draft.mirror();
         String source = request.getSourceClusterId();
@@ -46,6 +57,11 @@ record MirrorTopics(MirrorDraft draft, PolicyVerdicts policies) {
             throw MirrorDraft.invalid("Mirror '%s' belongs to cluster %s, not %s."
                     .formatted(draft.name(), mirror.getSourceClusterId(), source));
         }
+        if (!ProducerIdRanges.areDisjoint(source, draft.image().clusterId())) {
+            throw MirrorDraft.invalid(
+                    "Cluster %s and this one derive the same producer ids from their cluster ids: format the newer one with another id."
+                            .formatted(source));
+        }
         if (!request.getOrdered() && !request.getFollowedRulesList().equals(mirror.getRulesList())) {
             throw MirrorDraft.invalid("The mirror's topic patterns have changed.");
         }
@@ -53,31 +69,78 @@ record MirrorTopics(MirrorDraft draft, PolicyVerdicts policies) {
         if (request.hasRule()) {
             draft.addRule(request.getRule());
         }
-        if (request.getOrdered() && request.getTopicsCount() > 0) {
-            // These topics have transactions from before the cut.
+        if (request.getOrdered()) {
+            draft.addAll(MirrorFeature.raiseIfPossible(draft.context()));
+        }
+        if (request.getOrdered() && request.getTopicsCount() > 0 && !new TopicOwners(draft.image()).isEnabled()) {
+            // These topics have transactions from before the cut, and cannot stay outside it.
             draft.dropCut();
         }
         Map<String, NewMirrorTopic> created = new LinkedHashMap<>();
         for (NewMirrorTopic topic : request.getTopicsList()) {
             if (topic.hasExistingTopicId()) {
                 takeOver(topic, wallMs);
+            } else if (topic.hasReplaces()) {
+                replace(topic, wallMs);
             } else {
                 created.put(topic.getName(), topic);
             }
         }
         var decision = new CreateTopics(
                         created.values().stream().map(MirrorTopics::newTopic).toList(), false)
-                .decide(draft.context(), policies);
+                .decide(draft.context().withImage(draft.image()), policies);
         draft.addAll(decision.records());
         for (CreateTopics.Result result : decision.reply()) {
             if (result.error().isError()) {
                 draft.failed(result.name(), result.error());
             } else {
                 NewMirrorTopic topic = Objects.requireNonNull(created.get(result.name()));
-                draft.add(MirrorRecords.topic(result.id(), record(topic, wallMs).build()));
-                allowExpiry(result.id(), 0, topic.getSourceEndOffsetsList());
+                onCreated(
+                        result.id(),
+                        topic,
+                        record(topic, request.getOrdered(), wallMs),
+                        TopicOwnership.getDefaultInstance());
             }
         }
+    }
+
+    private void onCreated(UUID id, NewMirrorTopic topic, MirrorTopicRecord.Builder record, TopicOwnership before) {
+        draft.add(MirrorRecords.topic(id, record.build()));
+        allowExpiry(id, 0, topic.getSourceEndOffsetsList());
+        new OwnerRules(draft).onStarted(id, topic, before);
+    }
+
+    /** One batch deletes the topic and creates its successor, so that no client can create one of that name in between. */
+    private void replace(NewMirrorTopic topic, long wallMs) throws ItemRejectedException {
+        @Nullable
+        MirrorTopic old = draft.topic(topic.getReplaces())
+                .filter(found -> found.isCopying() && found.awaitsReplacement(draft.hosted(found)))
+                .orElse(null);
+        if (old == null) {
+            return;
+        }
+        // What was not rewound is not in quarantine either.
+        boolean keeps = old.partitions().values().stream().anyMatch(MirrorPartitionRecord::hasRejoin);
+        var deletion = new DraftBatch(draft.image());
+        deletion.addAll(DeleteTopics.records(
+                draft.context(), draft.image(), draft.hosted(old), wallMs, keeps ? QUARANTINE_MS : 0));
+        var creation = new CreateTopics(List.of(newTopic(topic)), false)
+                .decide(draft.context().withImage(deletion.image()), policies);
+        CreateTopics.Result result = creation.reply().getFirst();
+        if (result.error().isError()) {
+            draft.failed(result.name(), result.error());
+            return;
+        }
+        TopicOwnership before = new TopicOwners(draft.image()).of(old.id());
+        draft.addAll(deletion.records());
+        draft.addAll(creation.records());
+        MirrorTopicRecord.Builder record = record(topic, false, wallMs)
+                .setCopiedAgain(true)
+                .setOutsideCut(true)
+                .setPhase(old.phase())
+                .setStop(old.record().getStop())
+                .setClaim(old.record().getClaim());
+        onCreated(result.id(), topic, record, before);
     }
 
     private static CreateTopics.NewTopic newTopic(NewMirrorTopic topic) {
@@ -89,14 +152,25 @@ record MirrorTopics(MirrorDraft draft, PolicyVerdicts policies) {
                 new TreeMap<>(topic.getConfigsMap()));
     }
 
-    private MirrorTopicRecord.Builder record(NewMirrorTopic topic, long wallMs) {
-        return MirrorTopicRecord.newBuilder()
+    /** @param ordered an administrator's topic has transactions from before the cut, and takes back an earlier stop */
+    private MirrorTopicRecord.Builder record(NewMirrorTopic topic, boolean ordered, long wallMs) {
+        TopicOwnership source = topic.getSourceOwnership();
+        MirrorTopicRecord.Builder record = MirrorTopicRecord.newBuilder()
                 .setMirror(draft.name())
-                .setPhase(topic.getSwitching() ? MirrorPhase.DRAINING : MirrorPhase.MIRRORING)
                 .setSourceTopicId(topic.getSourceTopicId())
                 .addAllUpstream(topic.getUpstreamList())
                 .setGeneration(draft.context().nextOffset())
-                .setStartedMs(wallMs);
+                .setStartedMs(wallMs)
+                .setOutsideCut(ordered && new TopicOwners(draft.image()).isEnabled())
+                .setSourceOwnerEpoch(source.getEpoch())
+                .setSourceLeaderEpoch(topic.getSourceLeaderEpoch());
+        if (topic.getSwitching()) {
+            record.setPhase(MirrorPhase.DRAINING).setStop(topic.getStop());
+        }
+        if (ordered && source.getOwner().equals(draft.image().clusterId())) {
+            record.getClaimBuilder().setState(Claim.State.RELEASING).setEpoch(source.getEpoch() + 1);
+        }
+        return record;
     }
 
     /** What the source had before a partition was mirrored may expire there before it is copied. */
@@ -126,7 +200,7 @@ record MirrorTopics(MirrorDraft draft, PolicyVerdicts policies) {
                     topic.getName(), new ApiError(ErrorCode.INVALID_REQUEST, "The topic has just changed; try again."));
             return;
         }
-        MirrorTopicRecord.Builder record = record(topic, wallMs);
+        MirrorTopicRecord.Builder record = record(topic, true, wallMs);
         if (topic.getRelated()) {
             topic.getRejoinsList().forEach(rejoin -> record.addReplacedFrom(rejoin.getOffset()));
         }
@@ -143,6 +217,10 @@ record MirrorTopics(MirrorDraft draft, PolicyVerdicts policies) {
                             .setMaySkipBelow(history)
                             .setFirstCopy(history > 0)
                             .build()));
+        }
+        new OwnerRules(draft).onStarted(id, topic, new TopicOwners(draft.image()).of(id));
+        if (topic.getRelated()) {
+            new MirrorAcls(draft).adopt(topic.getName());
         }
     }
 
@@ -165,6 +243,7 @@ record MirrorTopics(MirrorDraft draft, PolicyVerdicts policies) {
                         draft.context().image().topic(result.topic()).orElseThrow();
                 allowExpiry(
                         before.id(), before.partitions().size(), sourceEnds.getOrDefault(result.topic(), List.of()));
+                new OwnerRules(draft).raiseToLastMove(before.id());
             }
         }
     }

@@ -4,21 +4,20 @@ import io.odradek.controller.image.MirrorRecords;
 import io.odradek.controller.image.PartitionImage;
 import io.odradek.controller.image.Uuids;
 import io.odradek.controller.image.mirror.MirrorTopic;
+import io.odradek.controller.image.mirror.TopicOwners;
 import io.odradek.controller.image.tiering.RemoteLogHead;
-import io.odradek.controller.record.MetadataRecords;
-import io.odradek.wire.control.metadata.PartitionChangeRecord;
-import io.odradek.wire.control.metadata.Uuid;
+import io.odradek.controller.state.replica.MirrorEdits;
+import io.odradek.wire.control.metadata.MetadataRecord;
 import io.odradek.wire.control.mirror.LogBound;
 import io.odradek.wire.control.mirror.MirrorFailure;
 import io.odradek.wire.control.mirror.MirrorPartitionRecord;
 import io.odradek.wire.control.mirror.MirrorPhase;
 import io.odradek.wire.control.mirror.PartitionReport;
 import io.odradek.wire.control.mirror.PartitionReports;
-import io.odradek.wire.control.mirror.Rejoin;
 import io.odradek.wire.control.mirror.Rewind;
 import io.odradek.wire.control.mirror.TopicRef;
 import java.util.LinkedHashSet;
-import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -58,23 +57,30 @@ record PartitionReportRules(MirrorDraft draft, int brokerId) {
         } else if (report.hasJoinedAt() && state.hasRejoin()) {
             state.clearRejoin().setBound(bound(report.getJoinedAt(), partition.leaderEpoch()));
         } else if (report.hasRewind() && state.hasRejoin()) {
-            @Nullable
-            MirrorFailure refusal = rewind(report, partition, state.getRejoin().getStableOffset(), state)
-                    ? null
-                    : uploaded(state.getRejoin());
-            if (refusal == null) {
+            long settled = state.getRejoin().getStableOffset();
+            boolean uploaded = isUploadedBeyond(report, settled);
+            boolean rewound = !uploaded && rewind(report, partition, state);
+            if (rewound) {
                 state.clearRejoin();
-            } else {
-                state.setFailure(refusal);
+            }
+            if (uploaded || (rewound && report.getRewind().getCopyAgain())) {
+                state.setFailure(cannotRewind(settled));
             }
         }
     }
 
-    private static MirrorFailure uploaded(Rejoin rejoin) {
+    private MirrorFailure cannotRewind(long offset) {
+        boolean automatic = new TopicOwners(draft.image()).isEnabled();
         return MirrorFailure.newBuilder()
+                .setCopyAgain(automatic)
+                .setDiverged(automatic)
                 .setMessage(
-                        "Its records from offset %d on differ from the source's, and are already in the object store. Stop the topic with --force, save those records, delete it, and start it again."
-                                .formatted(rejoin.getStableOffset()))
+                        "Its records from offset %d on differ from the source's, and are already compacted or in the object store. %s"
+                                .formatted(
+                                        offset,
+                                        automatic
+                                                ? "The mirror is replacing the topic by a new copy."
+                                                : "Stop the topic with --force, save those records, delete it, and start it again."))
                 .build();
     }
 
@@ -84,36 +90,34 @@ record PartitionReportRules(MirrorDraft draft, int brokerId) {
                 state.getPartingBuilder().setSealed(true);
             }
         } else if (report.hasParting()) {
+            MirrorTopic topic = draft.topic(report.getTopic()).orElseThrow();
             state.setParting(report.getParting())
                     .setBound(bound(report.getParting().getOffset(), partition.leaderEpoch()));
+            new OwnerRules(draft).raise(topic.id(), partition, topic.record().getMoveLeaderEpoch());
         } else if (report.hasRewind()) {
             long settled = draft.image()
                     .mirrors()
                     .settledOffset(Uuids.fromProto(report.getTopic().getTopicId()), report.getPartition());
             // If an upload got in between, the leader sees it, and ends the copy without a rewind.
-            var _ = rewind(report, partition, settled, state);
+            var _ = !isUploadedBeyond(report, settled) && rewind(report, partition, state);
         }
     }
 
-    /**
-     * Gives up committed records, so it is an unclean election of the same leader: the other replicas quarantine and
-     * truncate those records before they are in sync again. Returns false if the remote log has passed {@code settled}.
-     */
-    private boolean rewind(
-            PartitionReport report, PartitionImage partition, long settled, MirrorPartitionRecord.Builder state) {
-        Uuid topicId = report.getTopic().getTopicId();
-        @Nullable RemoteLogHead head = draft.image().tiering().head(Uuids.fromProto(topicId), partition.partition());
-        if (head != null && head.nextUploadOffset() > settled) {
+    private boolean isUploadedBeyond(PartitionReport report, long offset) {
+        @Nullable
+        RemoteLogHead head =
+                draft.image().tiering().head(Uuids.fromProto(report.getTopic().getTopicId()), report.getPartition());
+        return head != null && head.nextUploadOffset() > offset;
+    }
+
+    /** Returns false if another leader will have to ask again. */
+    private boolean rewind(PartitionReport report, PartitionImage partition, MirrorPartitionRecord.Builder state) {
+        Optional<MetadataRecord> change = MirrorEdits.rewind(
+                draft.context(), draft.hosted(draft.topic(report.getTopic()).orElseThrow()), partition);
+        if (change.isEmpty()) {
             return false;
         }
-        draft.add(MetadataRecords.partitionChange(PartitionChangeRecord.newBuilder()
-                .setTopicId(topicId)
-                .setPartition(partition.partition())
-                .setIsr(MetadataRecords.ints(List.of(partition.leader())))
-                .setEligibleLeaderReplicas(MetadataRecords.ints(List.of()))
-                .setLeaderEpochBump(true)
-                .setLeaderRecoveryState(1)
-                .build()));
+        draft.add(change.get());
         Rewind rewind = report.getRewind();
         state.setBound(bound(rewind.getOffset(), partition.leaderEpoch() + 1))
                 .setRewindEpoch(partition.leaderEpoch() + 1)

@@ -187,6 +187,16 @@ final class PartitionEdit {
         return this;
     }
 
+    /**
+     * The leader gives up committed records. That is an unclean election of the same leader: the other replicas quarantine
+     * and truncate those records before they are in sync again.
+     */
+    PartitionEdit rewind() {
+        isr = List.of(old.leader());
+        unclean = true;
+        return bumpLeaderEpoch();
+    }
+
     PartitionEdit recovered() {
         recovering = false;
         return this;

@@ -3,6 +3,7 @@ package io.odradek.controller.state.topic;
 import io.odradek.common.id.KafkaUuid;
 import io.odradek.common.undelete.DeletedTopicAddress;
 import io.odradek.config.ReplicationKeys;
+import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.DeletedTopic;
 import io.odradek.controller.image.MirrorRecords;
 import io.odradek.controller.image.TopicImage;
@@ -14,6 +15,7 @@ import io.odradek.controller.state.context.Decision;
 import io.odradek.controller.state.context.DraftBatch;
 import io.odradek.controller.state.context.ItemRejectedException;
 import io.odradek.wire.api.ErrorCode;
+import io.odradek.wire.control.metadata.MetadataRecord;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -83,15 +85,26 @@ public record DeleteTopics(List<Target> topics, long wallMs) {
                     draftBatch.image(),
                     topic.get().name(),
                     "stop it first with kafka-cluster-mirrors.sh --stop --force");
-            draftBatch.addAll(DeletedTopicRetention.onDeletion(context, draftBatch.image(), topic.get(), wallMs));
+            draftBatch.addAll(records(context, draftBatch.image(), topic.get(), wallMs, 0));
         } catch (ItemRejectedException rejection) {
             return new Result(topic.get().name(), topic.get().id(), rejection.error());
         }
-        if (draftBatch.image().mirrors().topic(topic.get().id()) != null) {
-            draftBatch.add(MirrorRecords.topic(topic.get().id(), null));
-        }
-        draftBatch.add(MetadataRecords.removeTopic(topic.get().id()));
         return new Result(topic.get().name(), topic.get().id(), ApiError.NONE);
+    }
+
+    /**
+     * The records that delete one topic.
+     *
+     * @param retentionMsMin it can be restored for at least this long, whatever the cluster's setting is
+     */
+    public static List<MetadataRecord> records(
+            CommandContext context, ClusterImage image, TopicImage topic, long wallMs, long retentionMsMin)
+            throws ItemRejectedException {
+        List<MetadataRecord> records =
+                new ArrayList<>(DeletedTopicRetention.onDeletion(context, image, topic, wallMs, retentionMsMin));
+        records.addAll(MirrorRecords.onDeletion(image.mirrors(), topic.id()));
+        records.add(MetadataRecords.removeTopic(topic.id()));
+        return records;
     }
 
     private ApiError purge(CommandContext context, DraftBatch draftBatch, DeletedTopicAddress address) {

@@ -34,9 +34,10 @@ public final class DeletedTopicRetention {
     private DeletedTopicRetention() {}
 
     /** The records that retain a topic which is being deleted; none if its data is to be removed immediately. */
-    static List<MetadataRecord> onDeletion(CommandContext context, ClusterImage image, TopicImage topic, long wallMs)
+    static List<MetadataRecord> onDeletion(
+            CommandContext context, ClusterImage image, TopicImage topic, long wallMs, long retentionMsMin)
             throws ItemRejectedException {
-        long retentionMs = DeletedTopics.retentionMs(image, staticRetentionMs(context));
+        long retentionMs = Math.max(retentionMsMin, DeletedTopics.retentionMs(image, staticRetentionMs(context)));
         if (retentionMs == 0
                 || CoordinatorTopics.contains(topic.name())
                 || !image.brokersWithout(BrokerFeature.DELETED_TOPICS).isEmpty()) {

@@ -120,6 +120,11 @@ public final class IdempotentProducer {
         ended = true;
     }
 
+    /** Kills its process. */
+    public void kill() {
+        client.die(true);
+    }
+
     /** Whether every batch is acknowledged. */
     public boolean isDone() {
         return senders.stream().allMatch(sender -> sender.unacknowledged.isEmpty());

@@ -77,6 +77,12 @@ public final class TransactionalProducer {
         settling = true;
     }
 
+    /** Kills its process, and starts no other. */
+    public void kill() {
+        incarnation.closed = true;
+        incarnation.client.die(true);
+    }
+
     public boolean isDone() {
         return done;
     }

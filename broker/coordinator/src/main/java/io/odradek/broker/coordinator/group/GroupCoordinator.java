@@ -32,6 +32,7 @@ import io.odradek.broker.coordinator.runtime.CoordinatorStep;
 import io.odradek.broker.coordinator.runtime.CoordinatorTimers;
 import io.odradek.broker.coordinator.runtime.ReplyTo;
 import io.odradek.broker.coordinator.runtime.StepTime;
+import io.odradek.broker.coordinator.runtime.TransactionTopics;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.ImageDelta;
 import io.odradek.controller.image.event.CauseCode;
@@ -158,6 +159,16 @@ public final class GroupCoordinator implements CoordinatorStateMachine, GroupReq
     @Override
     public void onTransactionEnd(long producerId, boolean commit) {
         offsets.completeTransaction(producerId, commit);
+    }
+
+    @Override
+    public void onCompactedUntil(long timestampMs) {
+        offsets.transactions().onMissingUntil(timestampMs);
+    }
+
+    /** The topics for which transactions have committed offsets. */
+    public TransactionTopics.History transactionHistory(StepTime now) {
+        return offsets.transactions().history(TransactionTopics.HORIZON_MS, now.wallMs());
     }
 
     private CoordinatorEffects replaying(CoordinatorEffects out) {

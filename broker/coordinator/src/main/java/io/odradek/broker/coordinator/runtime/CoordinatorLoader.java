@@ -178,6 +178,7 @@ final class CoordinatorLoader<S extends CoordinatorStateMachine> {
                     .formatted(entries.get(at).offset(), e));
             return;
         }
+        machine.onCompactedUntil(chunk.compactedUntilMs());
         records += entries.size();
         unknown += chunk.unknown();
         bytes += chunk.bytes();

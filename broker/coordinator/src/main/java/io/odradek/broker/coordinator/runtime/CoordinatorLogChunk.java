@@ -22,8 +22,9 @@ import org.jspecify.annotations.Nullable;
  * Parsed batches of a coordinator's log. Built on an I/O thread, then handed to the event loop.
  *
  * @param unknown the number of skipped records of unknown types
+ * @param compactedUntilMs the timestamp of the last batch before or in which offsets are missing; -1 if there is none
  */
-record CoordinatorLogChunk(List<Entry> entries, int unknown, int bytes) {
+record CoordinatorLogChunk(List<Entry> entries, int unknown, int bytes, long compactedUntilMs) {
     private static final byte FORMAT = 2;
 
     /** A record or transaction marker at an offset. */
@@ -58,6 +59,8 @@ record CoordinatorLogChunk(List<Entry> entries, int unknown, int bytes) {
             throws CoordinatorLoadException {
         List<Entry> entries = new ArrayList<>();
         int unknown = 0;
+        long compactedUntilMs = -1;
+        long expected = from;
         BatchCursor cursor = new BatchCursor(bytes);
         while (cursor.next()) {
             RecordBatchView batch = cursor.view();
@@ -65,6 +68,10 @@ record CoordinatorLogChunk(List<Entry> entries, int unknown, int bytes) {
                 continue;
             }
             check(batch);
+            if (batch.baseOffset() > expected || batch.recordCount() <= batch.lastOffsetDelta()) {
+                compactedUntilMs = Math.max(compactedUntilMs, batch.maxTimestamp());
+            }
+            expected = batch.nextOffset();
             if (batch.isControl()) {
                 // Markers end transactions; other control records are ignored.
                 TransactionMarker.find(batch)
@@ -78,7 +85,7 @@ record CoordinatorLogChunk(List<Entry> entries, int unknown, int bytes) {
             throw new CoordinatorLoadException(
                     "the batch after offset " + last(entries, from) + " is truncated or malformed", null);
         }
-        return new CoordinatorLogChunk(entries, unknown, bytes.limit());
+        return new CoordinatorLogChunk(entries, unknown, bytes.limit(), compactedUntilMs);
     }
 
     private static long last(List<Entry> entries, long from) {

@@ -5,10 +5,12 @@ import io.odradek.controller.image.ImageDelta;
 import io.odradek.controller.image.ImageDelta.Kind;
 import io.odradek.controller.image.ImageDelta.PartitionDelta;
 import io.odradek.controller.image.ImageDelta.TopicDelta;
+import io.odradek.controller.image.mirror.TopicOwners;
+import java.util.UUID;
 
 /**
  * Selects the metadata changes that may affect a coordinator: created, deleted and purged topics, added or reassigned
- * partitions, racks, and group and broker configs. Leader and ISR changes are ignored, except while a topic belongs to
+ * partitions, racks, features, owners, and group and broker configs. Leader and ISR changes are ignored, except while a topic belongs to
  * a mirror: a new leader epoch may then rewind its log.
  */
 final class CoordinatorMetadataFilter {
@@ -22,6 +24,8 @@ final class CoordinatorMetadataFilter {
                         .anyMatch(id -> delta.after().mirrors().topic(id) != null)
                 || delta.mirrorTopics().stream()
                         .anyMatch(id -> delta.after().mirrors().topic(id) == null)
+                || delta.featuresChanged()
+                || delta.mirrorTopics().stream().anyMatch(id -> ownerChanged(delta, id))
                 || delta.endsRetention()
                 || !delta.before()
                         .deletedTopics()
@@ -32,6 +36,10 @@ final class CoordinatorMetadataFilter {
 
     private static boolean affectsCoordinators(TopicDelta topic) {
         return topic.kind() != Kind.CHANGED || topic.partitions().stream().anyMatch(PartitionDelta::changesReplicas);
+    }
+
+    private static boolean ownerChanged(ImageDelta delta, UUID topicId) {
+        return !new TopicOwners(delta.before()).of(topicId).equals(new TopicOwners(delta.after()).of(topicId));
     }
 
     private static boolean rackChanged(ImageDelta delta, int broker) {

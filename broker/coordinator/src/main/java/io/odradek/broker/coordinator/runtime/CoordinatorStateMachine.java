@@ -28,6 +28,9 @@ public interface CoordinatorStateMachine {
      */
     default void onTransactionEnd(long producerId, boolean commit) {}
 
+    /** Compaction has removed records from before that time, in epoch milliseconds, which are therefore not replayed. */
+    default void onCompactedUntil(long timestampMs) {}
+
     /** Loading is complete and this instance is now active. Timers start here. */
     void loaded(ClusterImage image, StepTime now, CoordinatorEffects out);
 

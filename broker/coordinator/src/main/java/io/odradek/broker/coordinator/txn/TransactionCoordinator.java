@@ -5,10 +5,13 @@ import io.odradek.broker.coordinator.runtime.CoordinatorStateMachine;
 import io.odradek.broker.coordinator.runtime.CoordinatorTimers;
 import io.odradek.broker.coordinator.runtime.ReplyTo;
 import io.odradek.broker.coordinator.runtime.StepTime;
+import io.odradek.broker.coordinator.runtime.TransactionTopics;
 import io.odradek.broker.limit.AllocationKind;
 import io.odradek.broker.limit.CoordinatorBudget;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.ImageDelta;
+import io.odradek.controller.image.mirror.ProducerIdRanges;
+import io.odradek.controller.image.mirror.TopicOwners;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.coordinator.CoordinatorRecord;
 import io.odradek.wire.coordinator.TransactionLogKey;
@@ -27,6 +30,8 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.UUID;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,6 +52,12 @@ public final class TransactionCoordinator implements CoordinatorStateMachine {
 
     /** A transaction that has been completing for this long waits for an offline partition, so a hold would be futile. */
     private static final long STUCK_MS = 5_000;
+
+    /** A mirror's cut does without the topics of a transaction that has been completing for this long. */
+    private static final long SLOW_MS = 500;
+
+    /** A transaction that can no longer write to one of its topics has this long to commit what it has written. */
+    private static final long FENCED_GRACE_MS = 1_000;
 
     /** One transactional id. */
     private static final class Entry {
@@ -94,6 +105,8 @@ public final class TransactionCoordinator implements CoordinatorStateMachine {
     private final Map<String, Entry> entries = new HashMap<>();
     private final CoordinatorTimers timers = new CoordinatorTimers();
     private final CoordinatorBudget.Account memory;
+    private final TransactionTopics committed = new TransactionTopics();
+    private TopicOwners owners = new TopicOwners(ClusterImage.EMPTY);
 
     /**
      * @param markers receives the markers to write, once the decision is committed
@@ -115,10 +128,26 @@ public final class TransactionCoordinator implements CoordinatorStateMachine {
         if (record.value() instanceof TransactionLogValue value) {
             TransactionMetadata transaction = TransactionMetadata.of(value);
             memory.charge(transaction.heapBytes(id));
-            release(id, entries.put(id, new Entry(transaction)));
+            @Nullable Entry previous = entries.put(id, new Entry(transaction));
+            release(id, previous);
+            noteCommit(previous == null ? transaction : previous.metadata, transaction);
         } else {
             release(id, entries.remove(id));
         }
+    }
+
+    /** Its markers are written between these two states. */
+    private void noteCommit(TransactionMetadata before, TransactionMetadata after) {
+        TransactionMetadata commit = after.state() == TransactionState.PREPARE_COMMIT ? after : before;
+        if (commit.state() == TransactionState.PREPARE_COMMIT
+                && !commit.partitions().isEmpty()) {
+            committed.onCommit(commit.producer().id(), commit.partitions().keySet(), after.updatedMs());
+        }
+    }
+
+    @Override
+    public void onCompactedUntil(long timestampMs) {
+        committed.onMissingUntil(timestampMs);
     }
 
     private void release(String id, @Nullable Entry entry) {
@@ -130,6 +159,7 @@ public final class TransactionCoordinator implements CoordinatorStateMachine {
     @Override
     public void loaded(ClusterImage image, StepTime now, CoordinatorEffects out) {
         memory.activate(image);
+        owners = new TopicOwners(image);
         entries.forEach((id, entry) -> {
             if (entry.metadata.state().isPreparing()) {
                 sendMarkers(id, entry, out);
@@ -148,6 +178,10 @@ public final class TransactionCoordinator implements CoordinatorStateMachine {
     @Override
     public void onMetadata(ClusterImage image, ImageDelta delta, StepTime now, CoordinatorEffects out) {
         // The marker sender detects deleted topics.
+        owners = new TopicOwners(image);
+        if (delta.mirrorTopics().stream().anyMatch(owners::isFenced)) {
+            entries.forEach((id, entry) -> updateTimeout(id, entry.metadata, now));
+        }
     }
 
     @Override
@@ -162,6 +196,7 @@ public final class TransactionCoordinator implements CoordinatorStateMachine {
 
     private void put(String id, Entry entry, TransactionMetadata next, StepTime now, CoordinatorEffects out) {
         memory.charge(next.heapBytes(id) - entry.metadata.heapBytes(id));
+        noteCommit(entry.metadata, next);
         entry.metadata = next;
         out.append(next.record(id));
         updateTimeout(id, next, now);
@@ -171,6 +206,9 @@ public final class TransactionCoordinator implements CoordinatorStateMachine {
     private void updateTimeout(String id, TransactionMetadata transaction, StepTime now) {
         if (transaction.state() == TransactionState.ONGOING) {
             long remaining = transaction.startedMs() + transaction.timeoutMs() - now.wallMs();
+            if (topicIds(transaction.partitions().keySet()).anyMatch(owners::isFenced)) {
+                remaining = Math.min(remaining, FENCED_GRACE_MS);
+            }
             timers.set(
                     id,
                     now.monotonicMs() + Math.clamp(remaining, 0, transaction.timeoutMs()),
@@ -178,6 +216,29 @@ public final class TransactionCoordinator implements CoordinatorStateMachine {
         } else {
             timers.cancel(id);
         }
+    }
+
+    /** Empty unless some topic has changed its owner. */
+    private Stream<UUID> topicIds(Set<String> names) {
+        return owners.image().mirrors().owners().isEmpty()
+                ? Stream.empty()
+                : names.stream()
+                        .flatMap(name ->
+                                Stream.ofNullable(owners.image().topicIds().get(name)));
+    }
+
+    /** A new InitProducerId replaces an id that a topic's former owner may have given out too. */
+    private ErrorCode validateTopics(Set<String> topics, long producerId, StepTime now) {
+        return topicIds(topics)
+                .map(topic -> {
+                    ErrorCode error = owners.coordinatorError(topic, now.wallMs());
+                    return error == ErrorCode.NONE && owners.mayShareProducerId(topic, producerId)
+                            ? ErrorCode.INVALID_PRODUCER_ID_MAPPING
+                            : error;
+                })
+                .filter(error -> error != ErrorCode.NONE)
+                .findFirst()
+                .orElse(ErrorCode.NONE);
     }
 
     private void timedOut(String id, StepTime now, CoordinatorEffects out) {
@@ -284,7 +345,7 @@ public final class TransactionCoordinator implements CoordinatorStateMachine {
             return new ProducerResult(ErrorCode.NONE, current);
         }
         ProducerIdAndEpoch next = isRetry ? current : current.next();
-        if (current.isExhausted()) {
+        if (current.isExhausted() || ProducerIdRanges.isOutsideOwn(owners.image(), current.id())) {
             if (newId.isEmpty()) {
                 return NEEDS_PRODUCER_ID;
             }
@@ -308,6 +369,9 @@ public final class TransactionCoordinator implements CoordinatorStateMachine {
             CoordinatorEffects out) {
         @Nullable Entry entry = entries.get(id);
         ErrorCode error = validateProducer(entry, requester);
+        if (error == ErrorCode.NONE) {
+            error = validateTopics(partitions.keySet(), requester.id(), now);
+        }
         if (entry == null || error != ErrorCode.NONE) {
             out.reply(to, new VerificationResult(error, -1));
             return;
@@ -472,6 +536,41 @@ public final class TransactionCoordinator implements CoordinatorStateMachine {
             }
         }
         markers.begin(backupId, leaseMs, preparing, to, now, out);
+    }
+
+    /**
+     * Like {@link #holdMarkers}, but does not wait for the transactions that are slow to complete.
+     *
+     * @return the producer ids of the committed ones among them
+     */
+    public List<Long> holdMarkersExceptStuck(
+            long id, long leaseMs, ReplyTo<Boolean> to, StepTime now, CoordinatorEffects out) {
+        Set<String> awaited = new HashSet<>();
+        List<Long> stuck = new ArrayList<>();
+        entries.forEach((name, entry) -> {
+            if (entry.metadata.state() != TransactionState.PREPARE_COMMIT) {
+                return;
+            }
+            var _ = now.wallMs() - entry.metadata.updatedMs() > SLOW_MS
+                    ? stuck.add(entry.metadata.producer().id())
+                    : awaited.add(name);
+        });
+        markers.begin(id, leaseMs, awaited, to, now, out);
+        return stuck;
+    }
+
+    /** A transaction that lacks markers counts as committed just now. */
+    public TransactionTopics.History history(long windowMs, StepTime now) {
+        for (Entry entry : entries.values()) {
+            if (entry.metadata.state() == TransactionState.PREPARE_COMMIT
+                    && !entry.metadata.partitions().isEmpty()) {
+                committed.onCommit(
+                        entry.metadata.producer().id(),
+                        entry.metadata.partitions().keySet(),
+                        now.wallMs());
+            }
+        }
+        return committed.history(windowMs, now.wallMs());
     }
 
     /** Whether a hold is in effect, which {@link #holdMarkers} would end. */

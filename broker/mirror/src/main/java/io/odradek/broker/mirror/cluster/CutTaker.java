@@ -51,9 +51,16 @@ public final class CutTaker {
         SyncResponse groups = before;
         SyncResponse partitions = before;
         SyncResponse released = before;
+        SyncResponse transactions = before;
     }
 
     public CompletableFuture<Cut> take(List<String> names) {
+        return take(names, 0);
+    }
+
+    /** @param historyMs see TakeCutRequest */
+    public CompletableFuture<Cut> take(List<String> names, long historyMs) {
+        boolean partial = historyMs > 0;
         if (busy) {
             throw MirrorException.retriable("The source is taking another cut.");
         }
@@ -63,7 +70,10 @@ public final class CutTaker {
                 .flatMap(name -> image.topic(name).stream())
                 .map(TopicImage::id)
                 .toList();
-        if (topics.stream().anyMatch(id -> image.mirrors().readOnly(id) != null)) {
+        long copies = topics.stream()
+                .filter(id -> image.mirrors().readOnly(id) != null)
+                .count();
+        if (copies > 0 && (!partial || copies == topics.size())) {
             throw new MirrorException(ErrorCode.INVALID_REQUEST, "The source's topics are mirror topics themselves.");
         }
         busy = true;
@@ -75,7 +85,10 @@ public final class CutTaker {
                 .thenCompose(response -> {
                     samples.before = response;
                     return cluster.sendToAll(SyncRequest.newBuilder()
-                            .setHoldMarkers(HoldMarkers.newBuilder().setId(id).setLeaseMs(LEASE_MS)));
+                            .setHoldMarkers(HoldMarkers.newBuilder()
+                                    .setId(id)
+                                    .setLeaseMs(LEASE_MS)
+                                    .setExceptStuck(partial)));
                 })
                 .thenCompose(response -> {
                     samples.held = response;
@@ -91,14 +104,20 @@ public final class CutTaker {
                 })
                 .thenCompose(response -> {
                     samples.released = response;
+                    return partial
+                            ? cluster.sendToAll(SyncRequest.newBuilder().setReadTransactionsMs(historyMs))
+                            : CompletableFuture.completedFuture(samples.transactions);
+                })
+                .thenCompose(response -> {
+                    samples.transactions = response;
                     return Async.on(host.loop(), host.controller().latestImage());
                 })
-                .thenApply(latest -> assemble(samples, Set.copyOf(topics), latest))
+                .thenApply(latest -> assemble(samples, Set.copyOf(topics), partial, latest))
                 .whenComplete((_, _) -> host.loop().schedule(() -> busy = false, PAUSE_NANOS));
     }
 
     /** Every sample must be from a leader that was still the leader afterwards. */
-    private static Cut assemble(Samples samples, Set<UUID> topics, ClusterImage latest) {
+    private static Cut assemble(Samples samples, Set<UUID> topics, boolean partial, ClusterImage latest) {
         require(samples.held, CoordinatorTopics.TRANSACTIONS, latest);
         require(samples.released, CoordinatorTopics.TRANSACTIONS, latest);
         require(samples.groups, CoordinatorTopics.GROUPS, latest);
@@ -107,13 +126,20 @@ public final class CutTaker {
         Map<Uuid, List<GroupOffsets>> groups =
                 samples.groups.getGroupsList().stream().collect(Collectors.groupingBy(GroupOffsets::getTopicId));
         Cut.Builder cut = Cut.newBuilder();
+        Set<String> unsettled = partial ? addHistory(cut, samples, latest) : Set.of();
         new TreeMap<>(latest.topicIds()).forEach((name, id) -> {
             @Nullable MirrorCheckpoint starts = before.get(id);
             @Nullable MirrorCheckpoint checkpoint = during.get(id);
             if (!topics.contains(id)) {
                 cut.addOtherTopics(name);
-            } else if (starts == null || checkpoint == null) {
-                throw unavailable(name);
+            } else if (starts == null
+                    || checkpoint == null
+                    || unsettled.contains(name)
+                    || latest.mirrors().readOnly(id) != null) {
+                if (!partial) {
+                    throw unavailable(name);
+                }
+                cut.addUnavailableTopics(name);
             } else {
                 cut.putTopics(
                         name,
@@ -127,11 +153,30 @@ public final class CutTaker {
         return cut.build();
     }
 
+    /** Returns the topics of the transactions that had only some of their markers. */
+    private static Set<String> addHistory(Cut.Builder cut, Samples samples, ClusterImage latest) {
+        List<Long> stuck = samples.held.getStuckProducerIdsList();
+        if (!isComplete(samples.transactions, CoordinatorTopics.TRANSACTIONS, latest)
+                || !isComplete(samples.transactions, CoordinatorTopics.GROUPS, latest)) {
+            if (!stuck.isEmpty()) {
+                throw unavailable(CoordinatorTopics.TRANSACTIONS);
+            }
+            return Set.of();
+        }
+        var shared = SharedTransactions.of(samples.transactions);
+        cut.setHistory(shared.summary());
+        return shared.topicsOf(stuck).orElseThrow(() -> unavailable(CoordinatorTopics.TRANSACTIONS));
+    }
+
     private static void require(SyncResponse response, String topic, ClusterImage latest) {
-        @Nullable UUID id = latest.topicIds().get(topic);
-        if (id != null && OwnCluster.complete(response, List.of(id), latest).isEmpty()) {
+        if (!isComplete(response, topic, latest)) {
             throw unavailable(topic);
         }
+    }
+
+    private static boolean isComplete(SyncResponse response, String topic, ClusterImage latest) {
+        @Nullable UUID id = latest.topicIds().get(topic);
+        return id == null || !OwnCluster.complete(response, List.of(id), latest).isEmpty();
     }
 
     private static MirrorException unavailable(String topic) {

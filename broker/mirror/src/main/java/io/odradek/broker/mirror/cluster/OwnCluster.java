@@ -33,6 +33,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 
 /** Sends requests to the brokers of this cluster. Futures complete on {@link MirrorHost#loop}, to which it is confined. */
 public final class OwnCluster {
@@ -131,6 +132,16 @@ public final class OwnCluster {
 
     /** Stores group offsets at their coordinators. Completes with the groups that were skipped, each with the reason. */
     public CompletableFuture<List<String>> commit(CommitOffsets request) {
+        return commit(request, SyncRequest.newBuilder()::setCommitOffsets);
+    }
+
+    /** The same for the start offsets of share groups. */
+    public CompletableFuture<List<String>> commitShare(CommitOffsets request) {
+        return commit(request, SyncRequest.newBuilder()::setCommitShareOffsets);
+    }
+
+    private CompletableFuture<List<String>> commit(
+            CommitOffsets request, Function<CommitOffsets, SyncRequest.Builder> kind) {
         ClusterImage image = host.image();
         Optional<TopicImage> offsets = image.topic(CoordinatorTopics.GROUPS);
         if (offsets.isEmpty() && request.getGroupsCount() > 0) {
@@ -153,14 +164,15 @@ public final class OwnCluster {
                     .map(PartitionImage::leader)
                     .distinct()
                     .sorted()
-                    .forEach(broker -> calls.add(commit(broker, empty.build())));
+                    .forEach(broker -> calls.add(commitAt(broker, kind.apply(empty.build()))));
         }
         CommitOffsets plain = empty.clearRewoundTopicIds().build();
         byBroker.forEach((broker, groups) -> calls.add(Async.inChunks(
                 groups,
                 GroupOffsets::getOffsetsCount,
                 OFFSETS_PER_REQUEST,
-                chunk -> commit(broker, plain.toBuilder().addAllGroups(chunk).build()))));
+                chunk -> commitAt(
+                        broker, kind.apply(plain.toBuilder().addAllGroups(chunk).build())))));
         return Futures.all(calls)
                 .thenApply(skipped -> skipped.stream()
                         .flatMap(List::stream)
@@ -169,12 +181,11 @@ public final class OwnCluster {
                         .toList());
     }
 
-    private CompletableFuture<List<String>> commit(int broker, CommitOffsets request) {
+    private CompletableFuture<List<String>> commitAt(int broker, SyncRequest.Builder request) {
         return broker == PartitionImage.NO_LEADER
                 ? CompletableFuture.failedFuture(
                         MirrorException.retriable("A partition of " + CoordinatorTopics.GROUPS + " has no leader."))
-                : send(broker, SyncRequest.newBuilder().setCommitOffsets(request))
-                        .thenApply(SyncResponse::getSkippedGroupsList);
+                : send(broker, request).thenApply(SyncResponse::getSkippedGroupsList);
     }
 
     public void close() {

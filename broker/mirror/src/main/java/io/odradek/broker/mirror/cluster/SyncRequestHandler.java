@@ -22,6 +22,7 @@ import io.odradek.wire.control.mirror.LedPartition;
 import io.odradek.wire.control.mirror.SyncRequest;
 import io.odradek.wire.control.mirror.SyncResponse;
 import io.odradek.wire.control.mirror.TopicIds;
+import io.odradek.wire.control.mirror.TransactionHistory;
 import io.odradek.wire.message.SyncMirrorsRequest;
 import io.odradek.wire.message.SyncMirrorsResponse;
 import java.nio.ByteBuffer;
@@ -76,16 +77,15 @@ public record SyncRequestHandler(MirrorHost host) {
                                         .addAllGroups(groups)
                                         .build()));
             }
+            case READ_TRANSACTIONS_MS -> readTransactions(request.getReadTransactionsMs(), image);
+            case COMMIT_SHARE_OFFSETS ->
+                commit(
+                        request.getCommitShareOffsets(),
+                        image,
+                        (group, offsets) -> coordinators.commitShare(group, offsets, image));
             case HOLD_MARKERS -> {
                 HoldMarkers hold = request.getHoldMarkers();
-                yield onEachCoordinator(
-                        image,
-                        CoordinatorTopics.TRANSACTIONS,
-                        (key, epoch) -> ledIf(
-                                coordinators.holdMarkers(
-                                        key, epoch, hold.getId(), Math.clamp(hold.getLeaseMs(), 0, LEASE_MS_MAX)),
-                                key,
-                                epoch));
+                yield onEachCoordinator(image, CoordinatorTopics.TRANSACTIONS, (key, epoch) -> hold(hold, key, epoch));
             }
             case RELEASE_MARKERS ->
                 onEachCoordinator(
@@ -93,10 +93,50 @@ public record SyncRequestHandler(MirrorHost host) {
                         CoordinatorTopics.TRANSACTIONS,
                         (key, epoch) ->
                                 ledIf(coordinators.releaseMarkers(key, request.getReleaseMarkers()), key, epoch));
-            case COMMIT_OFFSETS -> commit(request.getCommitOffsets(), image);
+            case COMMIT_OFFSETS ->
+                commit(
+                        request.getCommitOffsets(),
+                        image,
+                        (group, offsets) -> coordinators.commit(group, offsets, request.getCommitOffsets(), image));
             case REQUEST_NOT_SET ->
                 throw new MirrorException(ErrorCode.INVALID_REQUEST, "This broker does not know the request.");
         };
+    }
+
+    private CompletableFuture<SyncResponse> hold(HoldMarkers hold, PartitionKey key, int epoch) {
+        int leaseMs = Math.clamp(hold.getLeaseMs(), 0, LEASE_MS_MAX);
+        if (!hold.getExceptStuck()) {
+            return ledIf(host.coordinators().holdMarkers(key, epoch, hold.getId(), leaseMs), key, epoch);
+        }
+        return host.coordinators()
+                .holdMarkersExceptStuck(key, epoch, hold.getId(), leaseMs)
+                .thenApply(held -> held.map(stuck -> led(key, epoch).toBuilder()
+                                .addAllStuckProducerIds(stuck)
+                                .build())
+                        .orElse(SyncResponse.getDefaultInstance()));
+    }
+
+    private CompletableFuture<SyncResponse> readTransactions(long windowMs, ClusterImage image) {
+        var ofRecords = onEachCoordinator(
+                image,
+                CoordinatorTopics.TRANSACTIONS,
+                (key, epoch) -> ledWith(host.coordinators().readTransactions(key, epoch, windowMs), key, epoch));
+        var ofOffsets = onEachCoordinator(
+                image,
+                CoordinatorTopics.GROUPS,
+                (key, epoch) -> ledWith(host.coordinators().readOffsetTransactions(key, epoch), key, epoch));
+        return ofRecords.thenCombine(
+                ofOffsets,
+                (records, offsets) -> records.toBuilder()
+                        .addAllPartitions(offsets.getPartitionsList())
+                        .addAllOffsetHistories(offsets.getHistoriesList())
+                        .build());
+    }
+
+    private static CompletableFuture<SyncResponse> ledWith(
+            CompletableFuture<TransactionHistory> history, PartitionKey key, int leaderEpoch) {
+        return history.thenApply(
+                found -> led(key, leaderEpoch).toBuilder().addHistories(found).build());
     }
 
     private static List<TopicImage> topics(TopicIds ids, ClusterImage image) {
@@ -160,7 +200,10 @@ public record SyncRequestHandler(MirrorHost host) {
         return all.build();
     }
 
-    private CompletableFuture<SyncResponse> commit(CommitOffsets request, ClusterImage image) {
+    private CompletableFuture<SyncResponse> commit(
+            CommitOffsets request,
+            ClusterImage image,
+            BiFunction<String, List<GroupOffsets>, CompletableFuture<String>> store) {
         if (image.offset() < request.getMetadataOffset()) {
             throw MirrorException.retriable("Broker " + host.brokerId() + " is behind with the metadata.");
         }
@@ -177,8 +220,7 @@ public record SyncRequestHandler(MirrorHost host) {
         request.getGroupsList().stream()
                 .filter(offsets -> accepts.test(offsets.getTopicId()))
                 .collect(Collectors.groupingBy(GroupOffsets::getGroup, TreeMap::new, Collectors.toList()))
-                .forEach((group, offsets) -> parts.add(host.coordinators()
-                        .commit(group, offsets, request, image)
+                .forEach((group, offsets) -> parts.add(store.apply(group, offsets)
                         .thenApply(reason -> reason.isEmpty()
                                 ? SyncResponse.getDefaultInstance()
                                 : SyncResponse.newBuilder()

@@ -30,7 +30,8 @@ final class Handover {
         this.log = log;
     }
 
-    Optional<PartitionReport.Builder> join(Rejoin rejoin) {
+    /** @param mayCopyAgain whether the controller replaces a topic that cannot be rewound */
+    Optional<PartitionReport.Builder> join(Rejoin rejoin, boolean mayCopyAgain) {
         PartitionReport.Builder report = PartitionReport.newBuilder();
         if (log.end() <= rejoin.getOffset()) {
             return Optional.of(report.setJoinedAt(log.end()));
@@ -43,8 +44,10 @@ final class Handover {
         if (log.hosted().isCompacting()) {
             return Optional.empty();
         }
-        return canRewind(rejoin.getStableOffset())
-                ? Optional.of(report.setRewind(rewind(rejoin.getOffset())))
+        boolean clean = canRewind(rejoin.getStableOffset());
+        return clean || mayCopyAgain
+                ? Optional.of(
+                        report.setRewind(rewind(rejoin.getOffset()).toBuilder().setCopyAgain(!clean)))
                 : failure(
                         "Its records from offset %d on differ from the source's, and are already compacted or in the object store. Stop the topic with --force, save those records, delete it, and start it again."
                                 .formatted(rejoin.getStableOffset()));
@@ -73,7 +76,11 @@ final class Handover {
         int partition = log.hosted().key().partition();
         MirrorPartitionRecord state = topic.partition(partition);
         if (state.hasParting() && !sealed) {
-            log.seal();
+            log.abortOpenTransactions();
+            if (topic.record().getMoveLeaderEpoch() == 0) {
+                // Without producer ids of its own, this cluster may give out those in the log.
+                log.forgetProducers();
+            }
             sealed = true;
         }
         if (!log.isCommitted()) {

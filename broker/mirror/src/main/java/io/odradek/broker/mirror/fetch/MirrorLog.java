@@ -47,6 +47,9 @@ final class MirrorLog {
     private Tail tail = Tail.UNKNOWN;
     private boolean loaded;
 
+    /** No transaction marker follows this offset. */
+    private long lastMarker;
+
     private record Append(long end, int bytes) {}
 
     private record Tail(Optional<BatchIdentity> batch, long timestampMs) {
@@ -56,6 +59,8 @@ final class MirrorLog {
     MirrorLog(HostedPartition hosted) {
         this.hosted = hosted;
         this.log = hosted.log();
+        this.lastMarker =
+                log.producers().stream().anyMatch(producer -> producer.coordinatorEpoch() >= 0) ? end() - 1 : -1;
     }
 
     HostedPartition hosted() {
@@ -228,8 +233,7 @@ final class MirrorLog {
         return end() >= offset;
     }
 
-    /** Aborts the open transactions, and makes the log forget its producers. An empty log has none. */
-    void seal() {
+    void abortOpenTransactions() {
         long nowMs = hosted.context().wallClockMs();
         for (ProducerState producer : openTransactions()) {
             ByteBuffer abort = new TransactionMarker(false, Math.max(0, producer.coordinatorEpoch()))
@@ -237,9 +241,18 @@ final class MirrorLog {
             new RecordBatchView().wrap(abort, 0).setBaseOffset(end());
             writeOwn(abort);
         }
+    }
+
+    /** An empty log has none. */
+    void forgetProducers() {
         if (end() > 0) {
-            writeOwn(ProducerReset.batch(end(), nowMs));
+            writeOwn(ProducerReset.batch(end(), hosted.context().wallClockMs()));
         }
+    }
+
+    /** Whether a transaction may have ended at this offset or later. */
+    boolean mayHaveMarkerFrom(long offset) {
+        return lastMarker >= offset;
     }
 
     /** The oldest first. */
@@ -266,6 +279,11 @@ final class MirrorLog {
             throw failed(e);
         }
         tail = tailOf(batches);
+        for (var cursor = new BatchCursor(batches); cursor.next(); ) {
+            lastMarker = cursor.view().isControl() && cursor.view().hasProducerId()
+                    ? cursor.view().baseOffset()
+                    : lastMarker;
+        }
         uncommitted.add(new Append(end(), batches.remaining()));
         uncommittedBytes += batches.remaining();
         return Optional.empty();

@@ -10,6 +10,7 @@ import io.odradek.config.TopicKeys;
 import io.odradek.controller.image.PartitionImage;
 import io.odradek.controller.image.Uuids;
 import io.odradek.controller.image.mirror.MirrorTopic;
+import io.odradek.controller.image.mirror.TopicOwners;
 import io.odradek.log.batch.BatchIdentity;
 import io.odradek.log.batch.MalformedRecordException;
 import io.odradek.log.batch.RecordBatchView;
@@ -61,15 +62,10 @@ final class MirroredPartition {
     private MirrorFetcher.@Nullable Location location;
     private @Nullable SourceBroker broker;
     private @Nullable MirrorException problem;
-    private @Nullable MirrorFailure failure;
+    private CopyStage stage = CopyStage.LOCATING;
 
-    /** Whether {@link #location} is current, and whether the source has the last batch. */
-    private boolean located;
-
-    private boolean verified;
-
-    /** The source's log start offset while it is beyond the log end; otherwise -1. */
-    private long skipTo = -1;
+    /** A failover would keep at least what the source had at this time. */
+    private long recoverableMs = -1;
 
     private int shortReports;
     private boolean busy;
@@ -130,7 +126,6 @@ final class MirroredPartition {
         if (log == null && hosted != null) {
             log = new MirrorLog(hosted);
             handover = new Handover(log);
-            skipTo = -1;
         }
         return log;
     }
@@ -144,7 +139,7 @@ final class MirroredPartition {
         MirrorPartitionRecord state = state();
         if (!mirrored.isCopying() || state.hasFailure()) {
             stopFetching();
-            failure = null;
+            stage = CopyStage.LOCATING;
             problem = null;
         }
         if (busy
@@ -157,10 +152,11 @@ final class MirroredPartition {
                 later();
             } else if (!mirrored.isRunning()) {
                 await(Objects.requireNonNull(handover).end(mirrored, source).thenCompose(this::report));
-            } else if (failure != null) {
+            } else if (stage instanceof CopyStage.Failing(MirrorFailure failure)) {
                 await(report(Optional.of(PartitionReport.newBuilder().setFailure(failure))));
             } else if (state.hasRejoin()) {
-                await(report(Objects.requireNonNull(handover).join(state.getRejoin())));
+                await(report(Objects.requireNonNull(handover)
+                        .join(state.getRejoin(), new TopicOwners(shard.image()).isEnabled())));
             } else {
                 copy(open);
             }
@@ -219,13 +215,13 @@ final class MirroredPartition {
     private void copy(MirrorLog open) {
         if (!open.isLoaded()) {
             await(open.load());
-        } else if (!located) {
+        } else if (stage instanceof CopyStage.Locating) {
             Optional<MirrorFetcher.Location> cached =
                     location == null ? fetcher.cached(topic, key.partition()) : Optional.empty();
             await(cached.map(CompletableFuture::completedFuture)
                     .orElseGet(() -> fetcher.locate(topic, key.partition()))
                     .thenApply(this::onLocated));
-        } else if (skipTo >= 0 && open.start() < open.end()) {
+        } else if (stage instanceof CopyStage.Skipping && open.start() < open.end()) {
             // These records go first: the markers of their open transactions were skipped.
             await(open.isCommitted() ? open.deleteBefore(open.end()) : CompletableFuture.completedFuture(false));
         } else if (!open.acceptsMore()) {
@@ -247,7 +243,7 @@ final class MirroredPartition {
             diverged("The topic was deleted and created again at the source.");
         } else {
             location = found;
-            located = true;
+            stage = CopyStage.VERIFYING;
         }
         return true;
     }
@@ -259,7 +255,7 @@ final class MirroredPartition {
                 ? MirrorTopic.at(mirrored.checkpoint().getStartOffsetsList(), key.partition())
                 : source.start();
         long possible = Math.min(wanted, open.watermark());
-        if (deleting || wanted <= open.start() || !verified) {
+        if (deleting || wanted <= open.start() || !isCopying()) {
             return;
         }
         if (possible > open.start()) {
@@ -275,10 +271,10 @@ final class MirroredPartition {
 
     long fetchOffset() {
         MirrorLog open = Objects.requireNonNull(log);
-        if (skipTo >= 0) {
-            return skipTo;
+        if (stage instanceof CopyStage.Skipping(long offset)) {
+            return offset;
         }
-        return verified
+        return isCopying()
                 ? open.end()
                 : open.last().map(BatchIdentity::lastOffset).orElse(open.end());
     }
@@ -312,23 +308,23 @@ final class MirroredPartition {
 
     private void onRecords(MirrorLog open, FetchResponse.PartitionData data, ByteBuffer records) {
         SourceBroker from = Objects.requireNonNull(broker);
-        if (verified) {
+        if (isCopying()) {
             source.confirm(open.watermark(), from.respondedMs());
+        }
+        if (recoveryOffset(open) >= open.watermark()) {
+            recoverableMs = source.caughtUpMs();
         }
         long asked = fetchOffset();
         ByteBuffer batches = SourceBatches.from(records, asked);
-        if (skipTo >= 0) {
-            if (skipGap(open, batches, data.highWatermark())) {
-                skipTo = -1;
-                verified = true;
-            }
-        } else if (!verified) {
+        if (stage instanceof CopyStage.Skipping(long offset)) {
+            stage = skipGap(open, offset, batches, data.highWatermark()) ? CopyStage.COPYING : stage;
+        } else if (stage instanceof CopyStage.Verifying) {
             batches = verify(open, batches);
         }
-        if (verified && skipTo < 0 && batches.hasRemaining()) {
+        if (isCopying() && batches.hasRemaining()) {
             append(open, batches, data.highWatermark());
         }
-        if (failure == null) {
+        if (!(stage instanceof CopyStage.Failing)) {
             source.observe(
                     data.logStartOffset(),
                     data.highWatermark(),
@@ -343,7 +339,7 @@ final class MirroredPartition {
     }
 
     /** Returns whether the log now ends where the source's records continue. */
-    private boolean skipGap(MirrorLog open, ByteBuffer batches, long sourceEnd) {
+    private boolean skipGap(MirrorLog open, long skipTo, ByteBuffer batches, long sourceEnd) {
         long nowMs = shard.loop().wallClockMs();
         if (!batches.hasRemaining()) {
             return sourceEnd <= skipTo && open.skipTo(skipTo, nowMs);
@@ -360,11 +356,12 @@ final class MirroredPartition {
         }
         RecordBatchView first = new RecordBatchView().wrap(batches, 0);
         if (last.isEmpty() || first.baseOffset() > last.get().lastOffset()) {
-            verified = true;
+            stage = CopyStage.COPYING;
             return batches;
         }
-        verified = last.get().isSameAs(BatchIdentity.of(first));
-        if (!verified) {
+        if (last.get().isSameAs(BatchIdentity.of(first))) {
+            stage = CopyStage.COPYING;
+        } else {
             diverged("The source has another record at offset %d: it was truncated, or created again."
                     .formatted(last.get().lastOffset()));
         }
@@ -434,9 +431,9 @@ final class MirroredPartition {
             diverged("The source ends at offset %d, but this copy at %d: it was truncated, or created again."
                     .formatted(end, open.end()));
         } else if (start == open.end()) {
-            verified = true;
+            stage = CopyStage.COPYING;
         } else if (start > open.end() && start <= state().getMaySkipBelow() && start - open.end() <= OFFSET_MAX) {
-            skipTo = start;
+            stage = new CopyStage.Skipping(start);
         } else if (start > open.end()
                 && fetcher.settings().matches(MirrorKeys.GAPS, topic)
                 && start - open.end() <= OFFSET_MAX) {
@@ -446,7 +443,7 @@ final class MirroredPartition {
                     start - 1,
                     topic,
                     key.partition());
-            skipTo = start;
+            stage = new CopyStage.Skipping(start);
         } else if (start > open.end()) {
             fail(MirrorFailure.newBuilder()
                     .setSkipBelow(end)
@@ -469,7 +466,7 @@ final class MirroredPartition {
 
     private void fail(MirrorFailure.Builder cause) {
         stopFetching();
-        failure = cause.build();
+        stage = new CopyStage.Failing(cause.build());
         shortReports = 0;
         LOG.error(
                 "Mirror {} stopped copying {}-{}. {}",
@@ -502,7 +499,7 @@ final class MirroredPartition {
 
     private void leaveBroker() {
         if (broker != null) {
-            if (verified && log != null) {
+            if (isCopying() && log != null) {
                 source.confirm(log.watermark(), broker.respondedMs());
             }
             broker.remove(this);
@@ -513,15 +510,27 @@ final class MirroredPartition {
     private void stopFetching() {
         leaveBroker();
         fetcher.setThrottledByLog(this, false);
-        located = false;
-        verified = false;
+        stage = stage instanceof CopyStage.Failing ? stage : CopyStage.LOCATING;
+    }
+
+    private boolean isCopying() {
+        return stage instanceof CopyStage.Copying;
+    }
+
+    /** A failover to a cut gives up what follows the first later commit. */
+    private long recoveryOffset(MirrorLog open) {
+        MirrorTopic mirrored = mirrored();
+        long cut = MirrorTopic.at(mirrored.checkpoint().getEndOffsetsList(), key.partition());
+        return shard.image().mirrors().endsAtCheckpoint(mirrored) && open.mayHaveMarkerFrom(cut)
+                ? Math.min(cut, open.watermark())
+                : open.watermark();
     }
 
     PartitionProgress progress() {
         MirrorTopic mirrored = mirrored();
         @Nullable MirrorLog open = log;
         long offset = open == null || state().hasRejoin() ? -1 : open.watermark();
-        if (broker != null && verified) {
+        if (broker != null && isCopying()) {
             source.confirm(offset, broker.respondedMs());
         }
         String message = problem != null ? problem.getMessage() : "";
@@ -530,6 +539,11 @@ final class MirroredPartition {
                     "It has fewer in-sync replicas than min.insync.replicas, or in fewer racks than min.insync.racks.";
         }
         boolean failed = mirrored.isRunning() && (state().hasFailure() || (problem != null && problem.needsOperator()));
+        long nowMs = shard.loop().wallClockMs();
+        long lagMs = source.lagMs(offset, nowMs);
+        long recoveryOffset = open == null || offset < 0 ? -1 : recoveryOffset(open);
+        long cutMs =
+                Math.max(mirrored.checkpoint().getTakenMs(), mirrored.record().getStartedMs());
         return new PartitionProgress(
                 mirrored.mirror(),
                 topic,
@@ -538,7 +552,10 @@ final class MirroredPartition {
                 failed && state().hasFailure() ? state().getFailure().getMessage() : message,
                 source.end(),
                 offset,
-                source.lagMs(offset, shard.loop().wallClockMs()));
+                lagMs,
+                recoveryOffset,
+                recoveryOffset < offset ? Math.max(lagMs, nowMs - Math.max(cutMs, recoverableMs)) : lagMs,
+                source.quietMs());
     }
 
     void close() {

@@ -10,6 +10,7 @@ final class SourceProgress {
     private long end = -1;
     private long seenMs = -1;
     private long caughtUpMs = -1;
+    private long changedMs = -1;
 
     /** An earlier {@link #end} that had not been reached, and when it was seen. */
     private long target = -1;
@@ -39,7 +40,13 @@ final class SourceProgress {
         return caughtUpMs;
     }
 
+    /** For how long the source's end is known not to have changed. */
+    long quietMs() {
+        return end < 0 ? -1 : Math.max(0, seenMs - changedMs);
+    }
+
     void observe(long sourceStart, long sourceEnd, long watermark, long nowMs) {
+        changedMs = sourceEnd == end ? changedMs : nowMs;
         start = sourceStart;
         end = sourceEnd;
         confirm(watermark, nowMs);

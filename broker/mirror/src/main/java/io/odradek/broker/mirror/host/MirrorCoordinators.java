@@ -4,8 +4,10 @@ import io.odradek.broker.replica.rules.PartitionKey;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.wire.control.mirror.CommitOffsets;
 import io.odradek.wire.control.mirror.GroupOffsets;
+import io.odradek.wire.control.mirror.TransactionHistory;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
@@ -13,6 +15,19 @@ import java.util.concurrent.CompletableFuture;
 public interface MirrorCoordinators {
     /** Completes with whether the markers of all earlier decisions are written; with false if another hold is in effect. */
     CompletableFuture<Boolean> holdMarkers(PartitionKey coordinator, int leaderEpoch, long id, int leaseMs);
+
+    /** The same without waiting for stuck transactions. Completes with their producer ids; empty if the hold has failed. */
+    CompletableFuture<Optional<List<Long>>> holdMarkersExceptStuck(
+            PartitionKey coordinator, int leaderEpoch, long id, int leaseMs);
+
+    /** The topics that a transaction coordinator's commits of that many milliseconds wrote to. */
+    CompletableFuture<TransactionHistory> readTransactions(PartitionKey coordinator, int leaderEpoch, long windowMs);
+
+    /** The topics for which transactions have committed offsets at a group coordinator. */
+    CompletableFuture<TransactionHistory> readOffsetTransactions(PartitionKey coordinator, int leaderEpoch);
+
+    /** Sets the start offsets of a share group. Completes with why it did not, or with an empty string. */
+    CompletableFuture<String> commitShare(String group, List<GroupOffsets> offsets, ClusterImage image);
 
     /** Completes with whether the hold has lasted until now. */
     CompletableFuture<Boolean> releaseMarkers(PartitionKey coordinator, long id);

@@ -3,6 +3,7 @@ package io.odradek.broker.mirror.source;
 import io.odradek.broker.mirror.host.MirrorException;
 import io.odradek.broker.mirror.host.MirrorHost;
 import io.odradek.broker.mirror.host.MirrorSettings;
+import io.odradek.broker.sasl.SaslLogin;
 import io.odradek.common.runtime.Futures;
 import io.odradek.config.HostPort;
 import io.odradek.config.MirrorKeys;
@@ -22,6 +23,8 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
@@ -133,8 +136,26 @@ public final class SourceClient {
         preferred = null;
     }
 
+    /** A connection that is known to lead to the source. Its bootstrap name may have moved to another cluster. */
+    public CompletableFuture<SourceConnection> verified() {
+        CompletableFuture<SourceConnection> connection = any();
+        return metadata(connection, List.of()).thenCompose(_ -> connection);
+    }
+
+    /** The name under which it logs in; empty without SASL. */
+    public CompletableFuture<String> user() {
+        return any().thenCompose(_ -> Objects.requireNonNull(access))
+                .thenApply(found ->
+                        Optional.ofNullable(found.login()).map(SaslLogin::user).orElse(""));
+    }
+
     /** @param topics null for all */
     public CompletableFuture<SourceMetadata> metadata(@Nullable Collection<String> topics) {
+        return metadata(any(), topics);
+    }
+
+    private CompletableFuture<SourceMetadata> metadata(
+            CompletableFuture<SourceConnection> broker, @Nullable Collection<String> topics) {
         var request = MetadataRequest.builder()
                 .topics(
                         topics == null
@@ -144,7 +165,7 @@ public final class SourceClient {
                                         .toList())
                 .allowAutoTopicCreation(false)
                 .build();
-        return call(any(), request, 7, 12, MetadataResponse.class).thenApply(response -> {
+        return call(broker, request, 7, 12, MetadataResponse.class).thenApply(response -> {
             SourceMetadata metadata = SourceMetadata.of(response);
             String expected = settings.record().getSourceClusterId();
             if (metadata.clusterId().isEmpty() || metadata.brokers().isEmpty()) {

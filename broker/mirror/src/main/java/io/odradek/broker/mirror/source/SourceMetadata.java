@@ -23,6 +23,12 @@ public record SourceMetadata(
         String clusterId, Map<Integer, HostPort> brokers, Map<String, Topic> topics, Map<String, ErrorCode> errors) {
     /** @param id zero if the source has no topic ids */
     public record Topic(String name, UUID id, List<MetadataResponse.MetadataResponsePartition> partitions) {
+        public int highestLeaderEpoch() {
+            return partitions.stream()
+                    .mapToInt(MetadataResponse.MetadataResponsePartition::leaderEpoch)
+                    .reduce(0, Math::max);
+        }
+
         /** False only if both have ids, and they differ. */
         public boolean mayBeSourceOf(MirrorTopic copy) {
             UUID expected = Uuids.fromProto(copy.record().getSourceTopicId());

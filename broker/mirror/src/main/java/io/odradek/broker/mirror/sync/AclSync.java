@@ -66,7 +66,7 @@ record AclSync(SyncContext context) {
                                 .thenCompose(image -> follow(parse(response), image)));
     }
 
-    private static Set<AccessImage.Acl> parse(DescribeAclsResponse response) {
+    static Set<AccessImage.Acl> parse(DescribeAclsResponse response) {
         if (response.errorCode() == ErrorCode.CLUSTER_AUTHORIZATION_FAILED.code()) {
             throw new MirrorException(
                     ErrorCode.CLUSTER_AUTHORIZATION_FAILED,
@@ -89,6 +89,9 @@ record AclSync(SyncContext context) {
 
     private CompletableFuture<String> follow(Set<AccessImage.Acl> ofSource, ClusterImage image) {
         var topics = new TreeSet<>(context.topics(image, MirrorTopic::isCopying).keySet());
+        context.topics(image, topic -> topic.record().getClaim().getByAcl())
+                .keySet()
+                .forEach(name -> ofSource.remove(AclFence.denial(name)));
         Set<AccessImage.Acl> own = new HashSet<>(image.access().acls().values());
         var moved = MovedApplications.of(
                 new TreeSet<>(context.topics(image, topic -> !topic.isRunning()).keySet()), own);

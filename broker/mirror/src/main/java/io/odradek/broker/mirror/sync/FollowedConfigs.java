@@ -38,9 +38,7 @@ record FollowedConfigs(SyncContext context) {
             TopicKeys.TIMESTAMP_TYPE);
 
     boolean isFollowed(String key) {
-        return TopicKeys.all().containsKey(key)
-                && !OWN.matches(key)
-                && !context.settings().matches(MirrorKeys.CONFIGS_EXCLUDE, key);
+        return TopicKeys.all().containsKey(key) && !isLeftOut(key);
     }
 
     /** The overrides that each topic should have here. A topic is left out if the source does not describe it. */
@@ -54,6 +52,23 @@ record FollowedConfigs(SyncContext context) {
                                     result.resourceName(), overrides(result.resourceName(), result.configs())));
                     return overrides;
                 });
+    }
+
+    /** A sentence for each config that is set on one of the topics at the source, and does not exist here. */
+    CompletableFuture<List<String>> unknown(Collection<String> topics) {
+        return Async.inChunks(List.copyOf(topics), _ -> 1, TOPICS_PER_REQUEST, this::describe)
+                .thenApply(results -> results.stream()
+                        .flatMap(result -> result.configs().stream()
+                                .filter(config -> config.configSource() == DYNAMIC_TOPIC_CONFIG)
+                                .map(DescribeConfigsResponse.DescribeConfigsResourceResult::name)
+                                .filter(key -> !TopicKeys.all().containsKey(key) && !isLeftOut(key))
+                                .map(key -> "'%s' has the config %s, which this cluster lacks."
+                                        .formatted(result.resourceName(), key)))
+                        .toList());
+    }
+
+    private boolean isLeftOut(String key) {
+        return OWN.matches(key) || context.settings().matches(MirrorKeys.CONFIGS_EXCLUDE, key);
     }
 
     private CompletableFuture<List<DescribeConfigsResponse.DescribeConfigsResult>> describe(List<String> topics) {

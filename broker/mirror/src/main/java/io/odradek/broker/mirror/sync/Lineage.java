@@ -55,6 +55,13 @@ record Lineage(String sourceClusterId, Map<String, DescribeMirrorsResponse.Descr
         return topic.state().equals(MirrorState.STOPPED.name());
     }
 
+    /** Whether the source mirrors the topic from that cluster now. */
+    boolean copiesFrom(String clusterId, String topic) {
+        return Optional.ofNullable(mirrored.get(topic))
+                .filter(found -> !isStopped(found) && found.upstream().contains(clusterId))
+                .isPresent();
+    }
+
     /** The clusters that the topic's new records would come through. Refuses a circle. */
     List<String> upstream(String topic, String ownClusterId) {
         List<String> upstream = new ArrayList<>();

@@ -6,7 +6,9 @@ import io.odradek.broker.mirror.host.MirrorSettings;
 import io.odradek.broker.mirror.source.SourceClient;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.mirror.MirrorTopic;
+import io.odradek.wire.control.mirror.Claim;
 import io.odradek.wire.control.mirror.MirrorPhase;
+import io.odradek.wire.control.mirror.StopOptions;
 import io.odradek.wire.control.mirror.TopicRef;
 import io.odradek.wire.control.mirror.TopicRule;
 import java.util.ArrayList;
@@ -20,14 +22,33 @@ import java.util.stream.Collectors;
 public final class MirrorSync {
     private final SyncContext context;
     private final List<SyncLoop> loops = new ArrayList<>();
-    private Map<TopicRef, MirrorPhase> phases = Map.of();
+    private Map<TopicRef, Stage> stages = Map.of();
+
+    /** What the loops react to at once. */
+    private record Stage(MirrorPhase phase, Claim claim, StopOptions options, boolean awaitsReplacement) {
+        static Stage of(MirrorTopic topic, ClusterImage image) {
+            return new Stage(
+                    topic.phase(),
+                    topic.record().getClaim(),
+                    topic.record().getStop(),
+                    image.topic(topic.id()).filter(topic::awaitsReplacement).isPresent());
+        }
+    }
 
     public MirrorSync(MirrorHost host, OwnCluster cluster, MirrorSettings settings) {
         this.context = new SyncContext(host, new SourceClient(host, settings, host.loop()), cluster);
         SyncLoop topics = add("copy topics and their configs", new TopicSync(context)::round);
         var _ = add("copy ACLs", new AclSync(context)::round);
-        var _ = add("copy group offsets", new OffsetSync(context, topics::wake)::round);
-        var switches = new SwitchSync(context, topics::wake);
+        var _ = add("copy users and quotas", new AccessSync(context)::round);
+        var offsets = new OffsetSync(context);
+        SyncLoop offsetLoop = add("copy group offsets", offsets::round);
+        var _ = add("copy the offsets of share groups", new ShareOffsetSync(context)::round);
+        var _ = add("take a cut", new CutSync(context, topics::wake, offsetLoop::wake)::round);
+        var watch = new SourceWatch(context);
+        var _ = add("read the source's epochs", watch::followEpochs);
+        var _ = add("look for late writes", watch::findLateWrites);
+        var _ = add("fence or release the source", new ClaimSync(context)::round);
+        var switches = new SwitchSync(context, offsets, topics::wake);
         var _ = add("prepare the planned switch", switches::drain);
         var _ = add("store the final group offsets", switches::storeFinalOffsets);
     }
@@ -48,18 +69,18 @@ public final class MirrorSync {
 
     /** Wakes the loops, unless only checkpoints and partitions have changed. */
     public void apply(ClusterImage image) {
-        Map<TopicRef, MirrorPhase> current = image
+        Map<TopicRef, Stage> current = image
                 .mirrors()
                 .topicsOf(context.settings().name())
                 .stream()
-                .collect(Collectors.toMap(MirrorTopic::ref, MirrorTopic::phase));
+                .collect(Collectors.toMap(MirrorTopic::ref, topic -> Stage.of(topic, image)));
         List<TopicRule> rules = context.settings().record().getRulesList();
         boolean reconfigured = context.source().reconfigure(image);
         if (reconfigured
-                || phases.isEmpty()
-                || !current.equals(phases)
+                || stages.isEmpty()
+                || !current.equals(stages)
                 || !rules.equals(context.settings().record().getRulesList())) {
-            phases = current;
+            stages = current;
             loops.forEach(SyncLoop::wake);
         }
     }

@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 record MovedApplications(NavigableSet<String> topics, Set<String> principals) {
     static final int TOPIC = 2;
     static final int ALLOW = 3;
-    private static final String EVERYONE = "User:*";
+    static final String EVERYONE = "User:*";
 
     /** @param acls those of this cluster */
     static MovedApplications of(NavigableSet<String> topics, Collection<Acl> acls) {
@@ -40,6 +40,11 @@ record MovedApplications(NavigableSet<String> topics, Set<String> principals) {
         return principals.contains(acl.principal())
                 || principals.contains(EVERYONE)
                 || (acl.principal().equals(EVERYONE) && !principals.isEmpty());
+    }
+
+    /** True also if no ACL says who uses the topics. */
+    boolean mayInclude(String principal) {
+        return principals.isEmpty() || principals.contains(EVERYONE) || principals.contains(principal);
     }
 
     /** A group or a transactional id names no topic, so it counts by who may use it. */

@@ -1,7 +1,6 @@
 package io.odradek.broker.mirror.sync;
 
 import io.odradek.broker.mirror.host.Async;
-import io.odradek.broker.mirror.host.MirrorSettings;
 import io.odradek.broker.mirror.source.SourceClient;
 import io.odradek.broker.mirror.source.SourceConnection;
 import io.odradek.broker.mirror.source.SourceMetadata;
@@ -12,9 +11,11 @@ import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.control.mirror.GroupOffsets;
 import io.odradek.wire.message.ListGroupsRequest;
 import io.odradek.wire.message.ListGroupsResponse;
+import io.odradek.wire.message.ListGroupsResponse.ListedGroup;
 import io.odradek.wire.message.OffsetFetchRequest;
 import io.odradek.wire.message.OffsetFetchResponse;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,13 +23,16 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The committed offsets of a source's groups, as Kafka's APIs report them.
  *
- * @param byTopic has an entry for each requested topic; the offsets' topic ids are not set
+ * @param byTopic the offsets' topic ids are not set
  * @param hidden the groups that the source lists, but does not let the mirror describe
  * @param complete whether every coordinator has responded
  */
@@ -39,38 +43,72 @@ record SourceGroups(Map<String, List<GroupOffsets>> byTopic, Set<String> hidden,
     /** @param stable whether an offset that a transaction is about to replace makes the result incomplete */
     static CompletableFuture<SourceGroups> read(
             SyncContext context, SourceMetadata source, Set<String> topics, boolean stable) {
-        var found = new SourceGroups(new HashMap<>(), new TreeSet<>(), false);
-        topics.forEach(topic -> found.byTopic.put(topic, new ArrayList<>()));
-        List<CompletableFuture<Boolean>> brokers = new ArrayList<>();
-        if (!context.settings().get(MirrorKeys.GROUPS).isEmpty()) {
-            source.brokers()
-                    .keySet()
-                    .forEach(id -> brokers.add(context.source()
-                            .broker(id)
-                            .thenCompose(broker -> found.read(context.settings(), broker, stable))
-                            .exceptionally(_ -> false)));
-        }
-        return Futures.all(brokers)
-                .thenApply(results -> new SourceGroups(found.byTopic, found.hidden, !results.contains(false)));
+        return context.settings().get(MirrorKeys.GROUPS).isEmpty()
+                ? CompletableFuture.completedFuture(new SourceGroups(Map.of(), Set.of(), true))
+                : read(
+                        context,
+                        source,
+                        topics,
+                        stable,
+                        group -> context.settings().matches(MirrorKeys.GROUPS, group));
     }
 
-    private CompletableFuture<Boolean> read(MirrorSettings settings, SourceConnection broker, boolean stable) {
-        return SourceClient.call(broker.ready(), ListGroupsRequest.builder().build(), 0, 4, ListGroupsResponse.class)
-                .thenCompose(listed -> {
-                    List<String> groups = listed.groups().stream()
-                            .map(ListGroupsResponse.ListedGroup::groupId)
-                            .filter(id -> settings.matches(MirrorKeys.GROUPS, id))
-                            .sorted()
-                            .toList();
-                    return Async.inChunks(
-                                    groups,
-                                    _ -> 1,
-                                    GROUPS_IN_FLIGHT,
-                                    chunk -> Futures.all(chunk.stream()
-                                            .map(group -> fetch(broker, group, stable))
-                                            .toList()))
-                            .thenApply(results -> listed.errorCode() == 0 && !results.contains(false));
-                });
+    /** Also those of the groups that are not copied. */
+    static CompletableFuture<SourceGroups> readAll(SyncContext context, SourceMetadata source, Set<String> topics) {
+        return read(context, source, topics, false, _ -> true);
+    }
+
+    private static CompletableFuture<SourceGroups> read(
+            SyncContext context, SourceMetadata source, Set<String> topics, boolean stable, Predicate<String> groups) {
+        var found = new SourceGroups(new HashMap<>(), new TreeSet<>(), false);
+        topics.forEach(topic -> found.byTopic.put(topic, new ArrayList<>()));
+        return forEach(
+                        context,
+                        source,
+                        group -> groups.test(group.groupId()),
+                        (broker, group) -> found.fetch(broker, group.groupId(), stable))
+                .thenApply(complete -> new SourceGroups(found.byTopic, found.hidden, complete));
+    }
+
+    /**
+     * Lists the source's groups, and passes the chosen ones to {@code visit} with their coordinators. Completes with whether
+     * every broker has answered, and every visit has completed with true.
+     */
+    static CompletableFuture<Boolean> forEach(
+            SyncContext context,
+            SourceMetadata source,
+            Predicate<ListedGroup> chosen,
+            BiFunction<SourceConnection, ListedGroup, CompletableFuture<Boolean>> visit) {
+        return Futures.all(source.brokers().keySet().stream()
+                        .map(id -> context.source()
+                                .broker(id)
+                                .thenCompose(broker -> forEach(broker, chosen, group -> visit.apply(broker, group)))
+                                .exceptionally(_ -> false))
+                        .toList())
+                .thenApply(results -> !results.contains(false));
+    }
+
+    private static CompletableFuture<Boolean> forEach(
+            SourceConnection broker,
+            Predicate<ListedGroup> chosen,
+            Function<ListedGroup, CompletableFuture<Boolean>> visit) {
+        return SourceClient.call(broker.ready(), ListGroupsRequest.builder().build(), 0, 5, ListGroupsResponse.class)
+                .thenCompose(listed -> Async.inChunks(
+                                listed.groups().stream()
+                                        .filter(chosen)
+                                        .sorted(Comparator.comparing(ListedGroup::groupId))
+                                        .toList(),
+                                _ -> 1,
+                                GROUPS_IN_FLIGHT,
+                                chunk -> Futures.all(chunk.stream().map(visit).toList()))
+                        .thenApply(results -> listed.errorCode() == 0 && !results.contains(false)));
+    }
+
+    /** Whether a group's error code is an answer, rather than a reason to ask again. */
+    static boolean isAnswer(short errorCode) {
+        return errorCode == 0
+                || errorCode == ErrorCode.GROUP_ID_NOT_FOUND.code()
+                || errorCode == ErrorCode.GROUP_AUTHORIZATION_FAILED.code();
     }
 
     private CompletableFuture<Boolean> fetch(SourceConnection broker, String group, boolean stable) {
@@ -83,8 +121,7 @@ record SourceGroups(Map<String, List<GroupOffsets>> byTopic, Set<String> hidden,
                         hidden.add(group);
                         return true;
                     }
-                    boolean answered =
-                            response.errorCode() == 0 || response.errorCode() == ErrorCode.GROUP_ID_NOT_FOUND.code();
+                    boolean answered = isAnswer(response.errorCode());
                     for (OffsetFetchResponse.OffsetFetchResponseTopic topic : response.topics()) {
                         @Nullable List<GroupOffsets> ofTopic = byTopic.get(topic.name());
                         if (ofTopic == null) {

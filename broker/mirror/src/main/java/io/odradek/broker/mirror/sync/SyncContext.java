@@ -1,10 +1,12 @@
 package io.odradek.broker.mirror.sync;
 
+import io.odradek.broker.mirror.cluster.MirrorDescriber;
 import io.odradek.broker.mirror.cluster.OwnCluster;
 import io.odradek.broker.mirror.host.MirrorException;
 import io.odradek.broker.mirror.host.MirrorHost;
 import io.odradek.broker.mirror.host.MirrorSettings;
 import io.odradek.broker.mirror.source.SourceClient;
+import io.odradek.broker.mirror.source.SourceOwners;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.mirror.MirrorTopic;
 import io.odradek.wire.api.ErrorCode;
@@ -12,6 +14,8 @@ import io.odradek.wire.control.mirror.MirrorCheckpoint;
 import io.odradek.wire.control.mirror.MirrorCommand;
 import io.odradek.wire.control.mirror.MirrorResult;
 import io.odradek.wire.control.mirror.TopicError;
+import io.odradek.wire.message.DescribeMirrorsRequest;
+import io.odradek.wire.message.DescribeMirrorsResponse;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +34,10 @@ public record SyncContext(MirrorHost host, SourceClient source, OwnCluster clust
 
     MirrorSettings settings() {
         return source.settings();
+    }
+
+    SourceOwners owners() {
+        return new SourceOwners(source, host.image().clusterId());
     }
 
     /** The mirror's topics by name. */
@@ -58,6 +66,16 @@ public record SyncContext(MirrorHost host, SourceClient source, OwnCluster clust
                                 state -> state.hasRejoin() || state.getFailure().getDiverged()))
                 .map(MirrorTopic::id)
                 .toList());
+    }
+
+    /** What the leaders report of these topics. */
+    CompletableFuture<List<DescribeMirrorsResponse.DescribedTopic>> progress(Collection<String> names) {
+        var request = new DescribeMirrorsRequest(settings().name(), List.copyOf(names), true, false);
+        return names.isEmpty()
+                ? CompletableFuture.completedFuture(List.of())
+                : new MirrorDescriber(host.image(), request)
+                        .describe(cluster)
+                        .thenApply(response -> response.mirrors().getFirst().topics());
     }
 
     /** The first items in one sentence; empty if there are none. */

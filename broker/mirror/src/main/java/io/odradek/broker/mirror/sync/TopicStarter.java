@@ -9,6 +9,7 @@ import io.odradek.broker.mirror.source.SourceClient;
 import io.odradek.broker.mirror.source.SourceMetadata;
 import io.odradek.broker.net.handler.RequestContext;
 import io.odradek.config.MirrorKeys;
+import io.odradek.config.TopicKeys;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.SchemasTopic;
 import io.odradek.controller.image.TopicImage;
@@ -21,6 +22,7 @@ import io.odradek.wire.control.mirror.MirrorCommand;
 import io.odradek.wire.control.mirror.MirrorPhase;
 import io.odradek.wire.control.mirror.NewMirrorTopic;
 import io.odradek.wire.control.mirror.Rejoin;
+import io.odradek.wire.control.mirror.StopOptions;
 import io.odradek.wire.control.mirror.TopicError;
 import io.odradek.wire.control.mirror.TopicRule;
 import java.util.ArrayList;
@@ -28,7 +30,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -81,7 +85,7 @@ public final class TopicStarter {
         });
     }
 
-    /** Adds topics that do not exist here. Completes with those that failed. */
+    /** Adds topics that do not exist here, or await their replacement. Completes with those that failed. */
     static CompletableFuture<List<TopicError>> follow(SyncContext context, SourceMetadata source, List<String> names) {
         var starter = new TopicStarter(context, null);
         return starter.plan(source, names)
@@ -184,12 +188,13 @@ public final class TopicStarter {
         var ends = context.source().offsets(topics, SourceClient.LATEST, false);
         var configs = new FollowedConfigs(context).of(names);
         var lineage = Lineage.read(context, source.clusterId(), names);
+        var owners = context.owners().read(names);
         var own = context.cluster()
                 .partitions(names.stream()
                         .flatMap(name -> image.topic(name).stream())
                         .map(TopicImage::id)
                         .toList());
-        return CompletableFuture.allOf(ends, configs, lineage, own).thenApply(_ -> {
+        return CompletableFuture.allOf(ends, configs, lineage, owners, own).thenApply(_ -> {
             List<NewMirrorTopic> planned = new ArrayList<>();
             for (SourceMetadata.Topic topic : topics) {
                 try {
@@ -199,6 +204,9 @@ public final class TopicStarter {
                                     configs.join().get(topic.name()),
                                     image)
                             .addAllUpstream(lineage.join().upstream(topic.name(), image.clusterId()));
+                    Optional.ofNullable(owners.join().get(topic.name()))
+                            .filter(owned -> owned.id().equals(topic.id()))
+                            .ifPresent(owned -> next.setSourceOwnership(owned.ownership()));
                     image.topic(topic.name())
                             .ifPresent(existing -> takeOver(
                                     next, lineage.join(), existing, own.join().get(existing.id()), image));
@@ -234,6 +242,11 @@ public final class TopicStarter {
                 .mapToInt(partition -> partition.replicaNodes().size())
                 .min()
                 .orElse(1);
+        List<String> switches = order == null ? context.settings().switchesOf(topic.name()) : List.of();
+        Map<String, String> all = new TreeMap<>(configs);
+        if (!topic.name().equals(SchemasTopic.NAME) && context.settings().matches(MirrorKeys.TIERED, topic.name())) {
+            all.put(TopicKeys.REMOTE_STORAGE.name(), "true");
+        }
         return NewMirrorTopic.newBuilder()
                 .setName(topic.name())
                 .setSourceTopicId(Uuids.toProto(topic.id()))
@@ -242,10 +255,23 @@ public final class TopicStarter {
                                 ? replicas
                                 : Math.clamp(
                                         ofSource, 1, Math.max(1, image.brokers().size())))
-                .setSwitching(order == null
-                        && !context.settings().switchesOf(topic.name()).isEmpty())
-                .putAllConfigs(configs)
+                .setSwitching(!switches.isEmpty())
+                .setStop(optionsOf(switches, image))
+                .setSourceLeaderEpoch(topic.highestLeaderEpoch())
+                .putAllConfigs(all)
                 .addAllSourceEndOffsets(ends);
+    }
+
+    /** Those of the topics that the switches have chosen so far. */
+    private StopOptions optionsOf(List<String> switches, ClusterImage image) {
+        return switches.isEmpty()
+                ? StopOptions.getDefaultInstance()
+                : context.topics(image, topic -> topic.phase() == MirrorPhase.DRAINING).entrySet().stream()
+                        .filter(topic ->
+                                context.settings().switchesOf(topic.getKey()).contains(switches.getLast()))
+                        .map(topic -> topic.getValue().record().getStop())
+                        .findFirst()
+                        .orElse(StopOptions.getDefaultInstance());
     }
 
     private void takeOver(
@@ -255,6 +281,10 @@ public final class TopicStarter {
             @Nullable MirrorCheckpoint own,
             ClusterImage image) {
         @Nullable MirrorTopic mirrored = image.mirrors().readOnly(existing.id());
+        if (mirrored != null && order == null && mirrored.awaitsReplacement(existing)) {
+            topic.setReplaces(mirrored.ref());
+            return;
+        }
         if (mirrored != null) {
             throw exists("Mirror '%s' copies a topic of that name.".formatted(mirrored.mirror()));
         }

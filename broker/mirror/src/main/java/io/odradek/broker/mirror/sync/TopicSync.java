@@ -50,12 +50,16 @@ record TopicSync(SyncContext context) {
                     .filter(image.topicIds()::containsKey)
                     .forEach(name ->
                             problems.add("'%s': it exists here; --start takes it over if it is empty".formatted(name)));
-            return TopicStarter.follow(
-                            context,
-                            source,
-                            chosen.stream()
-                                    .filter(name -> !image.topicIds().containsKey(name))
-                                    .toList())
+            List<String> added = new ArrayList<>(chosen.stream()
+                    .filter(name -> !image.topicIds().containsKey(name))
+                    .toList());
+            copying.forEach((name, topic) -> {
+                if (topic.awaitsReplacement(image.topic(name).orElseThrow())) {
+                    added.add(name);
+                }
+            });
+            added.forEach(copying::remove);
+            return TopicStarter.follow(context, source, added)
                     .thenApply(failed -> problems.addAll(SyncContext.describe(failed)))
                     .thenCompose(_ -> grow(source, copying, image))
                     .thenApply(failed -> problems.addAll(SyncContext.describe(failed)))

@@ -11,12 +11,16 @@ import io.odradek.broker.replica.schedule.IdleReplicaSweeper;
 import io.odradek.broker.replica.schedule.ManagedReplica;
 import io.odradek.broker.replica.stats.TopicTraffic;
 import io.odradek.controller.image.mirror.MirrorTopic;
+import io.odradek.controller.image.mirror.TopicOwners;
 import io.odradek.log.batch.BatchCursor;
+import io.odradek.log.batch.BatchFormat;
+import io.odradek.log.batch.RecordBatchView;
 import io.odradek.log.batch.RejectReason;
 import io.odradek.log.batch.TransactionMarker;
 import io.odradek.log.partition.AppendOutcome;
 import io.odradek.log.partition.LogException;
 import io.odradek.log.partition.PartitionLog;
+import io.odradek.log.partition.ProducerState;
 import io.odradek.log.shard.Shard;
 import io.odradek.wire.api.ErrorCode;
 import java.nio.ByteBuffer;
@@ -104,25 +108,44 @@ public final class LeaderAppender implements IdleReplicaSweeper.Part {
     }
 
     private boolean checkWritable(ShardAppendRequest batch, ShardAppendRequest.Item item) {
-        @Nullable MirrorTopic mirrored = mirrored();
-        // This error is fatal, and a deposed leader may have missed the stop.
-        if (mirrored != null && mirrored.isRunning() && replica.isConfirmedLeader()) {
-            String message =
-                    "Topic '%s' is read-only, because mirror '%s' copies it. Produce to its source, or stop the mirror with kafka-cluster-mirrors.sh."
-                            .formatted(access.topic(), mirrored.mirror());
+        @Nullable ReadOnlyRefusal refusal = ReadOnlyRefusal.of(context, key.topicId(), access.topic());
+        // That error is fatal, and a deposed leader may have missed that the topic has become writable.
+        if (refusal != null && !refusal.retriable() && replica.isConfirmedLeader()) {
             reject(
                     batch,
                     item,
                     PartitionAppendResult.failed(
-                            ErrorCode.POLICY_VIOLATION, message, replica.leader(), replica.leaderEpoch()));
+                            ErrorCode.POLICY_VIOLATION, refusal.message(), replica.leader(), replica.leaderEpoch()));
             return false;
         }
-        // A topic that is about to become writable makes the producer retry.
-        ErrorCode error = mirrored != null ? ErrorCode.NOT_LEADER_OR_FOLLOWER : checkAppend(batch.acks() == -1);
+        ErrorCode error = refusal != null ? ErrorCode.NOT_LEADER_OR_FOLLOWER : checkAppend(batch.acks() == -1);
         if (error != ErrorCode.NONE) {
             reject(batch, item, errorResult(error));
         }
         return error == ErrorCode.NONE;
+    }
+
+    private TopicOwners owners() {
+        return new TopicOwners(context.brokers().image());
+    }
+
+    private boolean mayShareProducerId(ByteBuffer records) {
+        return !context.brokers().image().mirrors().owners().isEmpty()
+                && records.remaining() >= BatchFormat.RECORDS
+                && owners().mayShareProducerId(
+                                key.topicId(),
+                                new RecordBatchView()
+                                        .wrap(records, records.position())
+                                        .producerId());
+    }
+
+    /** A fenced log stays as its new owner has copied it, unless the marker ends a transaction in it. */
+    private boolean isNeedlessInFencedLog(TxnMarkerRequest marker) {
+        if (!owners().isFenced(key.topicId()) || replica.highWatermark() < log.logEndOffset()) {
+            return false;
+        }
+        @Nullable ProducerState producer = log.producer(marker.producerId());
+        return producer == null || !producer.isInTransaction();
     }
 
     /** Null unless only a mirror may write to the topic. */
@@ -176,7 +199,11 @@ public final class LeaderAppender implements IdleReplicaSweeper.Part {
         }
         try {
             switch (context.disk()
-                    .isolate(() -> log.appendAsLeader(item.records(), replica.leaderEpoch(), context.wallClockMs()))) {
+                    .isolate(() -> log.appendAsLeader(
+                            item.records(),
+                            replica.leaderEpoch(),
+                            context.wallClockMs(),
+                            mayShareProducerId(item.records())))) {
                 case AppendOutcome.Appended appended -> {
                     traffic.written(
                             appended.lastOffset() - appended.firstOffset() + 1,
@@ -215,7 +242,10 @@ public final class LeaderAppender implements IdleReplicaSweeper.Part {
             error = ErrorCode.NOT_LEADER_OR_FOLLOWER;
         }
         // A mirror's log has no transaction of this cluster, although the producer id may be in it.
-        if (error != ErrorCode.NONE || mirrored() != null || transactions.isLate(marker)) {
+        if (error != ErrorCode.NONE
+                || mirrored() != null
+                || transactions.isLate(marker)
+                || isNeedlessInFencedLog(marker)) {
             batch.complete(index, errorResult(error));
             return;
         }

@@ -14,6 +14,7 @@ import io.odradek.broker.replica.rules.EpochEnd;
 import io.odradek.broker.replica.rules.PartitionReplica;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.TopicImage;
+import io.odradek.controller.image.mirror.TopicOwners;
 import io.odradek.wire.api.ApiKey;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.codec.Response;
@@ -25,6 +26,7 @@ import io.odradek.wire.message.OffsetForLeaderEpochResponse.EpochEndOffset;
 import io.odradek.wire.message.OffsetForLeaderEpochResponse.OffsetForLeaderTopicResult;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -50,7 +52,7 @@ record OffsetForLeaderEpochHandler(ReplicaManager replicas, MetadataView metadat
                         found,
                         requested.partition(),
                         failed(requested.partition(), ErrorCode.UNKNOWN_TOPIC_OR_PARTITION),
-                        access -> epochEndOffset(access, requested));
+                        access -> epochEndOffset(access, requested, new TopicOwners(metadata.current())));
             }
         }
         scatter.run(results -> responder.reply(response(request, results)));
@@ -61,7 +63,7 @@ record OffsetForLeaderEpochHandler(ReplicaManager replicas, MetadataView metadat
     }
 
     private static CompletableFuture<EpochEndOffset> epochEndOffset(
-            @Nullable PartitionAccess access, OffsetForLeaderPartition requested) {
+            @Nullable PartitionAccess access, OffsetForLeaderPartition requested, TopicOwners owners) {
         if (access == null) {
             return completedFuture(failed(requested.partition(), ErrorCode.NOT_LEADER_OR_FOLLOWER));
         }
@@ -69,6 +71,17 @@ record OffsetForLeaderEpochHandler(ReplicaManager replicas, MetadataView metadat
         ErrorCode error = replica.checkLeader(requested.currentLeaderEpoch());
         if (error != ErrorCode.NONE) {
             return completedFuture(failed(requested.partition(), error));
+        }
+        OptionalLong moved = requested.leaderEpoch() < 0
+                ? OptionalLong.empty()
+                : owners.epochEnd(
+                        access.key().topicId(),
+                        requested.partition(),
+                        requested.leaderEpoch(),
+                        access.log().logEndOffset());
+        if (moved.isPresent()) {
+            return completedFuture(new EpochEndOffset(
+                    ErrorCode.NONE.code(), requested.partition(), requested.leaderEpoch(), moved.getAsLong()));
         }
         if (requested.leaderEpoch() < 0 || requested.leaderEpoch() > replica.leaderEpoch()) {
             return completedFuture(failed(requested.partition(), ErrorCode.NONE));

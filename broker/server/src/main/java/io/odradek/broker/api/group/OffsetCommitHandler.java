@@ -34,8 +34,11 @@ record OffsetCommitHandler(Coordinators<? extends GroupRequests> coordinators, M
     @Override
     public void handle(RequestContext context, OffsetCommitRequest request, Responder responder) {
         short version = context.apiVersion();
-        OffsetCommitTopics topics =
-                OffsetCommitTopics.of(metadata.current(), request.topics(), version >= TOPIC_ID_VERSION);
+        OffsetCommitTopics topics = OffsetCommitTopics.of(
+                metadata.current(),
+                request.topics(),
+                version >= TOPIC_ID_VERSION,
+                context.shard().wallClockMs());
         if (topics.known().isEmpty()) {
             responder.reply(topics.errorResponse(ErrorCode.UNKNOWN_SERVER_ERROR));
             return;

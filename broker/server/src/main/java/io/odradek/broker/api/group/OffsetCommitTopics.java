@@ -2,6 +2,7 @@ package io.odradek.broker.api.group;
 
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.TopicImage;
+import io.odradek.controller.image.mirror.TopicOwners;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.message.OffsetCommitRequest.OffsetCommitRequestPartition;
 import io.odradek.wire.message.OffsetCommitRequest.OffsetCommitRequestTopic;
@@ -20,7 +21,7 @@ import java.util.Optional;
  * and missing ones, which fail here.
  *
  * @param requested all topics of the request, with both name and id if they exist
- * @param missing the error for each partition that does not exist
+ * @param missing the error for each partition that does not exist, or whose topic has moved to another cluster
  */
 record OffsetCommitTopics(
         List<OffsetCommitRequestTopic> requested,
@@ -32,18 +33,22 @@ record OffsetCommitTopics(
     /**
      * @param byId whether the request identifies topics by id
      */
-    static OffsetCommitTopics of(ClusterImage image, List<OffsetCommitRequestTopic> topics, boolean byId) {
+    static OffsetCommitTopics of(ClusterImage image, List<OffsetCommitRequestTopic> topics, boolean byId, long wallMs) {
         OffsetCommitTopics sorted =
                 new OffsetCommitTopics(new ArrayList<>(), new ArrayList<>(), new IdentityHashMap<>());
         for (OffsetCommitRequestTopic topic : topics) {
             Optional<TopicImage> found = byId ? image.topic(topic.topicId()) : image.topic(topic.name());
             ErrorCode error =
                     byId && found.isEmpty() ? ErrorCode.UNKNOWN_TOPIC_ID : ErrorCode.UNKNOWN_TOPIC_OR_PARTITION;
+            ErrorCode refusal = found.map(t -> new TopicOwners(image).coordinatorError(t.id(), wallMs))
+                    .orElse(ErrorCode.NONE);
             int partitions = found.map(t -> t.partitions().size()).orElse(0);
             List<OffsetCommitRequestPartition> known =
                     new ArrayList<>(topic.partitions().size());
             for (OffsetCommitRequestPartition partition : topic.partitions()) {
-                if (partition.partitionIndex() >= 0 && partition.partitionIndex() < partitions) {
+                if (refusal != ErrorCode.NONE) {
+                    sorted.missing.put(partition, refusal);
+                } else if (partition.partitionIndex() >= 0 && partition.partitionIndex() < partitions) {
                     known.add(partition);
                 } else {
                     sorted.missing.put(partition, error);

@@ -44,8 +44,11 @@ record TxnOffsetCommitHandler(Coordinators<? extends GroupRequests> coordinators
     @Override
     public void handle(RequestContext context, TxnOffsetCommitRequest request, Responder responder) {
         short version = context.apiVersion();
-        OffsetCommitTopics topics =
-                OffsetCommitTopics.of(metadata.current(), topics(request), version >= TOPIC_ID_VERSION);
+        OffsetCommitTopics topics = OffsetCommitTopics.of(
+                metadata.current(),
+                topics(request),
+                version >= TOPIC_ID_VERSION,
+                context.shard().wallClockMs());
         if (topics.known().isEmpty()) {
             responder.reply(response(topics.errorResponse(ErrorCode.UNKNOWN_SERVER_ERROR)));
             return;

@@ -50,6 +50,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -181,10 +182,35 @@ public final class ShareGroupOffsetsHandlers {
                 .forEach(topic -> topic.partitions()
                         .forEach(partition -> key(image, group, topic.topicName(), partition.partitionIndex())
                                 .ifPresent(key -> starts.put(key, partition.startOffset()))));
+        setStartOffsets(
+                group,
+                names,
+                starts,
+                (error, message) -> responder.reply(alterError(request, error, message)),
+                errors -> {
+                    BiFunction<String, Integer, ErrorCode> outcome = (topic, index) -> key(image, group, topic, index)
+                            .map(errors::get)
+                            .orElse(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
+                    reportReset(context, request, outcome);
+                    responder.reply(altered(image, request, outcome));
+                });
+    }
+
+    /**
+     * Creates the group if it is missing. One of the callbacks runs.
+     *
+     * @param refused receives the error and the message if the group cannot be changed, such as while it has members
+     */
+    public void setStartOffsets(
+            String group,
+            List<String> topics,
+            Map<SharePartitionKey, Long> starts,
+            BiConsumer<ErrorCode, @Nullable String> refused,
+            Consumer<Map<SharePartitionKey, ErrorCode>> done) {
         groups.topics(
-                group, CoordinatorAccess.WRITE, (protocol, _, out) -> protocol.addTopics(group, names, out), known -> {
+                group, CoordinatorAccess.WRITE, (protocol, _, out) -> protocol.addTopics(group, topics, out), known -> {
                     if (known.error() != ErrorCode.NONE) {
-                        responder.reply(alterError(request, known.error(), known.message()));
+                        refused.accept(known.error(), known.message());
                         return;
                     }
                     stateClient.<ErrorCode>forEachPartition(
@@ -192,14 +218,7 @@ public final class ShareGroupOffsetsHandlers {
                             (states, key, callback) -> states.initialize(
                                     key, starts.getOrDefault(key, ShareState.UNINITIALIZED), callback),
                             error -> error,
-                            errors -> {
-                                BiFunction<String, Integer, ErrorCode> outcome =
-                                        (topic, index) -> key(image, group, topic, index)
-                                                .map(errors::get)
-                                                .orElse(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
-                                reportReset(context, request, outcome);
-                                responder.reply(altered(image, request, outcome));
-                            });
+                            done);
                 });
     }
 

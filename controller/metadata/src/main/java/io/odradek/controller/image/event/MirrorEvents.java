@@ -6,11 +6,13 @@ import io.odradek.controller.image.MirrorRecords;
 import io.odradek.controller.image.TopicImage;
 import io.odradek.controller.image.mirror.MirrorImage;
 import io.odradek.controller.image.mirror.MirrorTopic;
+import io.odradek.controller.image.mirror.TopicOwners;
 import io.odradek.wire.api.MirrorState;
 import io.odradek.wire.control.metadata.MetadataRecord;
 import io.odradek.wire.control.mirror.MirrorPartitionRecord;
 import io.odradek.wire.control.mirror.MirrorRecord;
 import io.odradek.wire.control.mirror.MirrorSecrets;
+import io.odradek.wire.control.mirror.TopicOwnership;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +33,7 @@ record MirrorEvents(BatchEvents batch) {
         for (MetadataRecord record : records) {
             MirrorRecords.mirrorOf(record.getConfig()).ifPresent(mirrors::add);
             MirrorRecords.topicOf(record.getConfig()).ifPresent(topics::add);
+            MirrorRecords.ownedTopicOf(record.getConfig()).ifPresent(topics::add);
         }
         mirrors.forEach(this::mirror);
         topics.forEach(id -> batch.after().topic(id).ifPresent(this::topic));
@@ -82,10 +85,16 @@ record MirrorEvents(BatchEvents batch) {
     private void topic(TopicImage topic) {
         @Nullable MirrorTopic old = batch.before().mirrors().topic(topic.id());
         @Nullable MirrorTopic now = batch.after().mirrors().topic(topic.id());
+        HistorySubject subject = HistorySubject.topic(topic.name());
+        var before = new TopicOwners(batch.before());
+        var after = new TopicOwners(batch.after());
+        if (before.isFenced(topic.id()) != after.isFenced(topic.id())) {
+            batch.add(batch.event(EventKind.MIRROR_STATE_CHANGED, subject)
+                    .change(owner(before.of(topic.id())), owner(after.of(topic.id()))));
+        }
         if (now == null) {
             return;
         }
-        HistorySubject subject = HistorySubject.topic(topic.name());
         if (old == null || !state(old).equals(state(now))) {
             batch.add(batch.event(EventKind.MIRROR_STATE_CHANGED, subject)
                     .change(old == null ? NONE : state(old), state(now)));
@@ -115,6 +124,10 @@ record MirrorEvents(BatchEvents batch) {
                             now.getDiscardedFrom() + " to " + (now.getDiscardedTo() - 1),
                             old.hasRejoin() ? "a failback" : "whole transactions"));
         }
+    }
+
+    private static String owner(TopicOwnership ownership) {
+        return "owned by cluster " + ownership.getOwner() + " in epoch " + ownership.getEpoch();
     }
 
     private static String state(MirrorTopic topic) {

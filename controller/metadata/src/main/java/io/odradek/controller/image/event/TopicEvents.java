@@ -46,7 +46,9 @@ record TopicEvents(BatchEvents batch) {
         UUID topicId = Uuids.fromProto(record.getTopicId());
         @Nullable TopicImage old = batch.before().topics().get(topicId);
         @Nullable TopicImage topic = batch.after().topics().get(topicId);
-        if (topic == null) {
+        // A mirror restates a partition to raise its leader epoch.
+        if (topic == null
+                || (old != null && record.getPartition() < old.partitions().size())) {
             return;
         }
         HistorySubject subject = HistorySubject.topic(topic.name());

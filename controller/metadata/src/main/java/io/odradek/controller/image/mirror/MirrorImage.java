@@ -4,6 +4,7 @@ import io.odradek.wire.control.mirror.MirrorPartitionRecord;
 import io.odradek.wire.control.mirror.MirrorPhase;
 import io.odradek.wire.control.mirror.MirrorRecord;
 import io.odradek.wire.control.mirror.MirrorSecrets;
+import io.odradek.wire.control.mirror.TopicOwnership;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -23,16 +24,27 @@ import org.pcollections.PMap;
  * @param secrets by mirror; kept apart, because copies of the metadata omit them
  * @param acls the mirror that created each ACL
  * @param topics includes the stopped ones, until they or their mirror are deleted
+ * @param owners by topic; they outlast the mirrors. See {@link TopicOwners}
  */
 public record MirrorImage(
         PMap<String, MirrorRecord> mirrors,
         PMap<String, MirrorSecrets> secrets,
         PMap<UUID, String> acls,
-        PMap<UUID, MirrorTopic> topics) {
+        PMap<UUID, MirrorTopic> topics,
+        PMap<UUID, TopicOwnership> owners) {
     public static final String FEATURE = "mirror.version";
 
     public static final MirrorImage EMPTY =
             new MirrorImage(HashTreePMap.empty(), HashTreePMap.empty(), HashTreePMap.empty(), HashTreePMap.empty());
+
+    /** An image without owners. */
+    public MirrorImage(
+            PMap<String, MirrorRecord> mirrors,
+            PMap<String, MirrorSecrets> secrets,
+            PMap<UUID, String> acls,
+            PMap<UUID, MirrorTopic> topics) {
+        this(mirrors, secrets, acls, topics, HashTreePMap.empty());
+    }
 
     public @Nullable MirrorTopic topic(UUID id) {
         return topics.isEmpty() ? null : topics.get(id);
@@ -64,8 +76,9 @@ public record MirrorImage(
     /** Whether a failover would end the topic at its checkpoint, or is doing so. */
     public boolean endsAtCheckpoint(MirrorTopic topic) {
         return topic.isRunning()
-                ? mirrors.getOrDefault(topic.mirror(), MirrorRecord.getDefaultInstance())
-                        .getHasCut()
+                ? !topic.record().getOutsideCut()
+                        && mirrors.getOrDefault(topic.mirror(), MirrorRecord.getDefaultInstance())
+                                .getHasCut()
                 : topic.record().getEndsAtCheckpoint();
     }
 
@@ -95,13 +108,14 @@ public record MirrorImage(
                 && topic.partition(partition).getDiscardedTo() > offset;
     }
 
-    /** A checksum of a mirror's running topics and their checkpoints. A command that builds on them is fenced by it. */
+    /** A checksum of a mirror's running topics, their checkpoints and their claims. A command that builds on them is fenced by it. */
     public long checkpointBasis(String mirror) {
         var checksum = new CRC32C();
         for (MirrorTopic topic : topicsOf(mirror)) {
             if (topic.isRunning()) {
                 checksum.update(topic.ref().toByteArray());
                 checksum.update(topic.checkpoint().toByteArray());
+                checksum.update(topic.record().getClaim().toByteArray());
             }
         }
         return checksum.getValue();
@@ -111,7 +125,10 @@ public record MirrorImage(
     public Set<UUID> changedTopics(MirrorImage other) {
         Set<UUID> changed = new TreeSet<>(topics.keySet());
         changed.addAll(other.topics.keySet());
+        changed.addAll(owners.keySet());
+        changed.addAll(other.owners.keySet());
         changed.removeIf(id -> Objects.equals(topics.get(id), other.topics.get(id))
+                && Objects.equals(owners.get(id), other.owners.get(id))
                 && Objects.equals(mirrorOf(id), other.mirrorOf(id)));
         return changed;
     }

@@ -1,5 +1,7 @@
 package io.odradek.controller.image.mirror;
 
+import io.odradek.controller.image.PartitionImage;
+import io.odradek.controller.image.TopicImage;
 import io.odradek.wire.api.MirrorState;
 import io.odradek.wire.control.metadata.Uuid;
 import io.odradek.wire.control.mirror.MirrorCheckpoint;
@@ -78,6 +80,13 @@ public record MirrorTopic(
             }
         });
         return ends;
+    }
+
+    /** Whether a failback has to copy it again, and every leader has quarantined what it can. */
+    public boolean awaitsReplacement(TopicImage hosted) {
+        return partitions.values().stream().anyMatch(state -> state.getFailure().getCopyAgain())
+                && partitions.values().stream().noneMatch(state -> state.hasRejoin() && !state.hasFailure())
+                && hosted.partitions().stream().noneMatch(PartitionImage::recovering);
     }
 
     public boolean failsOverToCut() {

@@ -12,11 +12,11 @@ import io.odradek.wire.api.MirrorAction;
 import io.odradek.wire.api.MirrorState;
 import io.odradek.wire.message.AlterMirrorsRequest;
 import io.odradek.wire.message.AlterMirrorsRequest.MirrorConfig;
+import io.odradek.wire.message.AlterMirrorsResponse.Finding;
 import io.odradek.wire.message.AlterMirrorsResponse.TopicResult;
 import io.odradek.wire.message.DescribeMirrorsResponse.DescribedMirror;
 import io.odradek.wire.message.DescribeMirrorsResponse.DescribedTopic;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -24,7 +24,6 @@ import java.util.Properties;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
-import org.apache.kafka.common.errors.RetriableException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -35,12 +34,24 @@ import picocli.CommandLine.Option;
         name = "kafka-cluster-mirrors.sh",
         sortOptions = false,
         description = "Manages the mirrors that copy topics from another cluster into this one, with the same offsets.",
-        footer = "Exit status: 0 done; 1 an error, a failed topic, no matching topic or a timeout.")
+        footer =
+                "Exit status: 0 done; 1 an error, a failed topic, no matching topic, a timeout, or a check that finds an obstacle.")
 @SuppressWarnings("UnusedVariable") // The actions are found by their names.
 public final class ClusterMirrorsCommand extends Tool {
-    private static final List<String> ACTIONS =
-            List.of("create", "alter", "start", "stop", "pause", "resume", "recover", "delete", "list", "describe");
-    private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
+    private static final List<String> ACTIONS = List.of(
+            "create",
+            "alter",
+            "start",
+            "stop",
+            "pause",
+            "resume",
+            "recover",
+            "delete",
+            "list",
+            "describe",
+            "check",
+            "reverse",
+            "reclaim");
 
     @Mixin
     private AdminConnection connection = new AdminConnection();
@@ -48,7 +59,7 @@ public final class ClusterMirrorsCommand extends Tool {
     @Option(
             names = "--mirror",
             paramLabel = "<name>",
-            description = "The mirror. Required except with --list and --describe.")
+            description = "The mirror. Required except with --list, --describe and --reclaim.")
     private String mirror = "";
 
     @Option(names = "--create", description = "Create the mirror from --mirror-config.")
@@ -60,7 +71,9 @@ public final class ClusterMirrorsCommand extends Tool {
     @Option(names = "--start", description = "Mirror the source's --topics, and those that match later.")
     private boolean start;
 
-    @Option(names = "--stop", description = "Make the topics writable, once the source is quiet and nothing is behind.")
+    @Option(
+            names = "--stop",
+            description = "Fence the source, and make the topics writable here once nothing is left behind.")
     private boolean stop;
 
     @Option(names = "--pause", description = "Suspend copying. The topics stay read-only.")
@@ -86,10 +99,26 @@ public final class ClusterMirrorsCommand extends Tool {
     private boolean describe;
 
     @Option(
+            names = "--check",
+            description = "Show what --stop would leave behind, and what --stop --force would lose now.")
+    private boolean check;
+
+    @Option(
+            names = "--reverse",
+            description =
+                    "Do what --stop does, if that has not happened yet, and make the source mirror the topics from this cluster.")
+    private boolean reverse;
+
+    @Option(
+            names = "--reclaim",
+            description = "On a fenced source: make --topics writable again, although another cluster has taken them.")
+    private boolean reclaim;
+
+    @Option(
             names = "--mirror-config",
             paramLabel = "<file>",
             description =
-                    "A properties file with the source's bootstrap.servers, security settings and other mirror configs.")
+                    "A properties file with the source's bootstrap.servers, security settings and other mirror configs. With --reverse, those of the new mirror.")
     private @Nullable Path mirrorConfig;
 
     @Option(
@@ -103,19 +132,34 @@ public final class ClusterMirrorsCommand extends Tool {
             names = "--topics",
             paramLabel = "<regex>",
             description =
-                    "Matches whole topic names; a,b or a|b chooses two. Required with --start, and otherwise all by default.")
+                    "Matches whole topic names; a,b or a|b chooses two. Required with --start and --reclaim, and otherwise all by default.")
     private String topics = ".*";
 
     @Option(
             names = "--force",
             description =
-                    "With --stop, fail over at once, although records may be missing. With --start, fail back: records that the source lacks move to quarantine.")
+                    "With --stop, fail over at once, although records may be missing. With --start or --reverse, fail back: records that the source lacks move to quarantine.")
     private boolean force;
+
+    @Mixin
+    private StopArguments stopArguments = new StopArguments();
+
+    @Option(
+            names = "--source-server",
+            paramLabel = "<host:port>",
+            description = "Where --reverse reaches the source. Default: the mirror's bootstrap.servers.")
+    private @Nullable String sourceServer;
+
+    @Option(
+            names = "--source-command-config",
+            paramLabel = "<file>",
+            description = "The client settings of --reverse for the source. Default: those of --command-config.")
+    private @Nullable Path sourceCommandConfig;
 
     @Option(
             names = "--timeout-ms",
             paramLabel = "<ms>",
-            description = "How long --stop waits. Default: ${DEFAULT-VALUE}.")
+            description = "How long --stop and --reverse wait. Default: ${DEFAULT-VALUE}.")
     private long timeoutMs = 300_000;
 
     @Option(names = "--failed", description = "Describe only the failed partitions.")
@@ -137,6 +181,10 @@ public final class ClusterMirrorsCommand extends Tool {
                 text.list(client.describe(mirror, false));
             } else if (describe) {
                 describe(client, text);
+            } else if (check) {
+                return check(client, text);
+            } else if (reverse) {
+                return reverse(client, text);
             } else {
                 return change(client, MirrorAction.valueOf(action.toUpperCase(Locale.ROOT)), text);
             }
@@ -147,19 +195,30 @@ public final class ClusterMirrorsCommand extends Tool {
     private String action() {
         List<String> given = ACTIONS.stream().filter(this::isGiven).toList();
         require(given.size() == 1, "Give exactly one of --" + String.join(", --", ACTIONS));
-        requireOnlyWith("mirror-config", "create", "alter");
+        requireOnlyWith("mirror-config", "create", "alter", "reverse");
         requireOnlyWith("delete-config", "alter");
-        requireOnlyWith("topics", "start", "stop", "pause", "resume", "recover", "describe");
-        requireOnlyWith("force", "start", "stop");
-        requireOnlyWith("timeout-ms", "stop");
+        requireOnlyWith(
+                "topics", "start", "stop", "pause", "resume", "recover", "describe", "check", "reverse", "reclaim");
+        requireOnlyWith("force", "start", "stop", "reverse");
+        requireOnlyWith("timeout-ms", "stop", "reverse");
+        Stream.of("accept", "fence", "move-clients")
+                .forEach(option -> requireOnlyWith(option, "stop", "check", "reverse"));
+        Stream.of("source-server", "source-command-config").forEach(option -> requireOnlyWith(option, "reverse"));
+        require(!isGiven("keep") || (stop && force), "--keep applies only to --stop --force");
+        require(
+                !isGiven("accept") || !(stop && force),
+                "--accept does not apply to --stop --force, which waits for nothing");
         requireOnlyWith("failed", "describe");
         requireOnlyWith("json", "describe");
-        require(list || describe || !mirror.isEmpty(), "--" + given.getFirst() + " needs --mirror");
+        require(list || describe || reclaim || !mirror.isEmpty(), "--" + given.getFirst() + " needs --mirror");
         require(!create || mirrorConfig != null, "--create needs --mirror-config");
         require(
                 !alter || mirrorConfig != null || !deletedKeys.isEmpty(),
                 "--alter needs --mirror-config or --delete-config");
-        require(!start || isGiven("topics"), "--start needs --topics; '.*' chooses all");
+        require(
+                !(start || reclaim) || isGiven("topics"),
+                "--" + given.getFirst() + " needs --topics; '.*' chooses all");
+        require(!reclaim || mirror.isEmpty(), "--reclaim concerns the topics of this cluster, and takes no --mirror");
         require(timeoutMs >= 0, "--timeout-ms must not be negative");
         return given.getFirst();
     }
@@ -222,9 +281,66 @@ public final class ClusterMirrorsCommand extends Tool {
         return configs;
     }
 
+    private int check(MirrorsClient client, MirrorText text) {
+        Pattern pattern = topicPattern();
+        List<DescribedTopic> running = client.describe(mirror, true).getFirst().topics().stream()
+                .filter(topic -> pattern.matches(topic.name()) && !MirrorText.isStopped(topic))
+                .toList();
+        if (running.isEmpty()) {
+            throw noMatch();
+        }
+        var report = new CheckText(text);
+        report.failover(running);
+        List<Finding> findings = client.check(request(MirrorAction.CHECK, false));
+        report.plannedSwitch(findings);
+        return findings.stream().anyMatch(Finding::blocks) ? 1 : 0;
+    }
+
+    private CommandException noMatch() {
+        return new CommandException("Mirror %s copies no topic that matches '%s'.".formatted(mirror, topics));
+    }
+
+    private AlterMirrorsRequest request(MirrorAction action, boolean forced) {
+        return stopArguments
+                .addTo(AlterMirrorsRequest.builder())
+                .mirror(mirror)
+                .action(action.name())
+                .topics(topics)
+                .force(forced)
+                .configs(create || alter ? configs() : List.of())
+                .build();
+    }
+
+    private TopicStop topicStop(MirrorsClient client, boolean forced) {
+        return new TopicStop(
+                client, request(MirrorAction.STOP, forced), topicPattern(), timeoutMs, new MirrorText(err()));
+    }
+
+    /** The source is contacted first, so that a wrong address or login changes nothing. */
+    private int reverse(MirrorsClient client, MirrorText text) throws InterruptedException {
+        DescribedMirror before = client.describe(mirror, false).getFirst();
+        Properties own = connection.properties();
+        Properties ofSource =
+                sourceCommandConfig == null ? connection.properties() : PropertyArguments.load(sourceCommandConfig);
+        ofSource.put("bootstrap.servers", sourceServer != null ? sourceServer : MirrorText.servers(before));
+        try (var source = new MirrorsClient(ofSource)) {
+            var reversal = new Reversal(source, before, topicPattern(), text, new MirrorText(err()));
+            reversal.prepare(client.clusterId(), String.valueOf(own.get("bootstrap.servers")), configs());
+            if (reversal.hasRunningTopics()) {
+                var _ = change(client, MirrorAction.STOP, text);
+            }
+            return reversal.start(client.describe(mirror, false).getFirst(), isGiven("topics") ? topics : null, force)
+                    ? 0
+                    : 1;
+        }
+    }
+
     private int change(MirrorsClient client, MirrorAction action, MirrorText text) throws InterruptedException {
-        List<TopicResult> results =
-                client.alter(new AlterMirrorsRequest(mirror, action.name(), topics, force, configs()));
+        boolean forced = force && !reverse;
+        if (action == MirrorAction.STOP && !forced) {
+            topicStop(client, false).refuseIfLeftBehind();
+        }
+        List<TopicResult> results = client.alter(request(action, forced));
         String done = switch (action) {
             case CREATE -> "Created";
             case ALTER -> "Altered";
@@ -234,85 +350,25 @@ public final class ClusterMirrorsCommand extends Tool {
             case RESUME -> "Resumed";
             case RECOVER -> "Retrying";
             case STOP -> "Stopping";
+            case CHECK -> "Checked";
+            case RECLAIM -> "Reclaimed";
         };
         if (create || alter || delete) {
             text.line("%s mirror %s.".formatted(done, mirror));
             return 0;
         }
-        if (results.isEmpty()) {
+        if (results.isEmpty() && start) {
             throw new CommandException(
-                    start
-                            ? "No topic that the mirror's user may describe at the source matches '%s'. Topics that match later will be mirrored; --stop with the same --topics prevents that."
-                                    .formatted(topics)
-                            : "Mirror %s copies no topic that matches '%s'.".formatted(mirror, topics));
+                    "No topic that the mirror's user may describe at the source matches '%s'. Topics that match later will be mirrored; --stop with the same --topics prevents that."
+                            .formatted(topics));
         }
-        Set<String> accepted = new TreeSet<>();
-        for (TopicResult result : results) {
-            if (result.errorCode() == 0) {
-                accepted.add(result.name());
-                text.line("%s topic %s.".formatted(done, result.name()));
-            } else {
-                new MirrorText(err())
-                        .line("Failed for topic %s: %s"
-                                .formatted(
-                                        result.name(),
-                                        MirrorsClient.reason(result.errorCode(), result.errorMessage())));
-            }
+        if (results.isEmpty()) {
+            throw reclaim ? new CommandException("No fenced topic matches '%s'.".formatted(topics)) : noMatch();
         }
-        if (stop) {
-            awaitStop(client, accepted).forEach(text::report);
+        Set<String> accepted = text.results(done, results, new MirrorText(err()));
+        if (action == MirrorAction.STOP) {
+            topicStop(client, forced).await(accepted).forEach(text::report);
         }
         return accepted.size() == results.size() ? 0 : 1;
-    }
-
-    /** Shows what the stop waits for whenever that changes. It continues in the cluster, whatever becomes of this command. */
-    private List<DescribedTopic> awaitStop(MirrorsClient client, Set<String> names) throws InterruptedException {
-        long startNanos = System.nanoTime();
-        List<String> shown = List.of();
-        Set<String> stopping = new TreeSet<>();
-        Pattern pattern = topicPattern();
-        while (true) {
-            List<String> obstacles;
-            try {
-                DescribedMirror found = client.describe(mirror, true).getFirst();
-                // A topic that is created at the source meanwhile joins the switch.
-                List<DescribedTopic> chosen = found.topics().stream()
-                        .filter(topic -> names.contains(topic.name())
-                                || (pattern.matches(topic.name())
-                                        && (topic.state().equals(MirrorState.STOPPING.name())
-                                                || MirrorText.isStopped(topic))))
-                        .toList();
-                if (chosen.stream().allMatch(MirrorText::isStopped)) {
-                    return chosen;
-                }
-                for (DescribedTopic topic : chosen) {
-                    if (topic.state().equals(MirrorState.STOPPING.name())) {
-                        stopping.add(topic.name());
-                    } else if (!MirrorText.isStopped(topic) && stopping.contains(topic.name())) {
-                        throw new CommandException(
-                                "The switch was cancelled: topic %s is %s.".formatted(topic.name(), topic.state()));
-                    }
-                }
-                obstacles = MirrorText.obstacles(found, chosen);
-            } catch (RetriableException e) {
-                obstacles = List.of(String.valueOf(e.getMessage()));
-            }
-            for (String obstacle : obstacles) {
-                if (!shown.contains(obstacle)) {
-                    new MirrorText(err()).line(obstacle);
-                }
-            }
-            shown = obstacles;
-            if (Duration.ofNanos(System.nanoTime() - startNanos).toMillis() >= timeoutMs) {
-                throw new CommandException(
-                        "Not all topics have stopped after %d ms. %s"
-                                .formatted(
-                                        timeoutMs,
-                                        force
-                                                ? "The failover continues; --describe shows its progress and its report."
-                                                : "The switch keeps waiting, and makes them writable when it can; --resume cancels it."));
-            }
-            Thread.sleep(POLL_INTERVAL);
-        }
     }
 }

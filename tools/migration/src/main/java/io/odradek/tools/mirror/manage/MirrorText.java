@@ -4,6 +4,7 @@ import io.odradek.common.text.TerminalText;
 import io.odradek.tools.cli.Json;
 import io.odradek.tools.cli.TablePrinter;
 import io.odradek.wire.api.MirrorState;
+import io.odradek.wire.message.AlterMirrorsResponse;
 import io.odradek.wire.message.DescribeMirrorsResponse.DescribedConfig;
 import io.odradek.wire.message.DescribeMirrorsResponse.DescribedEnd;
 import io.odradek.wire.message.DescribeMirrorsResponse.DescribedMirror;
@@ -15,6 +16,8 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -46,12 +49,27 @@ record MirrorText(PrintWriter out) {
         out.println(TerminalText.printable(text));
     }
 
-    private void table(List<String> headers, Stream<List<String>> rows) {
+    void table(List<String> headers, Stream<List<String>> rows) {
         TablePrinter.print(
                 out,
                 headers,
                 rows.map(row -> row.stream().map(TerminalText::printable).toList())
                         .toList());
+    }
+
+    /** Prints a line for each topic, the failed ones to {@code failures}, and returns the names of the others. */
+    Set<String> results(String done, List<AlterMirrorsResponse.TopicResult> results, MirrorText failures) {
+        Set<String> accepted = new TreeSet<>();
+        for (AlterMirrorsResponse.TopicResult result : results) {
+            if (result.errorCode() == 0) {
+                accepted.add(result.name());
+                line("%s topic %s.".formatted(done, result.name()));
+            } else {
+                failures.line("Failed for topic %s: %s"
+                        .formatted(result.name(), MirrorsClient.reason(result.errorCode(), result.errorMessage())));
+            }
+        }
+        return accepted;
     }
 
     void list(List<DescribedMirror> mirrors) {
@@ -65,10 +83,14 @@ record MirrorText(PrintWriter out) {
                                         .filter(MirrorText::isStopped)
                                         .count()),
                                 mirror.sourceClusterId().isEmpty() ? "-" : mirror.sourceClusterId(),
-                                mirror.configs().stream()
-                                        .filter(config -> config.name().equals("bootstrap.servers"))
-                                        .map(MirrorText::value)
-                                        .collect(Collectors.joining()))));
+                                servers(mirror))));
+    }
+
+    static String servers(DescribedMirror mirror) {
+        return mirror.configs().stream()
+                .filter(config -> config.name().equals("bootstrap.servers"))
+                .map(MirrorText::value)
+                .collect(Collectors.joining());
     }
 
     private static String value(DescribedConfig config) {
@@ -95,7 +117,25 @@ record MirrorText(PrintWriter out) {
                     mirror.topics().stream()
                             .flatMap(topic -> topic.partitions().stream().map(partition -> row(topic, partition))));
         }
+        recoveryPoints(
+                mirror.topics().stream().filter(topic -> !isStopped(topic)).toList());
         mirror.topics().forEach(this::report);
+    }
+
+    /** A table of its own, because scripts read the other one's columns by their position. */
+    private void recoveryPoints(List<DescribedTopic> running) {
+        if (!running.isEmpty()) {
+            out.println();
+            table(
+                    List.of("PARTITION", "TRANSACTIONS", "RECOVERY-OFFSET", "RECOVERY-MS"),
+                    running.stream()
+                            .flatMap(topic -> topic.partitions().stream()
+                                    .map(partition -> List.of(
+                                            topic.name() + "-" + partition.partition(),
+                                            topic.hasCut() ? "whole" : "may be cut",
+                                            number(partition.recoveryOffset()),
+                                            number(partition.recoveryMs())))));
+        }
     }
 
     private static List<String> row(DescribedTopic topic, DescribedPartition partition) {
@@ -123,6 +163,7 @@ record MirrorText(PrintWriter out) {
             facts(topic, partition).forEach(fact -> lines.add(prefix + fact));
         }
         topic.skippedGroups().forEach(group -> lines.add("  Group offsets not stored: " + group));
+        topic.notes().forEach(note -> lines.add("  " + note));
         if (isStopped(topic) || !lines.isEmpty()) {
             out.println();
             line("Topic " + topic.name() + (isStopped(topic) ? " is writable after " + outcome(topic) : ":"));

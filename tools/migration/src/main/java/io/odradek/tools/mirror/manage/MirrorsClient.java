@@ -15,6 +15,8 @@ import io.odradek.wire.message.ApiVersionsResponse;
 import io.odradek.wire.message.DescribeMirrorsRequest;
 import io.odradek.wire.message.DescribeMirrorsResponse;
 import io.odradek.wire.message.DescribeMirrorsResponse.DescribedMirror;
+import io.odradek.wire.message.MetadataRequest;
+import io.odradek.wire.message.MetadataResponse;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -43,14 +45,38 @@ final class MirrorsClient implements AutoCloseable {
 
     /** Returns the result for each chosen topic. It is never retried. */
     List<AlterMirrorsResponse.TopicResult> alter(AlterMirrorsRequest request) {
-        Node node = broker();
+        var _ = broker();
         try {
-            AlterMirrorsResponse response = call(node, request, AlterMirrorsResponse.class, ALTER_TIMEOUT);
-            check(response.errorCode(), response.errorMessage(), "Alter");
-            return response.topics();
+            return send(request).topics();
         } catch (RetriableException e) {
             throw new CommandException(e.getMessage() + " Check with --describe whether the change was made.", e);
         }
+    }
+
+    /** What a planned switch would leave behind. */
+    List<AlterMirrorsResponse.Finding> check(AlterMirrorsRequest request) {
+        try {
+            return send(request).findings();
+        } catch (RetriableException e) {
+            throw new CommandException(String.valueOf(e.getMessage()), e);
+        }
+    }
+
+    private AlterMirrorsResponse send(AlterMirrorsRequest request) {
+        boolean hasOptions = !request.accept().isEmpty()
+                || !request.fence().isEmpty()
+                || request.moveClients()
+                || request.keepAllRecords();
+        AlterMirrorsResponse response =
+                call(broker(), request, hasOptions ? 1 : 0, AlterMirrorsResponse.class, ALTER_TIMEOUT);
+        check(response.errorCode(), response.errorMessage(), "Alter");
+        return response;
+    }
+
+    String clusterId() {
+        var request = MetadataRequest.builder().topics(List.of()).build();
+        return String.valueOf(
+                call(broker(), request, 4, MetadataResponse.class, TIMEOUT).clusterId());
     }
 
     /**
@@ -60,7 +86,7 @@ final class MirrorsClient implements AutoCloseable {
      */
     List<DescribedMirror> describe(String mirror, boolean live) {
         var request = new DescribeMirrorsRequest(mirror, List.of(), live, false);
-        DescribeMirrorsResponse response = call(broker(), request, DescribeMirrorsResponse.class, TIMEOUT);
+        DescribeMirrorsResponse response = call(broker(), request, 0, DescribeMirrorsResponse.class, TIMEOUT);
         check(response.errorCode(), response.errorMessage(), "DescribeConfigs");
         return response.mirrors();
     }
@@ -78,12 +104,14 @@ final class MirrorsClient implements AutoCloseable {
         return TerminalText.printable(Objects.requireNonNullElse(message, ErrorCode.forCode(code) + "."));
     }
 
-    private <R extends Response> R call(Node node, Request request, Class<R> type, Duration timeout) {
+    private <R extends Response> R call(Node node, Request request, int version, Class<R> type, Duration timeout) {
         try {
-            return connections.call(node, request, 0, type, timeout);
+            return connections.call(node, request, version, type, timeout);
         } catch (UnsupportedVersionException e) {
             throw new CommandException(
-                    "The node at %s has no cluster mirrors: --bootstrap-server must name a broker of the Odradek cluster that receives the copy."
+                    (version > 0
+                                    ? "The node at %s lacks these options: upgrade it."
+                                    : "The node at %s has no cluster mirrors: --bootstrap-server must name a broker of the Odradek cluster that receives the copy.")
                             .formatted(address(node)),
                     e);
         } catch (RetriableException e) {

@@ -1,5 +1,6 @@
 package io.odradek.broker.coordinator.group.offsets;
 
+import io.odradek.broker.coordinator.runtime.TransactionTopics;
 import io.odradek.wire.coordinator.CoordinatorRecord;
 import io.odradek.wire.coordinator.LegacyOffsetCommitKey;
 import io.odradek.wire.coordinator.LegacyOffsetCommitValue;
@@ -23,6 +24,7 @@ public final class OffsetTable {
     private final Map<String, Map<String, Map<Integer, CommittedOffset>>> byGroup = new LinkedHashMap<>();
     private final PendingOffsets pending;
     private final LongConsumer account;
+    private final TransactionTopics transactions = new TransactionTopics();
 
     /** @param account receives each change of the table's estimated size in bytes */
     public OffsetTable(LongConsumer account) {
@@ -62,7 +64,15 @@ public final class OffsetTable {
             if (key != null) {
                 apply(key, record);
             }
+            if (key != null && record.value() instanceof OffsetCommitValue value) {
+                transactions.onCommit(producerId, List.of(key.topic()), value.commitTimestamp());
+            }
         }
+    }
+
+    /** The topics whose offsets were committed in transactions, each with the time of the TxnOffsetCommit. */
+    public TransactionTopics transactions() {
+        return transactions;
     }
 
     /** Whether an open transaction has committed an offset for the partition. */

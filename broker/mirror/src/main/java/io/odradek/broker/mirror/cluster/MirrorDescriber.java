@@ -1,6 +1,5 @@
-package io.odradek.broker.mirror;
+package io.odradek.broker.mirror.cluster;
 
-import io.odradek.broker.mirror.cluster.OwnCluster;
 import io.odradek.broker.mirror.fetch.PartitionProgress;
 import io.odradek.broker.mirror.host.MirrorHost;
 import io.odradek.broker.mirror.host.MirrorSettings;
@@ -11,6 +10,7 @@ import io.odradek.controller.image.TopicImage;
 import io.odradek.controller.image.Uuids;
 import io.odradek.controller.image.mirror.MirrorTopic;
 import io.odradek.wire.api.MirrorState;
+import io.odradek.wire.control.mirror.Claim;
 import io.odradek.wire.control.mirror.MirrorPartitionRecord;
 import io.odradek.wire.control.mirror.MirrorPhase;
 import io.odradek.wire.control.mirror.MirrorRecord;
@@ -32,14 +32,15 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Builds a DescribeMirrors response from the metadata and from what the brokers report. Immutable. */
-record MirrorDescriber(ClusterImage image, DescribeMirrorsRequest request) {
+public record MirrorDescriber(ClusterImage image, DescribeMirrorsRequest request) {
     private record Key(String topic, int partition) {}
 
     /** This broker's part. */
-    DescribeMirrorsResponse local(List<PartitionProgress> progress, Map<String, List<String>> problems) {
+    public DescribeMirrorsResponse local(List<PartitionProgress> progress, Map<String, List<String>> problems) {
         Map<String, Map<String, List<DescribedPartition>>> mirrors = new TreeMap<>();
         problems.keySet().forEach(name -> mirrors.put(name, new TreeMap<>()));
         Predicate<String> chosen = topicFilter();
@@ -54,6 +55,9 @@ record MirrorDescriber(ClusterImage image, DescribeMirrorsRequest request) {
                                 .sourceOffset(each.sourceOffset())
                                 .offset(each.offset())
                                 .lagMs(each.lagMs())
+                                .recoveryOffset(each.recoveryOffset())
+                                .recoveryMs(each.recoveryMs())
+                                .quietMs(each.quietMs())
                                 .build()));
         return DescribeMirrorsResponse.builder()
                 .mirrors(mirrors.entrySet().stream()
@@ -76,7 +80,7 @@ record MirrorDescriber(ClusterImage image, DescribeMirrorsRequest request) {
         return name -> names.isEmpty() || names.contains(name);
     }
 
-    CompletableFuture<DescribeMirrorsResponse> describe(OwnCluster cluster) {
+    public CompletableFuture<DescribeMirrorsResponse> describe(OwnCluster cluster) {
         Set<String> names = request.mirror().isEmpty()
                 ? new TreeSet<>(image.mirrors().mirrors().keySet())
                 : Set.of(MirrorSettings.of(image, request.mirror()).name());
@@ -127,7 +131,10 @@ record MirrorDescriber(ClusterImage image, DescribeMirrorsRequest request) {
                 .rules(record.getRulesList().stream()
                         .map(rule -> new DescribeMirrorsResponse.DescribedRule(rule.getRegex(), rule.getInclude()))
                         .toList())
-                .hasCut(record.getHasCut())
+                .hasCut(record.getHasCut()
+                        && image.mirrors().topicsOf(name).stream()
+                                .filter(MirrorTopic::isRunning)
+                                .allMatch(image.mirrors()::endsAtCheckpoint))
                 .problems(problems)
                 .topics(image.mirrors().topicsOf(name).stream()
                         .flatMap(topic -> image
@@ -149,12 +156,29 @@ record MirrorDescriber(ClusterImage image, DescribeMirrorsRequest request) {
                 .state(topic.state().name())
                 .forced(record.getForced())
                 .endedAtCut(record.getEndsAtCheckpoint())
+                .hasCut(topic.isRunning() && image.mirrors().endsAtCheckpoint(topic))
+                .notes(notes(topic))
                 .skippedGroups(record.getSkippedGroupsList())
                 .partitions(hosted.partitions().stream()
                         .map(partition ->
                                 partition(topic, partition, live.get(new Key(hosted.name(), partition.partition()))))
                         .toList())
                 .build();
+    }
+
+    private static List<String> notes(MirrorTopic topic) {
+        Claim claim = topic.record().getClaim();
+        String fence = switch (claim.getState()) {
+            case FENCING -> "The source is fenced as soon as it can be reached.";
+            case FENCED -> claim.getByAcl() ? "An ACL at the source denies writes." : "The source is fenced.";
+            case RELEASING -> "The source becomes writable again as soon as it can be reached.";
+            case IMPOSSIBLE, REFUSED -> "The source stays writable. " + claim.getReason();
+            case UNCLAIMED, UNRECOGNIZED -> topic.isRunning() ? "" : "The source stays writable.";
+        };
+        String replaced = topic.record().getCopiedAgain()
+                ? "A failback could not rewind the former topic, and has replaced it. Its own records are in quarantine, or if they were uploaded, in a deleted topic for 7 days."
+                : "";
+        return Stream.of(fence, replaced).filter(note -> !note.isEmpty()).toList();
     }
 
     private DescribedPartition partition(
@@ -184,6 +208,8 @@ record MirrorDescriber(ClusterImage image, DescribeMirrorsRequest request) {
                     .sourceOffset(parting.getSourceEndOffset())
                     .offset(parting.getOffset())
                     .lagMs(-1)
+                    .recoveryOffset(-1)
+                    .recoveryMs(-1)
                     .end(new DescribeMirrorsResponse.DescribedEnd(
                             parting.getSourceSeenMs(),
                             parting.getShared().getOffset(),

@@ -1,0 +1,43 @@
+package io.odradek.controller.image.mirror;
+
+import io.odradek.controller.image.ClusterImage;
+import io.odradek.controller.image.GatedFeature;
+import java.nio.charset.StandardCharsets;
+import java.util.zip.CRC32C;
+
+/**
+ * Keeps the producer ids of clusters apart, so that a producer can move without a restart. With {@code mirror.version} 2, bits
+ * 32 to 51 of a new id are a tag of the cluster id. The tag is never 0, as it is in the ids that count up from 0. Pure.
+ */
+public final class ProducerIdRanges {
+    private static final int COUNTER_BITS = 32;
+    private static final long TAGS = 1 << 20;
+
+    private ProducerIdRanges() {}
+
+    private static long tag(String clusterId) {
+        var checksum = new CRC32C();
+        checksum.update(clusterId.getBytes(StandardCharsets.UTF_8));
+        return 1 + checksum.getValue() % (TAGS - 1);
+    }
+
+    public static boolean areDisjoint(String clusterId, String otherClusterId) {
+        return tag(clusterId) != tag(otherClusterId);
+    }
+
+    /** False if the cluster has no range of its own. */
+    public static boolean isOutsideOwn(ClusterImage image, long producerId) {
+        return GatedFeature.TOPIC_OWNERS.isEnabled(image)
+                && (producerId >>> COUNTER_BITS) % TAGS != tag(image.clusterId());
+    }
+
+    /** The first id of the next block. Negative if the ids are used up. */
+    public static long nextBlock(ClusterImage image, int count) {
+        long next = image.nextProducerId();
+        if (!isOutsideOwn(image, next) && !isOutsideOwn(image, next + count - 1)) {
+            return next;
+        }
+        long range = (next >>> COUNTER_BITS) + 1;
+        return (range + Math.floorMod(tag(image.clusterId()) - range, TAGS)) << COUNTER_BITS;
+    }
+}
