@@ -89,10 +89,11 @@ final class CrossClientCheck {
             }
             logs.put(topic.getKey(), TopicLog.read(cluster, topic.getKey(), ClientScenario.PARTITIONS));
         }
+        logs.put(SwitchedTopic.NAME, SwitchedTopic.create(cluster));
         var permits = new Semaphore(MAX_CONCURRENT_READERS);
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             for (ClientResult result : results) {
-                if (!logs.isEmpty() && result.client().can(Capability.CONSUME)) {
+                if (result.client().can(Capability.CONSUME)) {
                     result.tried(Column.CROSS);
                     threads.execute(() -> readWithPermit(permits, result, logs));
                 }

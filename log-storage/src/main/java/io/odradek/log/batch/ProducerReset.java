@@ -4,7 +4,9 @@ import java.nio.ByteBuffer;
 
 /**
  * The control record after which a log knows no producer. It separates the batches of one cluster's producers from those of
- * another's, whose ids may be the same. Clients skip it like any control record.
+ * another's, whose ids may be the same. Most clients skip it like any control record. Those of Fetch version 4 are not sent it:
+ * kafka-python 2.0 returns every control record to the application, and Sarama 1.22 fails on a value that is not a transaction
+ * marker's.
  */
 public final class ProducerReset {
     /** Far above Apache Kafka's control record types. */

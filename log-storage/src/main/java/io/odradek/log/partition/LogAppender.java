@@ -4,6 +4,7 @@ import io.odradek.log.batch.BatchFormat;
 import io.odradek.log.batch.BatchProblem;
 import io.odradek.log.batch.BatchRules;
 import io.odradek.log.batch.BatchValidator;
+import io.odradek.log.batch.ProducerReset;
 import io.odradek.log.batch.RecordBatchView;
 import io.odradek.log.batch.RejectReason;
 import io.odradek.log.batch.TimestampType;
@@ -264,6 +265,12 @@ final class LogAppender {
         for (int at = bytes.position(); at < bytes.limit(); at += view.sizeInBytes()) {
             view.wrap(bytes, at);
             active.index(view);
+            if (parts.resetFreeOffset == Long.MAX_VALUE) {
+                parts.resetFreeOffset = view.baseOffset();
+            }
+            if (ProducerReset.is(view)) {
+                parts.resetFreeOffset = Math.max(parts.resetFreeOffset, view.nextOffset());
+            }
             parts.epochs.assign(view.leaderEpoch(), view.baseOffset());
             AbortedTransaction aborted = known == null
                     ? ProducerReplay.apply(parts.producers, view, nowMs)

@@ -1,5 +1,6 @@
 package io.odradek.log.partition;
 
+import io.odradek.log.batch.ProducerReset;
 import io.odradek.log.batch.RecordBatchView;
 import io.odradek.log.segment.AbortedTransaction;
 import io.odradek.log.segment.HeaderScan;
@@ -64,6 +65,29 @@ final class LogReader {
         }
         try {
             return findMessages(offset, maxBytes, limit, atLeastOneBatch, parts.config.indexIntervalBytes());
+        } catch (IOException e) {
+            throw parts.health.failed(e, "read");
+        }
+    }
+
+    /** See {@link PartitionLog#readAfterProducerResets}. */
+    ReadOutcome readAfterProducerResets(long offset, int maxBytes, long limitOffset, boolean atLeastOneBatch)
+            throws LogException {
+        parts.health.requireUsable();
+        long limit = Math.min(limitOffset, segments.end());
+        if (offset < parts.offsets.logStart() || offset >= limit) {
+            return read(offset, maxBytes, limitOffset, atLeastOneBatch);
+        }
+        Predicate<RecordBatchView> other = batch -> !ProducerReset.is(batch);
+        int interval = parts.config.indexIntervalBytes();
+        try {
+            @Nullable
+            ReadOutcome found = readFromFirst(
+                    other.and(batch -> batch.recordCount() > 0), offset, maxBytes, limit, atLeastOneBatch, interval);
+            if (found == null) {
+                found = readFromFirst(other, offset, maxBytes, limit, atLeastOneBatch, interval);
+            }
+            return found == null ? new ReadOutcome.Empty(limit) : found;
         } catch (IOException e) {
             throw parts.health.failed(e, "read");
         }

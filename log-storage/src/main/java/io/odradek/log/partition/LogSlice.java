@@ -1,8 +1,11 @@
 package io.odradek.log.partition;
 
+import io.odradek.log.batch.ProducerReset;
+import io.odradek.log.batch.RecordBatchView;
 import io.odradek.log.io.DiskFile;
 import io.odradek.log.io.NonBlockingReader;
 import io.odradek.log.io.SharedFile;
+import io.odradek.log.segment.HeaderScan;
 import io.odradek.log.segment.SegmentVerifier;
 import io.odradek.log.tail.LogFile;
 import java.io.IOException;
@@ -170,7 +173,49 @@ public final class LogSlice implements ReadOutcome, AutoCloseable {
      * corruption or a truncation changed the file. Reads and verifies every byte, except of a slice {@link #inMemory}.
      */
     public int validBytes() throws IOException {
-        return file.file() instanceof MemoryFile ? sizeInBytes : validBytes(file.file(), position);
+        return file.file() instanceof MemoryFile ? sizeInBytes : verify().validBytes();
+    }
+
+    /**
+     * The lengths of two prefixes of a slice.
+     *
+     * @param validBytes see {@link LogSlice#validBytes}
+     * @param bytesBeforeReset the part of those that precedes the first {@link ProducerReset}
+     */
+    public record Verified(int validBytes, int bytesBeforeReset) {}
+
+    /** Reads and verifies every byte, except of a slice {@link #inMemory}. */
+    public Verified verify() throws IOException {
+        return isInMemory() ? new Verified(sizeInBytes, firstResetInMemory()) : verify(file.file(), position);
+    }
+
+    /** The position of the first {@link ProducerReset}, or the size. */
+    private int firstResetInMemory() {
+        @Nullable ByteBuffer batches = buffer();
+        var batch = new RecordBatchView();
+        for (int at = 0; batches != null && at < sizeInBytes; at += batch.sizeInBytes()) {
+            if (ProducerReset.is(batch.wrap(batches, at))) {
+                return at;
+            }
+        }
+        return sizeInBytes;
+    }
+
+    /**
+     * Returns the prefix that precedes the first {@link ProducerReset}, as {@link #first} does. Its next offset is the
+     * reset's. Reads every batch header, so it may block if the slice {@link #isCold}.
+     */
+    public LogSlice beforeProducerReset() throws IOException {
+        long from = position + (isInMemory() ? firstResetInMemory() : 0);
+        for (var scan = new HeaderScan(file.file(), from, position + sizeInBytes); scan.next(); ) {
+            if (ProducerReset.is(scan.header())) {
+                closed = true;
+                int bytes = (int) (scan.position() - position);
+                return new LogSlice(
+                        file, position, bytes, firstOffset, scan.header().baseOffset(), epochs);
+            }
+        }
+        return this;
     }
 
     /**
@@ -185,21 +230,24 @@ public final class LogSlice implements ReadOutcome, AutoCloseable {
             read = file.file().read(copy, position + copy.position());
         }
         copy.flip();
-        return copy.limit(validBytes(new MemoryFile(copy, () -> {}), 0));
+        return copy.limit(verify(new MemoryFile(copy, () -> {}), 0).validBytes());
     }
 
-    private int validBytes(DiskFile source, long from) throws IOException {
+    private Verified verify(DiskFile source, long from) throws IOException {
         SegmentVerifier scan = new SegmentVerifier(source, from, from + sizeInBytes, Long.MIN_VALUE, nextOffset);
         long valid = from;
         long certain = from;
         long expected = firstOffset;
+        long reset = Long.MAX_VALUE;
         while (scan.next() && !epochs.contradicts(scan.baseOffset(), scan.leaderEpoch())) {
             // A batch after a gap may have a corrupt base offset, which only the next batch shows.
             certain = scan.baseOffset() > expected ? valid : scan.position();
+            reset = scan.isProducerReset() ? Math.min(reset, valid) : reset;
             valid = scan.position();
             expected = scan.nextOffset();
         }
-        return valid == from + sizeInBytes ? sizeInBytes : (int) (certain - from);
+        int validBytes = valid == from + sizeInBytes ? sizeInBytes : (int) (certain - from);
+        return new Verified(validBytes, (int) Math.min(validBytes, reset - from));
     }
 
     /** @deprecated renamed to {@link #validBytes} */

@@ -1,6 +1,7 @@
 package io.odradek.log.partition;
 
 import io.odradek.log.batch.BatchFormat;
+import io.odradek.log.batch.ProducerReset;
 import io.odradek.log.batch.TransactionMarker;
 import io.odradek.log.clean.CleanPlan;
 import io.odradek.log.clean.CleanRules;
@@ -336,6 +337,20 @@ public final class PartitionLog {
     public ReadOutcome readRecords(long offset, int maxBytes, long limitOffset, boolean atLeastOneBatch)
             throws LogException {
         return helpers().reader.readRecords(offset, maxBytes, limitOffset, atLeastOneBatch);
+    }
+
+    /** Whether a read from {@code offset} may meet a {@link ProducerReset}. Always true for what was written before the log was opened. */
+    public boolean mayHaveProducerResetFrom(long offset) {
+        return offset < parts.resetFreeOffset;
+    }
+
+    /**
+     * Like {@link #readRecords}, but the result does not begin with a {@link ProducerReset}. If nothing else follows, it
+     * is empty at {@code limitOffset}. {@link LogSlice#beforeProducerReset} removes the later ones.
+     */
+    public ReadOutcome readAfterProducerResets(long offset, int maxBytes, long limitOffset, boolean atLeastOneBatch)
+            throws LogException {
+        return helpers().reader.readAfterProducerResets(offset, maxBytes, limitOffset, atLeastOneBatch);
     }
 
     /**

@@ -1,6 +1,7 @@
 package io.odradek.log.segment;
 
 import io.odradek.log.batch.BatchFormat;
+import io.odradek.log.batch.ProducerReset;
 import io.odradek.log.batch.RecordBatchView;
 import io.odradek.log.io.DiskFile;
 import java.io.IOException;
@@ -25,6 +26,7 @@ public final class SegmentVerifier {
     private long nextOffset;
     private long baseOffset = -1;
     private int leaderEpoch = -1;
+    private boolean producerReset;
 
     /**
      * @param start the position of the first batch
@@ -61,6 +63,7 @@ public final class SegmentVerifier {
         long first = header.baseOffset();
         int epoch = header.leaderEpoch();
         long following = header.nextOffset();
+        boolean reset = ProducerReset.is(header);
         if (crcOf(position + BatchFormat.ATTRIBUTES, position + size) != stored) {
             return false;
         }
@@ -68,6 +71,7 @@ public final class SegmentVerifier {
         baseOffset = first;
         leaderEpoch = epoch;
         nextOffset = following;
+        producerReset = reset;
         return true;
     }
 
@@ -121,6 +125,11 @@ public final class SegmentVerifier {
     /** Returns the leader epoch of the last valid batch, which no checksum covers. */
     public int leaderEpoch() {
         return leaderEpoch;
+    }
+
+    /** Returns whether the last valid batch is a {@link ProducerReset}. */
+    public boolean isProducerReset() {
+        return producerReset;
     }
 
     /** Returns the base offset of the last valid batch. */

@@ -83,8 +83,8 @@ final class ReadAheadScanner implements FetchWatch.Subscriber {
 
     private FetchWatch watch() {
         // With an empty rack, a follower serves the read too.
-        var fetcher =
-                new FetchWatch.FetcherInfo(-1, -1, context.shard().nanoTime(), "", visibility.readsCommitted(), true);
+        var fetcher = new FetchWatch.FetcherInfo(
+                -1, -1, context.shard().nanoTime(), "", visibility.readsCommitted(), true, false);
         return new FetchWatch(this, fetcher, partition.topicId(), partition.partition(), partition);
     }
 

@@ -187,7 +187,7 @@ final class FetchResponseBuilder {
         List<ColdRecords> cold = directories.next();
         List<SliceRecords> slices = cold.stream().map(ColdRecords::records).toList();
         @Nullable Path path = slices.getFirst().path();
-        Runnable verify = () -> slices.forEach(SliceRecords::verify);
+        Runnable verify = () -> slices.forEach(records -> records.verify(call.hidesResets()));
         Consumer<Boolean> onEnd = verified -> {
             cold.forEach(verified ? this::onVerified : this::failWithStorageError);
             verifyAndReply(directories);

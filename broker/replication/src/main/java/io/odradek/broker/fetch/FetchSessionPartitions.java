@@ -46,7 +46,8 @@ final class FetchSessionPartitions {
                 sessions.shard().nanoTime(),
                 first.rack(),
                 first.readsCommitted(),
-                !first.needsDownConversion());
+                !first.needsDownConversion(),
+                first.hidesResets());
         this.byTopicId = first.byTopicId();
         this.supportsZstd = first.supportsZstd();
     }

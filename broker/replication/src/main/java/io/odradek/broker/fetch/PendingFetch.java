@@ -2,6 +2,7 @@ package io.odradek.broker.fetch;
 
 import io.odradek.broker.net.handler.RequestContext;
 import io.odradek.broker.net.handler.Responder;
+import io.odradek.log.batch.ProducerReset;
 import io.odradek.log.shard.Shard;
 import io.odradek.wire.message.FetchRequest;
 import org.jspecify.annotations.Nullable;
@@ -9,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 /** One in-flight fetch request, comparable to Apache's DelayedFetch. Confined to its session's event loop. */
 final class PendingFetch {
     private static final short RACK_ID_VERSION = 11;
+    private static final short NO_RESETS_VERSION = 4;
     private static final byte READ_COMMITTED = 1;
 
     private final RequestContext context;
@@ -78,6 +80,15 @@ final class PendingFetch {
     /** Whether the client understands only message formats 0 and 1. */
     boolean needsDownConversion() {
         return FetchDownConverter.needsDownConversion(context.apiVersion());
+    }
+
+    /**
+     * Whether the client may fail on a {@link ProducerReset}. A response then ends before the first one, and the next
+     * begins after it. Down-conversion drops them for earlier versions. Java consumers, which use later ones, need a
+     * final reset to advance their position to the log end.
+     */
+    boolean hidesResets() {
+        return follower < 0 && context.apiVersion() == NO_RESETS_VERSION;
     }
 
     /**

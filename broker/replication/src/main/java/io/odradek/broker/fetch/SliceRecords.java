@@ -39,12 +39,15 @@ final class SliceRecords implements OutboundRecords {
     /**
      * Verifies the slice's CRCs, which also loads it into the page cache, and shortens it to its valid prefix. Blocks;
      * call it on an I/O thread before sending.
+     *
+     * @param hidesResets whether the prefix also ends before the first producer reset
      */
-    void verify() {
+    void verify(boolean hidesResets) {
         try {
-            int validBytes = slice.validBytes();
-            valid = validBytes == slice.sizeInBytes();
-            slice = valid ? slice : slice.first(validBytes);
+            LogSlice.Verified verified = slice.verify();
+            int sentBytes = hidesResets ? verified.bytesBeforeReset() : verified.validBytes();
+            valid = verified.validBytes() == slice.sizeInBytes();
+            slice = sentBytes == slice.sizeInBytes() ? slice : slice.first(sentBytes);
         } catch (IOException e) {
             readFailure = e;
         }

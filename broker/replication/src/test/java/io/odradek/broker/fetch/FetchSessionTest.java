@@ -3,6 +3,7 @@ package io.odradek.broker.fetch;
 import static io.odradek.broker.fetch.TwoShardBroker.FOLLOWER;
 import static io.odradek.broker.fetch.TwoShardBroker.LEADER_EPOCH;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -13,6 +14,7 @@ import io.odradek.broker.net.handler.Responder;
 import io.odradek.broker.net.handler.TopicPermissions;
 import io.odradek.broker.support.ManualShard;
 import io.odradek.log.batch.BatchCursor;
+import io.odradek.log.partition.LogException;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.codec.RecordData;
 import io.odradek.wire.codec.Response;
@@ -280,6 +282,53 @@ final class FetchSessionTest {
                 .flushedOffset(offset)
                 .partitionMaxBytes(bytesMax)
                 .build();
+    }
+
+    // ------------------------------------------------------------------ producer resets
+
+    /** @param layout R is a producer reset, and d has one record */
+    private void write(int partition, String layout) throws LogException {
+        for (int i = 0; i < layout.length(); i++) {
+            if (layout.charAt(i) == 'R') {
+                broker.appendProducerReset(TOPIC, partition);
+            } else {
+                broker.append(TOPIC, partition);
+            }
+        }
+    }
+
+    private CapturedResponse fetchOnce(int version, int partition, long offset) {
+        CapturedResponse response =
+                new FetchBuilder().version(version).from(at(partition, offset)).sendWithoutSession(broker.sessions());
+        broker.run();
+        return response;
+    }
+
+    /** Cold records are examined on an I/O thread, and the others on the event loop. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void onlyVersionFourIsNotSentProducerResets(boolean cold) throws LogException {
+        write(remote, "RddRRdR");
+        if (cold) {
+            broker.dropPageCache();
+        }
+        assertEquals(Map.of(remote, List.of(1L, 2L)), fetchOnce(4, remote, 0).batches());
+        assertEquals(Map.of(remote, List.of(5L)), fetchOnce(4, remote, 3).batches());
+        assertEquals(
+                Map.of(remote, List.of(0L, 1L, 2L, 3L, 4L, 5L, 6L)),
+                fetchOnce(5, remote, 0).batches());
+    }
+
+    @Test
+    void versionFourWaitsForTheRecordAfterAFinalProducerReset() throws LogException {
+        write(a, "d");
+        CapturedResponse before = fetchOnce(4, a, 1);
+        write(a, "R");
+        CapturedResponse after = fetchOnce(4, a, 1);
+        assertFalse(before.isComplete() || after.isComplete());
+        write(a, "d");
+        assertEquals(Map.of(a, List.of(2L)), before.batches());
+        assertEquals(Map.of(a, List.of(2L)), after.batches());
     }
 
     // ------------------------------------------------------------------ reads between requests

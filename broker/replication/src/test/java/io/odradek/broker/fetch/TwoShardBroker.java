@@ -12,6 +12,7 @@ import io.odradek.broker.replica.ReplicaContext;
 import io.odradek.broker.replica.ReplicaManager;
 import io.odradek.broker.replica.ReplicaSettings;
 import io.odradek.broker.replica.disk.LogDirThreads;
+import io.odradek.broker.replica.partition.HostedPartition;
 import io.odradek.broker.replica.request.DeleteRecordsSink;
 import io.odradek.broker.replica.request.PartitionAppendResult;
 import io.odradek.broker.replica.request.ShardAppendRequest;
@@ -30,7 +31,9 @@ import io.odradek.controller.image.PartitionImage;
 import io.odradek.controller.image.TopicImage;
 import io.odradek.controller.image.config.TopicConfigs;
 import io.odradek.log.batch.BatchBuilder;
+import io.odradek.log.batch.ProducerReset;
 import io.odradek.log.io.SimDisk;
+import io.odradek.log.partition.LogException;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.control.metadata.MetadataRecord;
 import java.io.IOException;
@@ -285,6 +288,16 @@ final class TwoShardBroker {
         int owner = shards.indexOf(id(topic), partition);
         shards.shard(owner).execute(() -> service.replicas(owner).append(batch));
         return bytes;
+    }
+
+    /** Appends the control batch of a mirror that stops. */
+    void appendProducerReset(String topic, int partition) throws LogException {
+        int owner = shards.indexOf(id(topic), partition);
+        HostedPartition hosted =
+                Objects.requireNonNull(service.replicas(owner).hosted(new PartitionKey(id(topic), partition)));
+        var _ = hosted.asLeader()
+                .appendMirrored(ProducerReset.batch(hosted.log().logEndOffset(), 1000));
+        run();
     }
 
     void deleteRecords(String topic, int partition, long before) {

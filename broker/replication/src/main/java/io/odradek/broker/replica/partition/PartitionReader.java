@@ -22,6 +22,7 @@ import io.odradek.log.partition.LogSlice;
 import io.odradek.log.partition.PartitionLog;
 import io.odradek.log.partition.ReadOutcome;
 import io.odradek.log.remote.ReadMode;
+import io.odradek.log.remote.RemoteRead;
 import io.odradek.log.segment.AbortedTransaction;
 import io.odradek.wire.api.ErrorCode;
 import java.io.IOException;
@@ -172,7 +173,7 @@ final class PartitionReader implements IdleReplicaSweeper.Part {
             case FetchValidation.Granted(long offset, long limit) -> {
                 long stableLimit = request.watch().readsCommitted() ? Math.min(limit, lastStable()) : limit;
                 if (tier != null && offset < tier.localReadableStart()) {
-                    yield readRemote(request, tier, stableLimit);
+                    yield readRemote(request, tier, request.offset(), stableLimit);
                 }
                 int preferred = preferredReadReplica(request.watch(), offset);
                 long visibleLimit = request.kind() == FetchWatch.ReadRequest.Kind.CONSUMER
@@ -218,29 +219,24 @@ final class PartitionReader implements IdleReplicaSweeper.Part {
     }
 
     /** A miss is a result, not an exception, because the fetch's other partitions must not wait for it. */
-    private PartitionReadResult readRemote(FetchWatch.ReadRequest request, PartitionTier tier, long limit)
+    private PartitionReadResult readRemote(FetchWatch.ReadRequest request, PartitionTier tier, long offset, long limit)
             throws PageCacheMissException {
         FetchWatch watch = request.watch();
-        if (limit <= request.offset() || (request.bytesMax() <= 0 && !request.minOneBatch())) {
-            return readLog(request, request.offset(), limit); // It reads nothing.
+        if (limit <= offset || (request.bytesMax() <= 0 && !request.minOneBatch())) {
+            return readLog(request, offset, limit); // It reads nothing.
         }
         watch.disarm();
         watch.awaitsRemote = false;
         var fetch = new RemoteFetch(
                 watch.supportsMarkers() ? ReadMode.RECORDS : ReadMode.MESSAGES,
-                request.offset(),
+                offset,
                 Long.MAX_VALUE,
                 limit,
                 request.bytesMax(),
                 request.minOneBatch(),
                 delay.delayMs());
         return switch (RemoteReader.of(tier).read(fetch, watches)) {
-            case RemoteFetch.Batches(var read) ->
-                completeRead(
-                        request,
-                        new LogRead(read.slice(), false, watch.readsCommitted() ? read.aborted() : List.of()),
-                        limit,
-                        false);
+            case RemoteFetch.Batches(var read) -> completeRemoteRead(request, tier, read, limit);
             case RemoteFetch.Empty(long at) ->
                 completeRead(request, new LogRead(new ReadOutcome.Empty(at), false, List.of()), limit, false);
             case RemoteFetch.Local(long at) -> readLog(request, at, delay.visibleLimit(limit));
@@ -254,6 +250,27 @@ final class PartitionReader implements IdleReplicaSweeper.Part {
                 yield emptyResult(request, ErrorCode.KAFKA_STORAGE_ERROR, true).withRemoteWait(REMOTE_ERROR_DELAY_MS);
             }
         };
+    }
+
+    /** If the batches begin with a producer reset that the consumer must not be sent, it reads again after that. */
+    private PartitionReadResult completeRemoteRead(
+            FetchWatch.ReadRequest request, PartitionTier tier, RemoteRead.Batches read, long limit)
+            throws PageCacheMissException {
+        LogSlice slice = read.slice();
+        try {
+            slice = request.watch().hidesResets() ? slice.beforeProducerReset() : slice;
+            if (slice.sizeInBytes() == 0) {
+                slice.close();
+                long next = Math.max(slice.firstOffset(), slice.nextOffset()) + 1;
+                return next < tier.localReadableStart()
+                        ? readRemote(request, tier, next, limit)
+                        : readLog(request, next, delay.visibleLimit(limit));
+            }
+        } catch (IOException _) {
+            // The cache has revoked the slice, so sending it fails too.
+        }
+        List<AbortedTransaction> aborted = request.watch().readsCommitted() ? read.aborted() : List.of();
+        return completeRead(request, new LogRead(slice, false, aborted), limit, false);
     }
 
     private PartitionReadResult loading(FetchWatch.ReadRequest request, PartitionTier tier) {
@@ -320,11 +337,8 @@ final class PartitionReader implements IdleReplicaSweeper.Part {
     }
 
     private LogRead findBetween(long first, long last, int bytesMax, boolean minOneBatch) throws IOException {
-        return logRead(log.read(first, bytesMax, Math.max(first, batchEnd(last)), minOneBatch), List.of());
-    }
-
-    private LogRead logRead(ReadOutcome outcome, List<AbortedTransaction> aborted) {
-        return new LogRead(outcome, outcome instanceof LogSlice slice && isCold(slice), aborted);
+        ReadOutcome outcome = log.read(first, bytesMax, Math.max(first, batchEnd(last)), minOneBatch);
+        return new LogRead(outcome, outcome instanceof LogSlice slice && isCold(slice), List.of());
     }
 
     private boolean isCold(LogSlice slice) {
@@ -426,8 +440,11 @@ final class PartitionReader implements IdleReplicaSweeper.Part {
         } catch (LogException e) {
             traffic.fetchFailed();
             context.disk().logFailed(partition, e);
-            return emptyResult(request, ErrorCode.KAFKA_STORAGE_ERROR, false);
+        } catch (IOException e) {
+            traffic.fetchFailed();
+            context.disk().failed(partition, e);
         }
+        return emptyResult(request, ErrorCode.KAFKA_STORAGE_ERROR, false);
     }
 
     private PartitionReadResult completeRead(
@@ -459,14 +476,21 @@ final class PartitionReader implements IdleReplicaSweeper.Part {
         };
     }
 
-    private LogRead find(FetchWatch.ReadRequest request, long offset, int bytesMax, long limit) throws LogException {
-        ReadOutcome outcome = readFor(request, offset, bytesMax, limit);
-        if (!(outcome instanceof LogSlice slice) || !request.watch().readsCommitted()) {
-            return logRead(outcome, List.of());
+    private LogRead find(FetchWatch.ReadRequest request, long offset, int bytesMax, long limit) throws IOException {
+        boolean skipsResets = request.watch().hidesResets() && log.mayHaveProducerResetFrom(offset);
+        ReadOutcome outcome = skipsResets
+                ? log.readAfterProducerResets(offset, bytesMax, limit, request.minOneBatch())
+                : readFor(request, offset, bytesMax, limit);
+        if (!(outcome instanceof LogSlice slice)) {
+            return new LogRead(outcome, false, List.of());
         }
         try {
-            return logRead(slice, log.aborted(offset, slice.nextOffset()));
-        } catch (LogException | RuntimeException e) {
+            List<AbortedTransaction> aborted =
+                    request.watch().readsCommitted() ? log.aborted(offset, slice.nextOffset()) : List.of();
+            boolean cold = isCold(slice);
+            // The I/O thread that verifies a cold slice finds the first reset at no cost.
+            return new LogRead(skipsResets && !cold ? slice.beforeProducerReset() : slice, cold, aborted);
+        } catch (IOException | RuntimeException e) {
             try {
                 slice.close();
             } catch (IOException closeFailure) {

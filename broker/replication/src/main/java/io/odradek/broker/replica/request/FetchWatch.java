@@ -44,6 +44,7 @@ public final class FetchWatch {
      * @param rack a consumer's rack, empty if it has none; null if only the leader may serve it
      * @param readsCommitted whether its isolation level is read_committed
      * @param supportsMarkers whether it understands transaction markers, as clients do since 0.11
+     * @param hidesResets whether it must not be sent producer resets, although it is sent batches as they are stored
      */
     public record FetcherInfo(
             int broker,
@@ -51,7 +52,8 @@ public final class FetchWatch {
             long createdNanos,
             @Nullable String rack,
             boolean readsCommitted,
-            boolean supportsMarkers) {}
+            boolean supportsMarkers,
+            boolean hidesResets) {}
 
     /**
      * A session's request to read one partition.
@@ -238,6 +240,10 @@ public final class FetchWatch {
 
     public boolean supportsMarkers() {
         return fetcher.supportsMarkers();
+    }
+
+    public boolean hidesResets() {
+        return fetcher.hidesResets();
     }
 
     public boolean readsCommitted() {
