@@ -39,20 +39,27 @@ record KerberosConfigurer(SaslSettings settings, JaasContext jaas, SaslRuntime r
 
     SaslLogin login() {
         KerberosPrincipalMapper rules = rules();
-        String service = serviceName();
-        RefreshSchedule schedule = new RefreshSchedule(
-                settings.get(KerberosKeys.RENEW_FACTOR),
-                settings.get(KerberosKeys.RENEW_JITTER),
-                settings.get(KerberosKeys.RELOGIN_MIN_MS),
-                0,
-                Long.MAX_VALUE);
+        String service = serviceName(settings, jaas)
+                .orElseThrow(() -> new ConfigException(
+                        ("Nodes authenticate with GSSAPI on the listener %s, but %s is not set: set it to"
+                                        + " the first component of their principals, usually kafka.")
+                                .formatted(settings.listener(), KerberosKeys.SERVICE_NAME.name())));
         try {
-            var ticket = new RefreshingCredential<>(tickets(), schedule, BACKOFF, runtime.random());
+            var ticket = new RefreshingCredential<>(tickets(), schedule(settings), BACKOFF, runtime.random());
             runtime.background().accept("odradek-kerberos-refresh", ticket::refreshForever);
             return new KerberosLogin(ticket, service, rules, runtime.connecting());
         } catch (IOException e) {
             throw loginFailed(e);
         }
+    }
+
+    static RefreshSchedule schedule(SaslConfigs settings) {
+        return new RefreshSchedule(
+                settings.get(KerberosKeys.RENEW_FACTOR),
+                settings.get(KerberosKeys.RENEW_JITTER),
+                settings.get(KerberosKeys.RELOGIN_MIN_MS),
+                0,
+                Long.MAX_VALUE);
     }
 
     private KerberosTickets tickets() {
@@ -78,7 +85,7 @@ record KerberosConfigurer(SaslSettings settings, JaasContext jaas, SaslRuntime r
         }
     }
 
-    private String serviceName() {
+    static Optional<String> serviceName(SaslConfigs settings, JaasContext jaas) {
         String key = KerberosKeys.SERVICE_NAME.name();
         Optional<String> configured = settings.find(KerberosKeys.SERVICE_NAME).filter(name -> !name.isEmpty());
         Optional<String> inJaas = jaas.option(JaasContext.KERBEROS, "serviceName");
@@ -90,11 +97,6 @@ record KerberosConfigurer(SaslSettings settings, JaasContext jaas, SaslRuntime r
                             jaas.source(),
                             ConfigKey.displayValue(inJaas.get())));
         }
-        return configured
-                .or(() -> inJaas)
-                .orElseThrow(() -> new ConfigException(
-                        ("Nodes authenticate with GSSAPI on the listener %s, but %s is not set: set it to"
-                                        + " the first component of their principals, usually kafka.")
-                                .formatted(settings.listener(), key)));
+        return configured.or(() -> inJaas);
     }
 }

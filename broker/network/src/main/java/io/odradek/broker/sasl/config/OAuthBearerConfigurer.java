@@ -1,7 +1,6 @@
 package io.odradek.broker.sasl.config;
 
 import io.odradek.broker.sasl.AuthFailureMessages;
-import io.odradek.broker.sasl.JaasEntry;
 import io.odradek.broker.sasl.JwksCache;
 import io.odradek.broker.sasl.JwksSource;
 import io.odradek.broker.sasl.JwtValidationRules;
@@ -13,38 +12,22 @@ import io.odradek.broker.sasl.RefreshingCredential;
 import io.odradek.broker.sasl.SaslLogin;
 import io.odradek.broker.sasl.SaslMechanism;
 import io.odradek.broker.sasl.TokenRetriever;
-import io.odradek.broker.tls.HttpsClientTls;
 import io.odradek.config.key.ConfigException;
 import io.odradek.config.key.ConfigKey;
 import io.odradek.config.security.LoginKeys;
 import io.odradek.config.security.OAuthBearerKeys;
 import java.io.IOException;
-import java.net.URI;
-import java.net.URISyntaxException;
-import java.security.GeneralSecurityException;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Builds the server mechanism and the client login of SASL/OAUTHBEARER for one listener. Its methods throw
  * {@link ConfigException}.
  */
 record OAuthBearerConfigurer(SaslSettings settings, JaasContext jaas, SaslRuntime runtime) {
-    private static final String ALLOWED_URLS = "org.apache.kafka.sasl.oauthbearer.allowed.urls";
-    private static final String EXTENSION = "extension_";
-
-    /** Files are cheap to read, and other processes rotate them. */
-    private static final long FILE_REFRESH_MS = 10_000;
-
     private static final int JWKS_TIMEOUT_MS = 5_000;
-    private static final int TOKEN_TIMEOUT_MS = 10_000;
 
     SaslMechanism mechanism() {
         if (settings.find(OAuthBearerKeys.CALLBACK_HANDLER).orElse("").contains(".unsecured.")) {
@@ -54,12 +37,11 @@ record OAuthBearerConfigurer(SaslSettings settings, JaasContext jaas, SaslRuntim
                                     settings.name(OAuthBearerKeys.CALLBACK_HANDLER.name()),
                                     OAuthBearerKeys.JWKS_URL.name()));
         }
-        OAuthEndpoint endpoint = endpoint(
+        String url = url(
                 OAuthBearerKeys.JWKS_URL,
                 "The listener %s enables OAUTHBEARER, but has no keys to verify tokens with: set %s to"
-                        + " the identity provider's JWKS.",
-                JWKS_TIMEOUT_MS,
-                JWKS_TIMEOUT_MS);
+                        + " the identity provider's JWKS.");
+        OAuthEndpoint endpoint = client().endpoint(OAuthBearerKeys.JWKS_URL, url, JWKS_TIMEOUT_MS, JWKS_TIMEOUT_MS);
         List<String> audience = settings.get(OAuthBearerKeys.AUDIENCE);
         require(OAuthBearerKeys.AUDIENCE, !audience.isEmpty(), OAuthBearerKeys.ANY_AUDIENCE);
         String issuer = settings.get(OAuthBearerKeys.ISSUER);
@@ -74,7 +56,7 @@ record OAuthBearerConfigurer(SaslSettings settings, JaasContext jaas, SaslRuntim
         JwksCache keys = new JwksCache(
                 new JwksSource(endpoint),
                 new JwksCache.RefreshPolicy(
-                        endpoint.isFile() ? Math.min(refreshMs, FILE_REFRESH_MS) : refreshMs,
+                        endpoint.isFile() ? Math.min(refreshMs, OAuthClientConfigurer.FILE_REFRESH_MS) : refreshMs,
                         settings.get(OAuthBearerKeys.BACKOFF_MS),
                         settings.get(OAuthBearerKeys.BACKOFF_MAX_MS)));
         runtime.background().accept("odradek-issuer-keys", keys::refreshForever);
@@ -92,20 +74,13 @@ record OAuthBearerConfigurer(SaslSettings settings, JaasContext jaas, SaslRuntim
 
     /** Blocks until it has the first token. */
     SaslLogin login() {
-        OAuthEndpoint endpoint = endpoint(
+        String url = url(
                 LoginKeys.TOKEN_URL,
                 "Nodes authenticate with OAUTHBEARER on the listener %s, but have no token: set %s to a"
-                        + " token endpoint or a file.",
-                settings.find(LoginKeys.CONNECT_TIMEOUT_MS).filter(ms -> ms > 0).orElse(TOKEN_TIMEOUT_MS),
-                settings.find(LoginKeys.READ_TIMEOUT_MS).filter(ms -> ms > 0).orElse(TOKEN_TIMEOUT_MS));
-        Map<String, String> extensions = extensions();
-        var retriever = new TokenRetriever(endpoint, client(endpoint), settings.get(OAuthBearerKeys.USER_CLAIM));
-        var schedule = new RefreshSchedule(
-                settings.get(LoginKeys.REFRESH_FACTOR),
-                settings.get(LoginKeys.REFRESH_JITTER),
-                TimeUnit.SECONDS.toMillis(settings.get(LoginKeys.REFRESH_MIN_SECONDS)),
-                TimeUnit.SECONDS.toMillis(settings.get(LoginKeys.REFRESH_BUFFER_SECONDS)),
-                endpoint.isFile() ? FILE_REFRESH_MS : Long.MAX_VALUE);
+                        + " token endpoint or a file.");
+        Map<String, String> extensions = client().extensions();
+        TokenRetriever retriever = client().retriever(url);
+        RefreshSchedule schedule = client().schedule(retriever.endpoint().isFile());
         var backoff = new RefreshingCredential.RetryPolicy(
                 settings.get(LoginKeys.BACKOFF_MS), settings.get(LoginKeys.BACKOFF_MAX_MS));
         try {
@@ -118,102 +93,14 @@ record OAuthBearerConfigurer(SaslSettings settings, JaasContext jaas, SaslRuntim
         }
     }
 
-    private TokenRetriever.@Nullable Client client(OAuthEndpoint endpoint) {
-        String retriever = settings.get(LoginKeys.RETRIEVER);
-        if (retriever.endsWith(endpoint.isFile() ? ".ClientCredentialsJwtRetriever" : ".FileJwtRetriever")) {
-            throw new ConfigException("%s does not match the scheme of %s: remove it."
-                    .formatted(LoginKeys.RETRIEVER.name(), LoginKeys.TOKEN_URL.name()));
-        }
-        if (endpoint.isFile()) {
-            return null;
-        }
-        String id = keyOrOption(LoginKeys.CLIENT_ID, "clientId");
-        String secret = keyOrOption(LoginKeys.CLIENT_SECRET, "clientSecret");
-        if (id.isEmpty() || secret.isEmpty()) {
-            throw new ConfigException(
-                    "The token endpoint needs client credentials: set %s and %s, or add clientId and clientSecret to %s."
-                            .formatted(LoginKeys.CLIENT_ID.name(), LoginKeys.CLIENT_SECRET.name(), jaas.source()));
-        }
-        boolean urlEncoded = settings.find(LoginKeys.URL_ENCODE)
-                .orElseGet(() -> LoginKeys.URL_ENCODE.in(settings.config().originals()));
-        return new TokenRetriever.Client(id, secret, keyOrOption(LoginKeys.SCOPE, "scope"), urlEncoded);
+    private OAuthClientConfigurer client() {
+        return new OAuthClientConfigurer(settings, jaas, runtime.disk());
     }
 
-    private String keyOrOption(ConfigKey<String> key, String option) {
+    /** @param missing the message for an unset key, with placeholders for the listener and the key */
+    private String url(ConfigKey<String> key, String missing) {
         return settings.find(key)
-                .filter(value -> !value.isEmpty())
-                .orElseGet(() -> options().getOrDefault(option, "").strip());
-    }
-
-    private Map<String, String> extensions() {
-        Map<String, String> extensions = new TreeMap<>();
-        options().forEach((option, value) -> {
-            if (option.startsWith(EXTENSION)) {
-                String name = option.substring(EXTENSION.length());
-                if (!name.matches("[A-Za-z]+") || name.equals("auth") || !value.matches("[ -~]+")) {
-                    throw new ConfigException(
-                            "%s in %s is not a SASL extension: use a name of letters other than auth, and an ASCII value."
-                                    .formatted(ConfigKey.displayValue(option), jaas.source()));
-                }
-                extensions.put(name, value);
-            }
-        });
-        return extensions;
-    }
-
-    private Map<String, String> options() {
-        return jaas.named(JaasContext.OAUTH).stream()
-                .map(JaasEntry::options)
-                .findFirst()
-                .orElse(Map.of());
-    }
-
-    /**
-     * @param missing the message for an unset key, with placeholders for the listener and the key
-     */
-    private OAuthEndpoint endpoint(ConfigKey<String> key, String missing, int connectTimeoutMs, int readTimeoutMs) {
-        String text = settings.find(key)
                 .filter(url -> !url.isEmpty())
                 .orElseThrow(() -> new ConfigException(missing.formatted(settings.listener(), key.name())));
-        URI uri = address(text)
-                .orElseThrow(() ->
-                        new ConfigException("%s is '%s': it must be a URL such as https://host/path or file:/path."
-                                .formatted(key.name(), ConfigKey.displayValue(text))));
-        if (JaasContext.systemList(ALLOWED_URLS)
-                .filter(urls -> !urls.contains(text))
-                .isPresent()) {
-            throw new ConfigException("%s is '%s', which is not allowed: add it to the system property %s."
-                    .formatted(key.name(), ConfigKey.displayValue(text), ALLOWED_URLS));
-        }
-        try {
-            boolean https = uri.getScheme().equalsIgnoreCase("https");
-            return new OAuthEndpoint(
-                    uri,
-                    runtime.disk(),
-                    https ? HttpsClientTls.of(options(), runtime.disk()) : null,
-                    connectTimeoutMs,
-                    readTimeoutMs);
-        } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
-            throw new ConfigException("The ssl.* options in %s cannot be used: %s."
-                    .formatted(jaas.source(), AuthFailureMessages.describe(e)));
-        }
-    }
-
-    private static Optional<URI> address(String text) {
-        try {
-            URI uri = new URI(text);
-            boolean usable = switch (String.valueOf(uri.getScheme()).toLowerCase(Locale.ROOT)) {
-                case "http", "https" -> uri.getHost() != null;
-                case "file" ->
-                    uri.getPath() != null
-                            && uri.getAuthority() == null
-                            && uri.getQuery() == null
-                            && uri.getFragment() == null;
-                default -> false;
-            };
-            return usable ? Optional.of(uri) : Optional.empty();
-        } catch (URISyntaxException e) {
-            return Optional.empty();
-        }
     }
 }

@@ -3,6 +3,7 @@ package io.odradek.broker.sasl.config;
 import io.odradek.config.key.ConfigKey;
 import io.odradek.config.node.BrokerConfig;
 import io.odradek.config.node.ListenerPrefixedConfigs;
+import io.odradek.config.security.LoginKeys;
 import java.util.Map;
 import java.util.Optional;
 
@@ -10,13 +11,15 @@ import java.util.Optional;
  * Looks up SASL configs for one mechanism of one listener: the mechanism-prefixed value, else the listener-prefixed
  * one, else the node-wide one.
  */
-record SaslSettings(BrokerConfig config, String listener, String mechanism) {
-    <T> T get(ConfigKey<T> key) {
-        return find(key).orElseGet(key::byDefault);
+record SaslSettings(BrokerConfig config, String listener, String mechanism) implements SaslConfigs {
+    /** The key is not declared for nodes. */
+    @Override
+    public boolean urlEncodes() {
+        return find(LoginKeys.URL_ENCODE).orElseGet(() -> LoginKeys.URL_ENCODE.in(config.originals()));
     }
 
-    /** Empty if it is not set. */
-    <T> Optional<T> find(ConfigKey<T> key) {
+    @Override
+    public <T> Optional<T> find(ConfigKey<T> key) {
         return text(name(key.name()))
                 .or(() -> text(ListenerPrefixedConfigs.name(listener, key.name())))
                 .map(key::parse)
