@@ -1,6 +1,7 @@
 package io.odradek.wire.plugin;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import javax.security.auth.login.AppConfigurationEntry;
 
@@ -29,6 +30,15 @@ public interface Plugins extends AutoCloseable {
      */
     default Optional<SaslServerPlugin> saslServer(String listener, String mechanism, List<AppConfigurationEntry> jaas) {
         return Optional.empty();
+    }
+
+    /**
+     * Loads a new plug-in for a mirror's login, at any time. The caller checks that its classes are allowed, and closes it.
+     *
+     * @param configs the mirror's {@code bootstrap.servers} and {@code sasl.*}, which name the callback handlers
+     */
+    default SaslClientPlugin saslClient(String mechanism, AppConfigurationEntry jaas, Map<String, String> configs) {
+        throw new PluginException("This process does not host plug-ins.");
     }
 
     /** {@code create.topic.policy.class.name}. */

@@ -1,9 +1,11 @@
 package io.odradek.broker.plugin;
 
 import io.odradek.wire.plugin.AuthorizerPlugin;
+import io.odradek.wire.plugin.PluginException;
 import io.odradek.wire.plugin.Plugins;
 import io.odradek.wire.plugin.PolicyPlugin;
 import io.odradek.wire.plugin.PrincipalBuilderPlugin;
+import io.odradek.wire.plugin.SaslClientPlugin;
 import io.odradek.wire.plugin.SaslServerPlugin;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -13,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import javax.security.auth.login.AppConfigurationEntry;
 import org.apache.kafka.common.Configurable;
@@ -44,6 +47,7 @@ public final class PluginHost implements Plugins {
     private final PluginLimits limits;
     private final Map<String, Object> adapters = new HashMap<>();
     private final List<Supplier<CompletableFuture<Boolean>>> closers = new ArrayList<>();
+    private final Map<PluginExecutor, SaslClientAdapter> logins = new ConcurrentHashMap<>();
     private @Nullable Metrics metrics;
 
     /** Loads one plug-in, on its executor. */
@@ -112,6 +116,27 @@ public final class PluginHost implements Plugins {
     }
 
     @Override
+    public SaslClientPlugin saslClient(String mechanism, AppConfigurationEntry jaas, Map<String, String> properties) {
+        var executor = new PluginExecutor("sasl.mechanism", mechanism, limits);
+        try {
+            SaslClientAdapter login =
+                    executor.callAtStart(() -> new SaslClientAdapter(mechanism, jaas, properties, executor, () -> {
+                        var _ = closeLogin(executor);
+                    }));
+            logins.put(executor, login);
+            return login;
+        } catch (PluginException e) {
+            var _ = executor.close(() -> {});
+            throw e;
+        }
+    }
+
+    private CompletableFuture<Boolean> closeLogin(PluginExecutor executor) {
+        @Nullable SaslClientAdapter login = logins.remove(executor);
+        return login == null ? CompletableFuture.completedFuture(true) : executor.close(login::closeHandlers);
+    }
+
+    @Override
     public Optional<PolicyPlugin<PolicyPlugin.NewTopic>> createTopicPolicy() {
         String key = "create.topic.policy.class.name";
         return load(key, "", (className, executor) -> {
@@ -166,6 +191,7 @@ public final class PluginHost implements Plugins {
 
     @Override
     public synchronized void close() {
+        logins.keySet().forEach(executor -> closers.add(() -> closeLogin(executor)));
         closers.stream().map(Supplier::get).toList().forEach(CompletableFuture::join);
         closers.clear();
         if (metrics != null) {
