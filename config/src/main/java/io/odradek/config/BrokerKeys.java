@@ -1,6 +1,7 @@
 package io.odradek.config;
 
 import io.odradek.config.key.ConfigKey;
+import io.odradek.config.security.MirrorLoginKeys;
 import io.odradek.config.security.OAuthBearerKeys;
 import io.odradek.config.security.PluginKeys;
 import io.odradek.config.security.SecurityKeys;
@@ -54,6 +55,7 @@ public final class BrokerKeys {
         sections.put("OAUTHBEARER tokens", OAuthBearerKeys.ALL);
         sections.put("TLS", TlsKeys.ALL);
         sections.put("Plug-ins", PluginKeys.ALL);
+        sections.put("Logins of cluster mirrors", MirrorLoginKeys.ALL);
         sections.put("Client quotas", QuotaKeys.ALL);
         sections.put("Limits on client-created state", LimitKeys.ALL);
         sections.put("Logs", LogKeys.ALL);

@@ -4,20 +4,31 @@ import io.odradek.config.key.ConfigKey;
 import io.odradek.config.key.ConfigType;
 import io.odradek.config.key.ResourceKey;
 import io.odradek.config.key.ValueRule;
+import io.odradek.config.security.KerberosKeys;
+import io.odradek.config.security.LoginKeys;
+import io.odradek.config.security.MirrorLoginKeys;
+import io.odradek.config.security.OAuthBearerKeys;
+import io.odradek.config.security.PluginKeys;
 import io.odradek.config.security.TlsKeys;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 /** The config keys of a cluster mirror. Those of the connection to the source are a Kafka client's. */
 public final class MirrorKeys {
+    private static final Pattern PROTOCOL_PREFIX = Pattern.compile("^[\\w.-]+://");
+
     private MirrorKeys() {}
 
     public static final ConfigKey<List<HostPort>> SERVERS = ConfigKey.key(
             "bootstrap.servers",
             ConfigType.LIST,
             "",
-            ValueRule.list("a list of host:port", HostPort::parse),
-            "Brokers of the source cluster. Required.");
+            ValueRule.list(
+                    "a list of host:port",
+                    address -> HostPort.parse(PROTOCOL_PREFIX.matcher(address).replaceFirst(""))),
+            "Brokers of the source cluster. Required. A prefix such as SASL_SSL:// is dropped, and does not replace security.protocol.");
 
     public static final ConfigKey<String> PROTOCOL = ConfigKey.key(
             "security.protocol",
@@ -30,15 +41,23 @@ public final class MirrorKeys {
             "sasl.mechanism",
             ConfigType.STRING,
             null,
-            ValueRule.oneOf("PLAIN", "SCRAM-SHA-256", "SCRAM-SHA-512"),
-            "Required with SASL.");
+            new ValueRule<>("the name of a SASL mechanism", MirrorKeys::mechanism, name -> name),
+            "PLAIN, SCRAM-SHA-256, SCRAM-SHA-512, OAUTHBEARER, GSSAPI or that of a plug-in. Required with SASL, except for Kerberos.");
 
     public static final ConfigKey<String> JAAS = ConfigKey.key(
             "sasl.jaas.config",
             ConfigType.PASSWORD,
             "",
             ValueRule.text(),
-            "A PlainLoginModule or ScramLoginModule with a username and a password. Required with SASL.");
+            "The login module and its options. Required with SASL.");
+
+    private static final ConfigKey<String> LOGIN_HANDLER = handler(LoginKeys.LOGIN_HANDLER, "login module");
+    private static final ConfigKey<String> CLIENT_HANDLER = handler(LoginKeys.CLIENT_HANDLER, "SASL client");
+
+    private static final ConfigKey<String> TOKEN_URL = ConfigKey.ofString(
+            LoginKeys.TOKEN_URL.name(),
+            null,
+            "A token endpoint for the client credentials grant, or file:/path. The brokers' system property org.apache.kafka.sasl.oauthbearer.allowed.urls must list it.");
 
     public static final ConfigKey<String> CLIENT_ID =
             ConfigKey.ofString("client.id", "odradek-mirror", "The client id that the source's quotas and logs see.");
@@ -125,6 +144,26 @@ public final class MirrorKeys {
             PROTOCOL,
             MECHANISM,
             JAAS,
+            LOGIN_HANDLER,
+            CLIENT_HANDLER,
+            TOKEN_URL,
+            LoginKeys.LOGIN_CLASS,
+            LoginKeys.RETRIEVER,
+            LoginKeys.CLIENT_ID,
+            LoginKeys.CLIENT_SECRET,
+            LoginKeys.SCOPE,
+            LoginKeys.URL_ENCODE,
+            LoginKeys.CONNECT_TIMEOUT_MS,
+            LoginKeys.READ_TIMEOUT_MS,
+            LoginKeys.REFRESH_FACTOR,
+            LoginKeys.REFRESH_JITTER,
+            LoginKeys.REFRESH_MIN_SECONDS,
+            LoginKeys.REFRESH_BUFFER_SECONDS,
+            OAuthBearerKeys.USER_CLAIM,
+            KerberosKeys.SERVICE_NAME,
+            KerberosKeys.RENEW_FACTOR,
+            KerberosKeys.RENEW_JITTER,
+            KerberosKeys.RELOGIN_MIN_MS,
             CLIENT_ID,
             REPLICATION_FACTOR,
             THROTTLE,
@@ -152,9 +191,32 @@ public final class MirrorKeys {
             TlsKeys.TRUSTSTORE,
             TlsKeys.TRUSTSTORE_PASSWORD,
             TlsKeys.TRUSTSTORE_CERTIFICATES,
+            TlsKeys.CONTEXT_PROTOCOL,
+            TlsKeys.PROVIDER,
+            TlsKeys.KEY_MANAGER,
+            TlsKeys.TRUST_MANAGER,
+            TlsKeys.SECURE_RANDOM,
+            TlsKeys.ENGINE_FACTORY,
+            TlsKeys.SECURITY_PROVIDERS,
             TlsKeys.PROTOCOLS,
             TlsKeys.CIPHER_SUITES,
             TlsKeys.ENDPOINT_CHECK);
+
+    private static ConfigKey<String> handler(ConfigKey<String> builtIn, String caller) {
+        return PluginKeys.ofClass(
+                builtIn.name(),
+                ConfigType.CLASS,
+                null,
+                "The callback handler of the %s. Unless it is built in, the brokers' %s must list it."
+                        .formatted(caller, MirrorLoginKeys.CLASSES.name()));
+    }
+
+    private static String mechanism(String text) {
+        if (!text.matches("[\\w-]{1,20}")) {
+            throw new IllegalArgumentException("it must be the name of a SASL mechanism, such as SCRAM-SHA-512.");
+        }
+        return text.toUpperCase(Locale.ROOT);
+    }
 
     /** All keys, by name. */
     public static Map<String, ResourceKey<?>> all() {

@@ -9,6 +9,7 @@ import io.odradek.it.cluster.ClusterSpec;
 import io.odradek.it.cluster.Command;
 import io.odradek.it.cluster.Ports;
 import io.odradek.it.cluster.ProcessCluster;
+import io.odradek.it.mirror.MirrorOfTopic;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -150,6 +151,47 @@ final class KerberosIT {
             } while (!last);
         }
         assertEquals(2, cluster.partitions(TOPIC).getFirst().isr().size());
+    }
+
+    /** The source ends every SASL session after 6 s, by when the mirror's first ticket has expired. */
+    @Test
+    void aMirrorLogsInAndRenewsItsTicket(@TempDir Path directory) throws Exception {
+        Duration ticket = Duration.ofSeconds(4);
+        Path keytab = kdc.add("Mirror/ops", ticket);
+        String cache = kdc.environment().getOrDefault("KRB5CCNAME", "");
+        cluster.createTopic("mirrored", 1, 2, Map.of());
+        var all = new AccessControlEntry("User:mirror-ops", "*", AclOperation.ALL, AclPermissionType.ALLOW);
+        cluster.admin()
+                .createAcls(List.of(
+                        new AclBinding(new ResourcePattern(ResourceType.TOPIC, "mirrored", PatternType.LITERAL), all),
+                        new AclBinding(
+                                new ResourcePattern(ResourceType.CLUSTER, "kafka-cluster", PatternType.LITERAL), all)))
+                .all()
+                .get();
+        try (var copy = ProcessCluster.start(ClusterSpec.combined("kerberos-mirror", 1)
+                .with("mirror.login.allowed.files", keytab + "," + cache)
+                .withEnvironment(
+                        "KAFKA_OPTS", "-XX:TieredStopAtLevel=1 -Djava.security.krb5.conf=" + kdc.configuration()))) {
+            var mirror = new MirrorOfTopic(cluster, copy, "mirrored");
+            mirror.start(directory, """
+                    bootstrap.servers=SASL_PLAINTEXT://%s
+                    security.protocol=SASL_PLAINTEXT
+                    sasl.kerberos.service.name=kafka
+                    sasl.jaas.config=%s
+                    """.formatted(bootstrap(), module("Mirror/ops", keytab)));
+            long end = System.nanoTime() + Duration.ofSeconds(6).toNanos();
+            do {
+                mirror.writeAndAwaitCopy();
+                Thread.sleep(500);
+            } while (System.nanoTime() < end);
+            mirror.writeAndAwaitCopy();
+
+            kdc.kinit("Anna/ops", anna);
+            mirror.alter(
+                    directory,
+                    "sasl.jaas.config=com.sun.security.auth.module.Krb5LoginModule required useTicketCache=true ticketCache=\"%s\";"
+                            .formatted(cache));
+        }
     }
 
     @Test

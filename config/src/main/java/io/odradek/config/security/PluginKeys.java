@@ -101,6 +101,7 @@ public final class PluginKeys {
                     || name.equals(PRINCIPAL_BUILDER.name())
                     || name.equals(CREATE_TOPIC_POLICY.name())
                     || name.equals(ALTER_CONFIG_POLICY.name())
+                    || name.equals(MirrorLoginKeys.CLASSES.name())
                     || isOfListener(name);
             if (namesClass && !isBuiltIn(name, ConfigText.trim(text))) {
                 classes.put(name, ConfigText.trim(text));
@@ -131,7 +132,7 @@ public final class PluginKeys {
     }
 
     /** A key whose value is a class name, or empty. */
-    static ConfigKey<String> ofClass(String name, ConfigType type, @Nullable String byDefault, String doc) {
+    public static ConfigKey<String> ofClass(String name, ConfigType type, @Nullable String byDefault, String doc) {
         return key(name, type, byDefault, new ValueRule<>("a class name", PluginKeys::className, text -> text), doc)
                 .critical();
     }

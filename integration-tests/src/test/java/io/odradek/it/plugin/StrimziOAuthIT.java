@@ -22,6 +22,7 @@ import io.odradek.it.SideBySide;
 import io.odradek.it.cluster.ClusterSpec;
 import io.odradek.it.cluster.Ports;
 import io.odradek.it.cluster.ProcessCluster;
+import io.odradek.it.mirror.MirrorOfTopic;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -44,6 +45,7 @@ import org.apache.kafka.common.security.oauthbearer.OAuthBearerTokenCallback;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Strimzi's OAuth validator and principal builder, unmodified from Maven Central, on {@code CLASSPATH}. */
 @ExtendWith(LogTails.class)
@@ -56,7 +58,7 @@ final class StrimziOAuthIT {
     private final int port = Ports.free();
 
     @Test
-    void strimziValidatesTokensAndNamesThePrincipal() throws Exception {
+    void strimziValidatesTokensAndNamesThePrincipal(@TempDir Path directory) throws Exception {
         assertTrue(Files.isDirectory(JARS), JARS + " is missing: build with mvn -DskipTests package");
         RSAKey key = newKey();
         HttpServer jwks = publish(key);
@@ -67,8 +69,30 @@ final class StrimziOAuthIT {
             assertInstanceOf(TopicAuthorizationException.class, failureOf(token(key, ISSUER, "otto")));
             assertInstanceOf(SaslAuthenticationException.class, failureOf(token(newKey(), ISSUER, "anna")));
             assertInstanceOf(SaslAuthenticationException.class, failureOf(token(key, "https://other.test", "anna")));
+            mirrorWithLoginPlugin(cluster, token(key, ISSUER, "anna"), directory);
         } finally {
             jwks.stop(0);
+        }
+    }
+
+    private void mirrorWithLoginPlugin(ProcessCluster source, String token, Path directory) throws Exception {
+        Path classes = Path.of(FixedToken.class
+                .getProtectionDomain()
+                .getCodeSource()
+                .getLocation()
+                .toURI());
+        try (var copy = ProcessCluster.start(ClusterSpec.combined("strimzi-mirror", 1)
+                .withEnvironment("CLASSPATH", classes.toString())
+                .with("mirror.login.allowed.classes", FixedToken.class.getName()))) {
+            var mirror = new MirrorOfTopic(source, copy, "by-anna");
+            mirror.start(directory, """
+                    bootstrap.servers=127.0.0.1:%d
+                    security.protocol=SASL_PLAINTEXT
+                    sasl.mechanism=OAUTHBEARER
+                    sasl.login.callback.handler.class=%s
+                    sasl.jaas.config=%s required token="%s";
+                    """.formatted(port, FixedToken.class.getName(), MODULE, token));
+            mirror.writeAndAwaitCopy();
         }
     }
 

@@ -12,6 +12,7 @@ import io.odradek.broker.mirror.sync.SwitchCheck;
 import io.odradek.broker.mirror.sync.SyncContext;
 import io.odradek.broker.mirror.sync.TopicStarter;
 import io.odradek.broker.net.handler.RequestContext;
+import io.odradek.config.ClientFileKeys;
 import io.odradek.config.MirrorKeys;
 import io.odradek.config.key.ResourceKey;
 import io.odradek.controller.image.ClusterImage;
@@ -114,6 +115,9 @@ final class MirrorAdmin {
         Map<String, String> configs = new TreeMap<>(
                 create ? Map.of() : MirrorSettings.of(image, request.mirror()).configs());
         for (AlterMirrorsRequest.MirrorConfig config : request.configs()) {
+            if (ClientFileKeys.isIgnored(config.name())) {
+                continue;
+            }
             @Nullable String value = config.value();
             @Nullable ResourceKey<?> key = MirrorKeys.all().get(config.name());
             if (value == null) {

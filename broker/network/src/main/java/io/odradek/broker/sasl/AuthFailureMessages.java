@@ -33,7 +33,7 @@ public final class AuthFailureMessages {
         };
     }
 
-    static String oneLine(String text) {
+    public static String oneLine(String text) {
         String line = text.replaceAll("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]+", " ").strip();
         return line.length() > CHARS_MAX ? line.substring(0, CHARS_MAX) + "…" : line;
     }

@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
  * their credentials.
  *
  * @param modules Krb5LoginModule entries only
- * @param kinit the command that renews a ticket cache
+ * @param kinit the command that renews a ticket cache; empty if another process does that
  */
 public record KerberosTickets(List<JaasEntry> modules, String kinit) implements RefreshingCredential.Source<Subject> {
     private static final Logger LOG = LoggerFactory.getLogger(KerberosTickets.class);
@@ -59,8 +59,10 @@ public record KerberosTickets(List<JaasEntry> modules, String kinit) implements 
 
     @Override
     public Expiring<Subject> refresh() throws IOException {
-        if (modules.stream()
-                .anyMatch(module -> Boolean.parseBoolean(module.options().get("useTicketCache")))) {
+        if (!kinit.isEmpty()
+                && modules.stream()
+                        .anyMatch(
+                                module -> Boolean.parseBoolean(module.options().get("useTicketCache")))) {
             renewTicketCache();
         }
         return fetch();

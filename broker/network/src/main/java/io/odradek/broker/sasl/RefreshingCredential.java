@@ -2,13 +2,23 @@ package io.odradek.broker.sasl;
 
 import io.odradek.common.retry.Backoff;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A node's own ticket or token, which a background thread replaces before it expires. Thread-safe. */
+/** A ticket or token that is replaced before it expires, by {@link #refreshForever} or {@link #refreshIfDue}. Thread-safe. */
 public final class RefreshingCredential<T> {
     private static final Logger LOG = LoggerFactory.getLogger(RefreshingCredential.class);
+
+    /** How long {@link #refreshIfDue} waits for a new credential while the current one is valid. */
+    private static final long REFRESH_WAIT_MS = 1_000;
+
+    /** How long it remembers a failure. */
+    private static final long REFRESH_BACKOFF_MS = 1_000;
 
     /** @param expiresAtMs in epoch milliseconds */
     public record Expiring<T>(T value, long expiresAtMs) {}
@@ -35,6 +45,11 @@ public final class RefreshingCredential<T> {
     private final RandomGenerator random;
     private volatile Expiring<T> current;
 
+    /** For {@link #refreshIfDue}: when the next refresh is due, in epoch milliseconds, and the latest one. */
+    private volatile long dueAtMs;
+
+    private CompletableFuture<Boolean> refresh = CompletableFuture.completedFuture(true);
+
     /** Blocks for the first credential, retrying for as long as the longest backoff. */
     public RefreshingCredential(Source<T> source, RefreshSchedule schedule, RetryPolicy retries, RandomGenerator random)
             throws IOException {
@@ -43,6 +58,7 @@ public final class RefreshingCredential<T> {
         this.retries = retries;
         this.random = random;
         this.current = first(source, retries);
+        this.dueAtMs = System.currentTimeMillis() + delayMs();
     }
 
     private static <T> Expiring<T> first(Source<T> source, RetryPolicy retries) throws IOException {
@@ -82,6 +98,34 @@ public final class RefreshingCredential<T> {
                 }
                 backoffMs = backoff.next();
             }
+        }
+    }
+
+    /**
+     * Completes, on any thread, when the credential can be used. At most one refresh runs at a time. Its failure fails the
+     * future only if the current credential has expired.
+     *
+     * @param blocking runs the refresh
+     */
+    public synchronized CompletableFuture<Boolean> refreshIfDue(Executor blocking) {
+        long nowMs = System.currentTimeMillis();
+        if (refresh.isDone() && nowMs >= dueAtMs) {
+            refresh = CompletableFuture.supplyAsync(this::refreshOnce, blocking);
+        }
+        return nowMs >= current.expiresAtMs
+                ? refresh.copy()
+                : refresh.exceptionally(_ -> true).completeOnTimeout(true, REFRESH_WAIT_MS, TimeUnit.MILLISECONDS);
+    }
+
+    private boolean refreshOnce() {
+        try {
+            current = source.refresh();
+            dueAtMs = System.currentTimeMillis() + delayMs();
+            return true;
+        } catch (IOException | RuntimeException e) {
+            dueAtMs = System.currentTimeMillis() + REFRESH_BACKOFF_MS;
+            throw new UncheckedIOException(
+                    "failed to refresh " + source.name(), new IOException(AuthFailureMessages.describe(e)));
         }
     }
 

@@ -39,7 +39,11 @@ public interface TlsConnector {
                 TlsKeys.CIPHER_SUITES.in(configs),
                 SslPrincipalMapper.parse(TlsKeys.PRINCIPAL_RULES.byDefault()),
                 !TlsKeys.ENDPOINT_CHECK.in(configs).isEmpty(),
-                JsseOptions.DEFAULT,
+                new JsseOptions(
+                        TlsKeys.CONTEXT_PROTOCOL.in(configs),
+                        TlsKeys.PROVIDER.in(configs),
+                        TlsKeys.TRUST_MANAGER.in(configs),
+                        TlsKeys.SECURE_RANDOM.in(configs)),
                 false);
         return ListenerTls.connector(settings, disk);
     }

@@ -59,6 +59,7 @@ import io.odradek.broker.replica.ReplicaManager;
 import io.odradek.broker.replica.ReplicaSettings;
 import io.odradek.broker.replica.disk.IoExecutor;
 import io.odradek.broker.replica.disk.LogDirThreads;
+import io.odradek.broker.sasl.config.ClientLogins;
 import io.odradek.broker.schemas.store.TopicSchemaLog;
 import io.odradek.broker.share.SharePartitionConfig;
 import io.odradek.broker.share.SharePartitionManager;
@@ -169,6 +170,7 @@ public final class BrokerCore {
      * @param io runs blocking disk I/O
      * @param newIoPool creates more such threads, for one of several log directories
      * @param probeIo runs the disk probes, and nothing else; needs a thread for each log directory
+     * @param logins runs the blocking steps of mirrors' logins, each on a thread of its own
      * @param random must be thread-safe
      * @param events receives the state changes
      * @param fatal called on an unrecoverable error; the process must then exit
@@ -183,6 +185,7 @@ public final class BrokerCore {
             IoExecutor probeIo,
             ControlTransport transport,
             PeerTransport peers,
+            Executor logins,
             RandomGenerator random,
             HostLimits limits,
             HistorySink events,
@@ -450,6 +453,7 @@ public final class BrokerCore {
                         env.disk(),
                         env.io(),
                         env.random(),
+                        new ClientLogins(config, env.random(), env.disk(), env.logins(), env.control()::nanoTime),
                         controller,
                         coordinators),
                 incarnationId);

@@ -205,6 +205,7 @@ final class BrokerRole implements AutoCloseable {
                                     new PeerClient.SocketOptions(
                                             config.get(NetKeys.CONNECT_TIMEOUT_MS),
                                             config.get(ReplicationKeys.RECEIVE_BUFFER))),
+                            sasl.mirrorLogins(),
                             random,
                             limits.orElse(DEFAULT_LIMITS),
                             events,

@@ -72,6 +72,10 @@ final class IdentityProvider implements AutoCloseable {
         return "https://127.0.0.1:" + server.getAddress().getPort() + path;
     }
 
+    Path certificate() {
+        return certificate;
+    }
+
     /** The JAAS options that trust its certificate. */
     String trust() {
         return "ssl.truststore.type=PEM ssl.truststore.location=\"" + certificate + "\"";

@@ -1,7 +1,9 @@
 package io.odradek.controller.state.mirror;
 
+import io.odradek.config.ClientFileKeys;
 import io.odradek.config.MirrorKeys;
 import io.odradek.config.key.ConfigKey;
+import io.odradek.config.key.ValueRule;
 import io.odradek.controller.image.MirrorRecords;
 import io.odradek.controller.state.config.ConfigRules;
 import io.odradek.controller.state.config.MirrorFeature;
@@ -12,8 +14,10 @@ import io.odradek.wire.control.mirror.MirrorPhase;
 import io.odradek.wire.control.mirror.MirrorRecord;
 import io.odradek.wire.control.mirror.MirrorSecrets;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -30,12 +34,17 @@ record MirrorDefinition(MirrorDraft draft) {
         MirrorRecord old = draft.mirror();
         Map<String, String> configs = draft.image().mirrors().configsOf(draft.name());
         for (String name : change.getRemoveList()) {
-            configs.remove(key(name).name());
+            if (!ClientFileKeys.isIgnored(name)) {
+                configs.remove(key(name).name());
+            }
         }
         for (Map.Entry<String, String> entry : change.getSetMap().entrySet()) {
-            configs.put(entry.getKey(), ConfigRules.normalize(key(entry.getKey()), entry.getValue()));
+            if (!ClientFileKeys.isIgnored(entry.getKey())) {
+                configs.put(entry.getKey(), ConfigRules.normalize(key(entry.getKey()), entry.getValue()));
+            }
         }
         validate(configs);
+        validatePrefixes(change.getSetOrDefault(MirrorKeys.SERVERS.name(), ""), MirrorKeys.PROTOCOL.in(configs));
         MirrorRecord.Builder open = old.toBuilder().clearConfigs();
         MirrorSecrets.Builder secrets = MirrorSecrets.newBuilder();
         for (Map.Entry<String, String> entry : configs.entrySet()) {
@@ -70,6 +79,10 @@ record MirrorDefinition(MirrorDraft draft) {
     }
 
     private static ConfigKey<?> key(String name) throws ItemRejectedException {
+        Optional<String> refusal = ClientFileKeys.refusal(name);
+        if (refusal.isPresent()) {
+            throw ConfigRules.invalid(refusal.get());
+        }
         return ConfigRules.key("mirror", name, MirrorKeys.all());
     }
 
@@ -84,6 +97,19 @@ record MirrorDefinition(MirrorDraft draft) {
                     || (key.startsWith("sasl.") && !protocol.startsWith("SASL"))) {
                 throw ConfigRules.invalid(
                         "%s has no effect with security.protocol=%s: change or remove one.".formatted(key, protocol));
+            }
+        }
+    }
+
+    /** Clients drop the prefix of an address. One that promises more security than the protocol has is refused. */
+    private static void validatePrefixes(String servers, String protocol) throws ItemRejectedException {
+        for (String address : ValueRule.parts(servers.toUpperCase(Locale.ROOT))) {
+            if ((address.matches("(SASL_)?SSL://.*") && !protocol.endsWith("SSL"))
+                    || (address.matches("SASL_(SSL|PLAINTEXT)://.*") && !protocol.startsWith("SASL"))) {
+                String prefix = address.substring(0, address.indexOf(':'));
+                throw ConfigRules.invalid(
+                        "bootstrap.servers has the prefix %s://, but security.protocol is %s: set it to %s."
+                                .formatted(prefix, protocol, prefix));
             }
         }
     }

@@ -556,6 +556,7 @@ public final class SimHost {
                             new SimControlTransport(
                                     world.streams(), world.bugs(), id(), process, control, plan.controllers()),
                             new SimPeerTransport(world.streams(), world.bugs(), id(), process),
+                            Runnable::run,
                             random.split(),
                             new HostLimits(LIMITS.openFiles(), LIMITS.memoryBytes(), LIMITS.heapBytes(), idle),
                             HistorySink.NONE,

@@ -4,6 +4,7 @@ import io.odradek.broker.metadata.MetadataView;
 import io.odradek.broker.net.handler.RequestContext;
 import io.odradek.broker.net.peer.PeerTransport;
 import io.odradek.broker.replica.ReplicaManager;
+import io.odradek.broker.sasl.config.ClientLogins;
 import io.odradek.controller.image.BrokerImage;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.config.TopicConfigs;
@@ -34,6 +35,7 @@ public record MirrorHost(
         Disk disk,
         Executor io,
         RandomGenerator random,
+        ClientLogins logins,
         MirrorController controller,
         MirrorCoordinators coordinators) {
     public int brokerId() {

@@ -6,6 +6,7 @@ import io.odradek.broker.mirror.host.MirrorException;
 import io.odradek.broker.net.peer.PeerLink;
 import io.odradek.broker.sasl.AuthFailureMessages;
 import io.odradek.broker.sasl.SaslLogin;
+import io.odradek.broker.sasl.config.ClientLogin;
 import io.odradek.config.HostPort;
 import io.odradek.log.shard.Shard;
 import io.odradek.wire.api.ApiKey;
@@ -35,7 +36,7 @@ public final class SourceConnection {
     public static final long TIMEOUT_MS = 10_000;
 
     private static final long SETUP_TIMEOUT_MS = 5_000;
-    private static final int LOGIN_STEPS_MAX = 4;
+    private static final int LOGIN_STEPS_MAX = 10;
 
     /** A new connection replaces this one after that fraction of its SASL session. */
     private static final double SESSION_FRACTION = 0.8;
@@ -49,13 +50,14 @@ public final class SourceConnection {
     private final CompletableFuture<SourceConnection> ready = new CompletableFuture<>();
     private final Shard.Timer setup;
     private Shard.Timer session = () -> {};
+    private boolean awaitsCredentials = true;
     private @Nullable PeerLink link;
     private @Nullable MirrorException failure;
 
     SourceConnection(Shard loop, HostPort address, CompletableFuture<SourceAccess> access) {
         this.loop = loop;
         this.address = address;
-        this.setup = after(SETUP_TIMEOUT_MS, "it did not respond in time");
+        this.setup = loop.schedule(this::setupTimedOut, TimeUnit.MILLISECONDS.toNanos(SETUP_TIMEOUT_MS));
         var _ = access.thenCompose(this::connect).whenComplete((_, problem) -> {
             setup.cancel();
             if (problem == null) {
@@ -66,11 +68,22 @@ public final class SourceConnection {
         });
     }
 
+    private void setupTimedOut() {
+        if (awaitsCredentials) {
+            fail(MirrorException.retriable(
+                    "Failed to log in at %s: the token endpoint, KDC, plug-in or keystore did not respond in time."
+                            .formatted(address)));
+        } else {
+            lost("it did not respond in time");
+        }
+    }
+
     private Shard.Timer after(long ms, String reason) {
         return loop.schedule(() -> lost(reason), TimeUnit.MILLISECONDS.toNanos(ms));
     }
 
     private CompletableFuture<?> connect(SourceAccess access) {
+        awaitsCredentials = false;
         var connected = new CompletableFuture<Boolean>();
         if (failure == null) {
             link = access.transport().connect(address.host(), address.port(), loop, new Events(connected));
@@ -80,7 +93,7 @@ public final class SourceConnection {
                 .clientSoftwareVersion("1")
                 .includeOwnApis(true)
                 .build();
-        @Nullable SaslLogin login = access.login();
+        @Nullable ClientLogin login = access.login();
         return connected
                 .thenCompose(_ -> negotiate(ApiVersionsRequest.builder().build(), 0))
                 .thenCompose(_ -> login == null ? CompletableFuture.completedFuture(true) : logIn(login))
@@ -98,7 +111,13 @@ public final class SourceConnection {
         });
     }
 
-    private CompletableFuture<Boolean> logIn(SaslLogin login) {
+    private CompletableFuture<Boolean> logIn(ClientLogin login) {
+        awaitsCredentials = true;
+        return step(login.current()).thenCompose(this::handshake);
+    }
+
+    private CompletableFuture<Boolean> handshake(SaslLogin login) {
+        awaitsCredentials = false;
         SaslLogin.Conversation conversation = login.begin(address.host());
         return send(new SaslHandshakeRequest(login.mechanism()), 1, TIMEOUT_MS, SaslHandshakeResponse.class)
                 .thenCompose(response -> {
@@ -119,10 +138,7 @@ public final class SourceConnection {
         return send(request, version(ApiKey.SASL_AUTHENTICATE, 0, 1), TIMEOUT_MS, SaslAuthenticateResponse.class)
                 .thenCompose(response -> {
                     if (response.errorCode() != 0 || stepsLeft == 0) {
-                        throw new MirrorException(
-                                ErrorCode.SASL_AUTHENTICATION_FAILED,
-                                "The source broker %s rejected the login of user %s: correct the mirror's sasl.jaas.config."
-                                        .formatted(address, login.user()));
+                        throw rejected(login, response.errorMessage());
                     }
                     if (response.sessionLifetimeMs() > 0) {
                         session.cancel();
@@ -134,6 +150,18 @@ public final class SourceConnection {
                                             message -> authenticate(login, conversation, message, stepsLeft - 1))
                                     .orElseGet(() -> CompletableFuture.completedFuture(true)));
                 });
+    }
+
+    private MirrorException rejected(SaslLogin login, @Nullable String reason) {
+        return new MirrorException(
+                ErrorCode.SASL_AUTHENTICATION_FAILED,
+                "The source broker %s rejected the login%s: correct the mirror's sasl.jaas.config.%s"
+                        .formatted(
+                                address,
+                                login.user().isEmpty() ? "" : " of user " + login.user(),
+                                reason == null || reason.isBlank()
+                                        ? ""
+                                        : " Its message: " + AuthFailureMessages.oneLine(reason)));
     }
 
     private <T> CompletableFuture<T> step(CompletableFuture<T> step) {

@@ -28,10 +28,12 @@ record JaasContext(String source, List<JaasEntry> modules) {
     static final String OAUTH = "org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginModule";
     static final String KERBEROS = "com.sun.security.auth.module.Krb5LoginModule";
 
-    private static final List<String> BUILT_IN = List.of(PLAIN, SCRAM, OAUTH, KERBEROS);
+    static final List<String> BUILT_IN = List.of(PLAIN, SCRAM, OAUTH, KERBEROS);
     private static final String FILE = "java.security.auth.login.config";
     private static final String ALLOWED = "org.apache.kafka.allowed.login.modules";
     private static final String DISALLOWED = "org.apache.kafka.disallowed.login.modules";
+    private static final List<String> DISALLOWED_BY_DEFAULT =
+            List.of("com.sun.security.auth.module.JndiLoginModule", "com.sun.security.auth.module.LdapLoginModule");
     private static final String SECTION = "KafkaServer";
 
     /** The part of the JDK's message that cannot quote a secret. */
@@ -93,13 +95,19 @@ record JaasContext(String source, List<JaasEntry> modules) {
                         "The login module %s in %s is not supported: use one of %s. To check credentials with your own code, set sasl.server.callback.handler.class."
                                 .formatted(
                                         ConfigKey.displayValue(line.module()), source, String.join(", ", BUILT_IN))));
+        requireAllowed(module, source);
+        return new JaasEntry(module, line.flag(), line.options());
+    }
+
+    /** Applies Apache Kafka's system properties. */
+    static void requireAllowed(String module, String source) {
         Optional<List<String>> allowed = systemList(ALLOWED);
         if (allowed.map(names -> !names.contains(module))
-                .orElseGet(() -> systemList(DISALLOWED).orElse(List.of()).contains(module))) {
+                .orElseGet(() ->
+                        systemList(DISALLOWED).orElse(DISALLOWED_BY_DEFAULT).contains(module))) {
             throw new ConfigException("The login module %s in %s is not allowed: change the system property %s."
-                    .formatted(module, source, allowed.isPresent() ? ALLOWED : DISALLOWED));
+                    .formatted(ConfigKey.displayValue(module), source, allowed.isPresent() ? ALLOWED : DISALLOWED));
         }
-        return new JaasEntry(module, line.flag(), line.options());
     }
 
     /** A comma-separated system property; empty if it is not set. */

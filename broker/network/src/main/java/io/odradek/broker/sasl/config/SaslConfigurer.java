@@ -204,6 +204,6 @@ public final class SaslConfigurer {
                     "Nodes reach each other at the listener %s, which requires a login: add username=\"...\" password=\"...\" to %s."
                             .formatted(listener, jaas.source()));
         }
-        return ClientLogins.of(mechanism, user, password, runtime.random());
+        return ClientLogins.withPassword(mechanism, user, password, runtime.random());
     }
 }

@@ -15,6 +15,9 @@ import io.odradek.log.io.Disk;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -33,6 +36,8 @@ public final class SaslFactory implements AutoCloseable {
 
     private final ThreadPoolExecutor serverPool = pool("odradek-sasl-server-");
     private final ThreadPoolExecutor clientPool = pool("odradek-sasl-client-");
+    private final ExecutorService mirrorLogins = Executors.newThreadPerTaskExecutor(
+            Thread.ofVirtual().name("odradek-mirror-login-", 0).factory());
     private final List<Thread> refreshers = new CopyOnWriteArrayList<>();
     private final SaslConfigurer sasl;
 
@@ -93,8 +98,14 @@ public final class SaslFactory implements AutoCloseable {
         return sasl.login(listener, mechanism);
     }
 
+    /** Runs the logins of mirrors. An identity provider that hangs delays neither other mirrors nor this node's own logins. */
+    public Executor mirrorLogins() {
+        return mirrorLogins;
+    }
+
     @Override
     public void close() {
+        mirrorLogins.shutdownNow();
         refreshers.forEach(Thread::interrupt);
         serverPool.shutdownNow();
         clientPool.shutdownNow();
