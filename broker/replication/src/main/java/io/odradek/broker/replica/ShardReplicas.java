@@ -148,6 +148,7 @@ public final class ShardReplicas {
                 new AddPartitionsToTxnVerifier(context.brokers(), verificationCalls, configs),
                 fetchers::progress,
                 new TruncationGuard(context, ground.disk(), stats),
+                store.suspendedLogs(),
                 integrity,
                 repairs::onCorruption);
         this.tiers = new TieredReplicas(context, ground.tier());

@@ -12,6 +12,7 @@ import io.odradek.broker.replica.schedule.FlushSchedule;
 import io.odradek.broker.replica.schedule.IdleReplicaSweeper;
 import io.odradek.broker.replica.schedule.ManagedReplica;
 import io.odradek.broker.replica.stats.TopicTraffic;
+import io.odradek.broker.replica.store.LogCheckpoint;
 import io.odradek.log.io.NonBlockingReader;
 import io.odradek.log.io.PageCacheMissException;
 import io.odradek.log.partition.AppendOutcome;
@@ -40,6 +41,7 @@ public final class FollowerAppender implements IdleReplicaSweeper.Part {
     private final PartitionKey key;
     private final PartitionLog log;
     private final PartitionReplica replica;
+    private final CheckpointCeiling ceiling;
     private long leaderHighWatermark;
     private boolean throttled;
     private @Nullable NonBlockingReader truncationReader;
@@ -71,6 +73,7 @@ public final class FollowerAppender implements IdleReplicaSweeper.Part {
         this.key = access.key();
         this.log = access.log();
         this.replica = access.replica();
+        this.ceiling = new CheckpointCeiling(access, context, shared);
     }
 
     /** Sets whether the topic's configs list this replica in {@code follower.replication.throttled.replicas}. */
@@ -80,6 +83,7 @@ public final class FollowerAppender implements IdleReplicaSweeper.Part {
 
     void onRoleEnded() {
         leaderHighWatermark = 0;
+        ceiling.lift();
         truncationReader = null;
     }
 
@@ -155,10 +159,9 @@ public final class FollowerAppender implements IdleReplicaSweeper.Part {
         if (replica.predatesUncleanElection() && access.tier() == null && log.isCompactedBeyond(target)) {
             // The records that are given up may have replaced earlier ones, which the leader still has.
             restartAt(log.logStartOffset());
-            shared.truncations().forget(access);
             return true;
         }
-        if (!isPrefetched(target)) {
+        if (!ceiling.admits(target) || !isPrefetched(target)) {
             return true;
         }
         if (!log.isReadyToTruncate(target)) {
@@ -167,6 +170,7 @@ public final class FollowerAppender implements IdleReplicaSweeper.Part {
         }
         acks.beforeTruncation(target);
         log.truncateTo(target);
+        ceiling.lift();
         shared.truncations().forget(access);
         host.flush();
         long lost = replica.onTruncated();
@@ -195,18 +199,29 @@ public final class FollowerAppender implements IdleReplicaSweeper.Part {
         }
     }
 
-    boolean isPrefetching() {
-        return prefetching;
+    /** Whether a truncation waits for a read or a checkpoint. */
+    boolean awaitsDisk() {
+        return prefetching || ceiling.isWriting();
+    }
+
+    LogCheckpoint limit(LogCheckpoint checkpoint) {
+        return ceiling.limit(checkpoint);
     }
 
     /**
      * Discards the whole log and restarts it at {@code offset}, because none of it can be continued from the leader's.
+     * If a checkpoint must come first, nothing changes, and the follower fetches again once it is written.
      */
     public void restartAt(long offset) throws LogException {
+        if (!ceiling.admits(offset)) {
+            return;
+        }
         long before = log.logEndOffset();
         truncationReader = null;
         acks.giveUp();
         log.truncateFullyAndStartAt(offset);
+        ceiling.lift();
+        shared.truncations().forget(access);
         host.flush();
         context.eventLogger().restart(access, before, offset);
         replica.onTruncated();
@@ -252,6 +267,6 @@ public final class FollowerAppender implements IdleReplicaSweeper.Part {
     /** Whether no quota is configured, and the log has what the leader has committed. */
     @Override
     public boolean isIdle() {
-        return !throttled && !prefetching && truncationReader == null && leaderHighWatermark <= log.logEndOffset();
+        return !throttled && !awaitsDisk() && truncationReader == null && leaderHighWatermark <= log.logEndOffset();
     }
 }

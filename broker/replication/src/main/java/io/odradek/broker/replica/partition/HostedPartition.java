@@ -580,7 +580,7 @@ public final class HostedPartition extends ManagedReplica
 
     /** Whether a follower must not fetch, because a truncation waits for the disk. It reports its progress afterwards. */
     public boolean awaitsTruncation() {
-        return log.isTruncationPending() || (activity instanceof ActiveParts parts && parts.follower.isPrefetching());
+        return log.isTruncationPending() || (activity instanceof ActiveParts parts && parts.follower.awaitsDisk());
     }
 
     @Override
@@ -676,7 +676,8 @@ public final class HostedPartition extends ManagedReplica
 
     /** The replica's current checkpoint values. */
     public LogCheckpoint checkpointState() {
-        return LogCheckpoint.of(topic(), key.partition(), log, replica.highWatermark());
+        var state = LogCheckpoint.of(topic(), key.partition(), log, replica.highWatermark());
+        return activity instanceof ActiveParts parts ? parts.follower.limit(state) : state;
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.odradek.broker.replica.producer.TransactionVerifier;
 import io.odradek.broker.replica.producer.UnknownProducerGuard;
 import io.odradek.broker.replica.rules.PartitionKey;
 import io.odradek.broker.replica.stats.ShardTraffic;
+import io.odradek.broker.replica.store.SuspendedLogWorker;
 import io.odradek.broker.replica.throttle.ShardThrottle;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -31,5 +32,6 @@ public record ReplicaServices(
         TransactionVerifier transactions,
         Consumer<PartitionKey> onProgress,
         TruncationGuard truncations,
+        SuspendedLogWorker logs,
         CorruptionListener corruptionListener,
         ObjLongConsumer<PartitionAccess> verify) {}

@@ -49,6 +49,11 @@ public final class SuspendedLogWorker {
         }
     }
 
+    /** Writes the checkpoint of a log that stays in use. {@code done} runs on any thread, also if the write has failed. */
+    public void replaceCheckpoint(PartitionLog log, LogCheckpoint checkpoint, Runnable done) {
+        control.execute(() -> checkpoints.replace(directories.of(log), checkpoint, done, _ -> done.run()));
+    }
+
     private @Nullable IOException attempt(PartitionLog log, Work work) {
         try {
             work.run(disk);
