@@ -9,7 +9,6 @@ import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.PartitionImage;
 import io.odradek.controller.image.SchemasTopic;
 import io.odradek.controller.image.TopicImage;
-import io.odradek.controller.image.mirror.TopicOwners;
 import io.odradek.wire.api.ApiKey;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.codec.Limits;
@@ -32,7 +31,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Handles Metadata: returns the brokers, topics and partition leaders, and triggers automatic topic creation. */
 public final class MetadataHandler implements ApiHandler<MetadataRequest> {
-    private static final int REBOOTSTRAP_VERSION = 13;
 
     private final MetadataView metadata;
     private final AutoTopicCreator autoTopicCreator;
@@ -112,8 +110,7 @@ public final class MetadataHandler implements ApiHandler<MetadataRequest> {
                 topics.add(described);
             }
         }
-        return MetadataResponse.builder()
-                .errorCode(!all && redirects(context, view.image(), topics) ? ErrorCode.REBOOTSTRAP_REQUIRED.code() : 0)
+        MetadataResponse response = MetadataResponse.builder()
                 .brokers(view.alive().stream().map(MetadataHandler::broker).toList())
                 .clusterId(
                         view.image().clusterId().isEmpty() ? null : view.image().clusterId())
@@ -124,15 +121,7 @@ public final class MetadataHandler implements ApiHandler<MetadataRequest> {
                                 ? AuthorizedOperations.CLUSTER
                                 : AuthorizedOperations.OMITTED)
                 .build();
-    }
-
-    /** A client that does not rebootstrap (KIP-1102), or only looks a topic up, uses the rest of the response. */
-    private static boolean redirects(RequestContext context, ClusterImage image, List<MetadataResponseTopic> topics) {
-        return context.apiVersion() >= REBOOTSTRAP_VERSION
-                && !image.mirrors().owners().isEmpty()
-                && topics.stream()
-                        .anyMatch(topic -> new TopicOwners(image)
-                                .redirects(topic.topicId(), context.shard().wallClockMs()));
+        return all ? response : Rebootstrap.ifMoved(context, view.image(), response);
     }
 
     private static MetadataResponseBroker broker(ListenerClusterView.Node node) {
