@@ -209,3 +209,11 @@ groups:
         annotations:
           summary: "Mirror {{ $labels.mirror }} is {{ $value | humanizeDuration }} behind its source, which a failover would lose."
           action: "kafka-explain.sh shows whether it is paused, has failed, or cannot reach the source. Otherwise check its throttle and the link."
+
+      - alert: KafkaMirrorRecoveryPointOld
+        expr: max by (mirror) (odradek_mirror_recovery_point_seconds - odradek_mirror_lag_seconds) > 60
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: "A failover of mirror {{ $labels.mirror }} would give up {{ $value | humanizeDuration }} of copied records to keep transactions whole."
+          action: "kafka-cluster-mirrors.sh --describe shows which topic holds back the cut. A failover with --keep records keeps them."

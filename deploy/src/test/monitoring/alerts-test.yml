@@ -205,7 +205,7 @@ tests:
           - {labels: '{alertname="KafkaUploadsFallBehind"}', value: 1}
           - {labels: '{alertname="KafkaBackupStale"}', value: 1}
 
-  - name: a mirror that catches up, one that fails, and one whose ACLs do not follow
+  - name: a mirror that catches up, one that fails, one whose ACLs do not follow, and one whose cut is held back
     interval: 1m
     input_series:
       - {series: 'kafka_controller_kafkacontroller_activecontrollercount{instance="a"}', values: '1x30'}
@@ -215,6 +215,9 @@ tests:
       - {series: 'odradek_mirror_lag_seconds{instance="a", mirror="broken", topic="t"}', values: '0+60x30'}
       - {series: 'odradek_mirror_partitions{instance="a", mirror="broken", state="FAILED"}', values: '1x30'}
       - {series: 'odradek_mirror_problems{instance="a", mirror="acls"}', values: '1x30'}
+      - {series: 'odradek_mirror_recovery_point_seconds{instance="a", mirror="broken", topic="t"}', values: '0+60x30'}
+      - {series: 'odradek_mirror_lag_seconds{instance="a", mirror="held", topic="t"}', values: '0x30'}
+      - {series: 'odradek_mirror_recovery_point_seconds{instance="a", mirror="held", topic="t"}', values: '0+60x30'}
     promql_expr_test:
       - eval_time: 30m
         expr: 'group by (alertname, mirror) (count_over_time(ALERTS{alertstate="firing"}[30m]))'
@@ -222,6 +225,7 @@ tests:
           - {labels: '{alertname="KafkaMirrorBehind", mirror="broken"}', value: 1}
           - {labels: '{alertname="KafkaMirrorFailed", mirror="broken"}', value: 1}
           - {labels: '{alertname="KafkaMirrorFailed", mirror="acls"}', value: 1}
+          - {labels: '{alertname="KafkaMirrorRecoveryPointOld", mirror="held"}', value: 1}
 
   - name: a rack is excused
     interval: 15s

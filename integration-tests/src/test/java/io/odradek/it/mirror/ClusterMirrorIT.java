@@ -111,10 +111,8 @@ final class ClusterMirrorIT {
                 assertOutput(1, mirrors(target, "--stop", "--timeout-ms=1000"), "--resume cancels it");
                 open.commitTransaction();
             }
-            assertOutput(
-                    0,
-                    mirrors(target, "--stop", "--timeout-ms=30000"),
-                    "Topic orders is writable after a planned switch.");
+            assertOutput(0, mirrors(target, "--stop", "--timeout-ms=30000"), "may not describe group 'hidden'");
+            assertOutput(0, mirrors(target, "--describe"), "Topic orders is writable after a planned switch.");
             write(target, 60, 70, Map.of());
             assertEquals(
                     List.of(SHOP_WRITES),
@@ -162,6 +160,12 @@ final class ClusterMirrorIT {
             write(standby, 40, 50, Map.of());
             assertEquals(numbers(15, 50), consume(standby, "shop"));
 
+            assertOutput(
+                    0,
+                    Tools.of(primary)
+                            .command("kafka-cluster-mirrors.sh", "--describe")
+                            .run(),
+                    "These topics refuse writes");
             mirrors(primary, "--create", config(standby.bootstrap(), "")).ok();
             assertOutput(1, mirrors(primary, "--start", "--topics=orders"), "With --force they move to quarantine");
             mirrors(primary, "--start", "--topics=orders", "--force").ok();
@@ -260,7 +264,7 @@ final class ClusterMirrorIT {
     }
 
     private String config(String servers, String more) throws IOException {
-        String text = "bootstrap.servers=%s\nsync.interval.ms=300\n%s".formatted(servers, more);
+        String text = "bootstrap.servers=%s\nsync.interval.ms=300\nswitch.quiet.ms=500\n%s".formatted(servers, more);
         return "--mirror-config=" + Files.writeString(directory.resolve("mirror.properties"), text);
     }
 

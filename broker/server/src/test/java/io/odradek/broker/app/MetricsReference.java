@@ -145,7 +145,8 @@ final class MetricsReference {
             ## Cluster mirrors
             odradek_mirror_partitions | partitions | `FAILED`: `kafka-cluster-mirrors.sh --describe --failed` shows the causes.
             odradek_mirror_lag_records | offsets | Rising: the mirror's throttle, the link or a quota of the source limits the copy. Constant while the source is unreachable.
-            odradek_mirror_lag_seconds | s | What a failover would lose. It also rises while the mirror is paused, or the source is unreachable.
+            odradek_mirror_lag_seconds | s | It also rises while the mirror is paused, or the source is unreachable.
+            odradek_mirror_recovery_point_seconds | s | What a failover would lose. Far above the lag: a topic that shares transactions with this one holds back its cut.
             odradek_mirror_problems | problems | Above 0: `--describe` lists them. One broker reports each mirror.
             ## Schema registry and REST proxy
             odradek_schema_registry_unavailable | 0 or 1 | 1 for long: validated topics reject writes, and new ids cannot be looked up. `/health/schemas-ready` gives the reason.

@@ -1,6 +1,7 @@
 package io.odradek.tools.explain;
 
 import io.odradek.wire.api.MirrorState;
+import io.odradek.wire.message.DescribeMirrorsResponse;
 import io.odradek.wire.message.DescribeMirrorsResponse.DescribedMirror;
 import io.odradek.wire.message.DescribeMirrorsResponse.DescribedPartition;
 import io.odradek.wire.message.DescribeMirrorsResponse.DescribedTopic;
@@ -10,8 +11,8 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Diagnoses the mirrors that copy topics into this cluster. Pure. */
-record MirrorRules(List<DescribedMirror> mirrors, SuggestedCommands commands) {
+/** Diagnoses the mirrors that copy topics into this cluster, and the topics that have moved out of it. Pure. */
+record MirrorRules(DescribeMirrorsResponse described, SuggestedCommands commands) {
     private static final long BEHIND_MS = 60_000;
 
     private record Copy(String topic, DescribedPartition partition) {
@@ -27,13 +28,15 @@ record MirrorRules(List<DescribedMirror> mirrors, SuggestedCommands commands) {
 
     /** A mirror's findings come last, because any other may be their cause. */
     List<Finding> addToCluster(List<Finding> findings) {
-        return Stream.concat(findings.stream(), mirrors.stream().flatMap(mirror -> of(mirror, copies(mirror)).stream()))
+        return Stream.concat(
+                        findings.stream(),
+                        described.mirrors().stream().flatMap(mirror -> of(mirror, copies(mirror)).stream()))
                 .toList();
     }
 
     List<Finding> addToTopic(List<Finding> findings, String topic, Predicate<Integer> partitions) {
         List<Finding> all = new ArrayList<>(findings);
-        for (DescribedMirror mirror : mirrors) {
+        for (DescribedMirror mirror : described.mirrors()) {
             List<Copy> copies = filter(
                     copies(mirror), copy -> copy.topic.equals(topic) && partitions.test(copy.partition.partition()));
             if (!copies.isEmpty()) {
@@ -44,6 +47,13 @@ record MirrorRules(List<DescribedMirror> mirrors, SuggestedCommands commands) {
                         command(mirror, "--describe")));
             }
         }
+        described.fencedTopics().stream()
+                .filter(fenced -> fenced.name().equals(topic))
+                .forEach(fenced -> all.add(Finding.ok(
+                        "topic-fenced",
+                        "Topic %s refuses writes and offset commits, because a mirror has moved it to cluster %s. If that cluster is lost, --reclaim takes it back."
+                                .formatted(topic, fenced.owner()),
+                        commands.of("cluster-mirrors", "--describe"))));
         return all;
     }
 
@@ -90,6 +100,16 @@ record MirrorRules(List<DescribedMirror> mirrors, SuggestedCommands commands) {
                                         reason(worst)),
                         "Check the link to the source, the source's quotas, and the mirror's throttle:",
                         command(mirror, "--describe"))));
+        List<Copy> heldBack =
+                filter(copies, copy -> copy.partition.recoveryMs() - Math.max(0, copy.partition.lagMs()) > BEHIND_MS);
+        if (!heldBack.isEmpty()) {
+            findings.add(Finding.warning(
+                    "mirror-cut-behind",
+                    "A failover of mirror %s would give up over a minute of copied records in %s, to keep transactions whole."
+                            .formatted(mirror.name(), FindingFormat.partitions(heldBack)),
+                    "Look for a topic that is behind or has failed, and shares transactions with them:",
+                    command(mirror, "--describe")));
+        }
         List<Copy> paused = filter(copies, copy -> copy.is(MirrorState.PAUSED));
         if (!paused.isEmpty()) {
             findings.add(Finding.warning(

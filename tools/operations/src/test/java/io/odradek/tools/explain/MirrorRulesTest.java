@@ -3,6 +3,7 @@ package io.odradek.tools.explain;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.odradek.wire.api.MirrorState;
+import io.odradek.wire.message.DescribeMirrorsResponse;
 import io.odradek.wire.message.DescribeMirrorsResponse.DescribedMirror;
 import io.odradek.wire.message.DescribeMirrorsResponse.DescribedPartition;
 import io.odradek.wire.message.DescribeMirrorsResponse.DescribedTopic;
@@ -24,7 +25,11 @@ final class MirrorRulesTest {
     private static MirrorRules rules(List<String> problems, DescribedPartition... partitions) {
         var orders = DescribedTopic.builder().name("orders").partitions(List.of(partitions));
         var mirror = DescribedMirror.builder().name("old").problems(problems).topics(List.of(orders.build()));
-        return new MirrorRules(List.of(mirror.build()), new SuggestedCommands("bin", "a:1", null));
+        return rules(DescribeMirrorsResponse.builder().mirrors(List.of(mirror.build())));
+    }
+
+    private static MirrorRules rules(DescribeMirrorsResponse.Builder described) {
+        return new MirrorRules(described.build(), new SuggestedCommands("bin", "a:1", null));
     }
 
     private static String causes(List<Finding> findings) {
@@ -44,6 +49,23 @@ final class MirrorRulesTest {
         MirrorRules rules = rules(List.of(), partition(0, state, lagMs, ""));
         assertEquals(ofCluster, causes(rules.addToCluster(List.of())));
         assertEquals(ofTopic, causes(rules.addToTopic(List.of(), "orders", _ -> true)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1000, 61000, ''", "1000, 61001, mirror-cut-behind", "70000, 71000, mirror-behind", "0, -1, ''"})
+    void aCutThatLagsBehindTheCopyIsACauseOfItsOwn(long lagMs, long recoveryMs, String cause) {
+        DescribedPartition copy = partition(0, MirrorState.MIRRORING, lagMs, "").toBuilder()
+                .recoveryMs(recoveryMs)
+                .build();
+        assertEquals(cause, causes(rules(List.of(), copy).addToCluster(List.of())));
+    }
+
+    @Test
+    void aFencedTopicExplainsWhyItRefusesWrites() {
+        MirrorRules rules = rules(DescribeMirrorsResponse.builder()
+                .fencedTopics(List.of(new DescribeMirrorsResponse.FencedTopic("orders", "other"))));
+        assertEquals("topic-fenced", causes(rules.addToTopic(List.of(), "orders", _ -> true)));
+        assertEquals("", causes(rules.addToTopic(List.of(), "payments", _ -> true)));
     }
 
     @Test

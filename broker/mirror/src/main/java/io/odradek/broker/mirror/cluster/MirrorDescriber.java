@@ -9,6 +9,7 @@ import io.odradek.controller.image.PartitionImage;
 import io.odradek.controller.image.TopicImage;
 import io.odradek.controller.image.Uuids;
 import io.odradek.controller.image.mirror.MirrorTopic;
+import io.odradek.controller.image.mirror.TopicOwners;
 import io.odradek.wire.api.MirrorState;
 import io.odradek.wire.control.mirror.Claim;
 import io.odradek.wire.control.mirror.MirrorPartitionRecord;
@@ -21,6 +22,7 @@ import io.odradek.wire.message.DescribeMirrorsResponse;
 import io.odradek.wire.message.DescribeMirrorsResponse.DescribedMirror;
 import io.odradek.wire.message.DescribeMirrorsResponse.DescribedPartition;
 import io.odradek.wire.message.DescribeMirrorsResponse.DescribedTopic;
+import io.odradek.wire.message.DescribeMirrorsResponse.FencedTopic;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -98,7 +100,21 @@ public record MirrorDescriber(ClusterImage image, DescribeMirrorsRequest request
                         .mirrors(names.stream()
                                 .map(name -> mirror(name, reports))
                                 .toList())
+                        .fencedTopics(request.mirror().isEmpty() ? fencedTopics() : List.of())
                         .build());
+    }
+
+    private List<FencedTopic> fencedTopics() {
+        var owners = new TopicOwners(image);
+        Predicate<String> chosen = topicFilter();
+        return image.mirrors().owners().keySet().stream()
+                .filter(owners::isFenced)
+                .flatMap(id -> image.topic(id).stream())
+                .filter(topic -> chosen.test(topic.name()))
+                .map(topic ->
+                        new FencedTopic(topic.name(), owners.of(topic.id()).getOwner()))
+                .sorted(Comparator.comparing(FencedTopic::name))
+                .toList();
     }
 
     private DescribedMirror mirror(String name, Map<Integer, List<DescribedMirror>> reports) {

@@ -1,5 +1,6 @@
 package io.odradek.broker.mirror.source;
 
+import io.odradek.broker.mirror.host.Async;
 import io.odradek.broker.mirror.host.MirrorException;
 import io.odradek.broker.mirror.host.MirrorHost;
 import io.odradek.broker.mirror.host.MirrorSettings;
@@ -23,7 +24,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -144,9 +144,12 @@ public final class SourceClient {
 
     /** The name under which it logs in; empty without SASL. */
     public CompletableFuture<String> user() {
-        return any().thenCompose(_ -> Objects.requireNonNull(access))
-                .thenApply(found ->
-                        Optional.ofNullable(found.login()).map(SaslLogin::user).orElse(""));
+        return Async.on(
+                loop,
+                SourceAccess.open(host, settings.configs(), loop)
+                        .thenCompose(opened -> Optional.ofNullable(opened.login())
+                                .map(login -> login.current().thenApply(SaslLogin::user))
+                                .orElseGet(() -> CompletableFuture.completedFuture(""))));
     }
 
     /** @param topics null for all */

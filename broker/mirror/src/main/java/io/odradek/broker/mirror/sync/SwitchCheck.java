@@ -47,7 +47,7 @@ public final class SwitchCheck {
     }
 
     /**
-     * It first brings the configs, users and quotas up to date, as the mirror would anyway. A finding of a kind that
+     * It first brings the configs, users, quotas and share groups up to date, as the mirror would anyway. A finding of a kind that
      * {@code options} accept does not block.
      *
      * @param chosen the topic names that the switch matches
@@ -62,6 +62,7 @@ public final class SwitchCheck {
                         .thenCompose(connection -> CompletableFuture.allOf(
                                 check.producers(),
                                 check.groups(source),
+                                check.shareGroups(),
                                 check.settings(connection).thenCompose(_ -> check.users(connection)),
                                 check.topics(source, connection))))
                 .thenApply(_ -> check.findings.stream()
@@ -108,7 +109,7 @@ public final class SwitchCheck {
             Predicate<String> copied = group -> context.settings().matches(MirrorKeys.GROUPS, group);
             add(
                     LeftBehind.GROUPS,
-                    true,
+                    false,
                     groups.hidden().stream()
                             .filter(copied)
                             .map(
@@ -127,6 +128,15 @@ public final class SwitchCheck {
             return SourceMembers.read(context, source, topics.keySet(), groups)
                     .thenAccept(members -> add(LeftBehind.CLIENTS, true, members.stream()));
         });
+    }
+
+    private CompletableFuture<?> shareGroups() {
+        return new ShareOffsetSync(context)
+                .sync(topics, false)
+                .thenAccept(skipped -> add(
+                        LeftBehind.GROUPS,
+                        true,
+                        skipped.stream().map("The offsets of a share group are not copied: %s"::formatted)));
     }
 
     private CompletableFuture<?> settings(SourceConnection connection) {

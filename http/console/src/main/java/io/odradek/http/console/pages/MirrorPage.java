@@ -14,6 +14,7 @@ import io.odradek.wire.message.DescribeMirrorsResponse.DescribedPartition;
 import io.odradek.wire.message.DescribeMirrorsResponse.DescribedTopic;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /** The web console's handler that lists the topics of the cluster's mirrors. */
@@ -28,6 +29,7 @@ public final class MirrorPage {
             int partitions,
             @Nullable Long lag,
             @Nullable Long lagMs,
+            @Nullable Long recoveryMs,
             String message) {}
 
     private record Problem(String mirror, String text) {}
@@ -48,7 +50,13 @@ public final class MirrorPage {
                 .toList();
         return merge(
                 ListPage.of(rows, row -> row.mirror + " " + row.topic + " " + row.state, params),
-                object("problems", problems));
+                object("problems", problems, "fenced", response.fencedTopics().size()));
+    }
+
+    private static @Nullable Long longest(List<DescribedPartition> partitions, ToLongFunction<DescribedPartition> ms) {
+        return partitions.stream().mapToLong(ms).allMatch(one -> one >= 0)
+                ? partitions.stream().mapToLong(ms).reduce(0, Math::max)
+                : null;
     }
 
     static Row row(String mirror, DescribedTopic topic) {
@@ -57,7 +65,6 @@ public final class MirrorPage {
                 partitions.stream().filter(one -> one.state().equals(FAILED)).toList();
         boolean known = !topic.state().equals(MirrorState.STOPPED.name())
                 && partitions.stream().allMatch(one -> one.offset() >= 0 && one.sourceOffset() >= 0);
-        boolean timed = partitions.stream().allMatch(one -> one.lagMs() >= 0);
         return new Row(
                 mirror,
                 topic.name(),
@@ -68,7 +75,8 @@ public final class MirrorPage {
                                 .mapToLong(one -> Math.max(0, one.sourceOffset() - one.offset()))
                                 .sum()
                         : null,
-                timed ? partitions.stream().mapToLong(DescribedPartition::lagMs).reduce(0, Math::max) : null,
+                longest(partitions, DescribedPartition::lagMs),
+                longest(partitions, DescribedPartition::recoveryMs),
                 (failed.isEmpty() ? partitions : failed)
                         .stream()
                                 .filter(one -> !one.message().isEmpty())

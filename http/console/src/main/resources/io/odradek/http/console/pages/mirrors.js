@@ -12,6 +12,7 @@ const COLUMNS = [
   figure('Partitions', 'partitions'),
   figure('Lag', 'lag'),
   { title: 'Behind for', look: 'figure', cell: ({ lagMs }) => duration(lagMs) },
+  { title: 'Recovery point', look: 'figure', cell: ({ recoveryMs }) => duration(recoveryMs) },
 ];
 
 export default ({ at }) => html`
@@ -19,5 +20,6 @@ export default ({ at }) => html`
   <${TopicTabs} current="mirrors" />
   <${Loaded} from=${useApi('mirrors', at, 5000)}>${(data) => html`
     ${data.problems.map(({ mirror, text }) => html`<div class="alert alert-warning">Mirror ${mirror}: ${text}</div>`)}
+    ${data.fenced > 0 && html`<div class="alert alert-info">Topics that have moved to another cluster and refuse writes here: ${data.fenced}. kafka-cluster-mirrors.sh --describe lists them.</div>`}
     <${List} stacked data=${data} columns=${COLUMNS} id=${(row) => row.topic} filter="Filter by topic, mirror or state" empty="No topic is mirrored." />`}
   <//>`;

@@ -55,7 +55,7 @@ record CheckText(MirrorText text) {
         text.line("  %s%s: %s"
                 .formatted(
                         finding.kind().toLowerCase(Locale.ROOT),
-                        finding.blocks() ? "" : " (no obstacle)",
+                        finding.blocks() ? "" : " (does not hold up the switch)",
                         finding.message()));
     }
 

@@ -14,8 +14,10 @@ import io.odradek.wire.message.AlterMirrorsRequest;
 import io.odradek.wire.message.AlterMirrorsRequest.MirrorConfig;
 import io.odradek.wire.message.AlterMirrorsResponse.Finding;
 import io.odradek.wire.message.AlterMirrorsResponse.TopicResult;
+import io.odradek.wire.message.DescribeMirrorsResponse;
 import io.odradek.wire.message.DescribeMirrorsResponse.DescribedMirror;
 import io.odradek.wire.message.DescribeMirrorsResponse.DescribedTopic;
+import io.odradek.wire.message.DescribeMirrorsResponse.FencedTopic;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -239,7 +241,11 @@ public final class ClusterMirrorsCommand extends Tool {
 
     private void describe(MirrorsClient client, MirrorText text) {
         Pattern pattern = topicPattern();
-        List<DescribedMirror> mirrors = client.describe(mirror, true).stream()
+        DescribeMirrorsResponse all = client.describeAll(mirror, true);
+        List<FencedTopic> fenced = all.fencedTopics().stream()
+                .filter(topic -> !failed && pattern.matches(topic.name()))
+                .toList();
+        List<DescribedMirror> mirrors = all.mirrors().stream()
                 .map(found -> found.toBuilder()
                         .topics(found.topics().stream()
                                 .filter(topic -> pattern.matches(topic.name()))
@@ -249,8 +255,10 @@ public final class ClusterMirrorsCommand extends Tool {
                         .build())
                 .toList();
         if (json) {
-            out().println(MirrorText.json(mirrors));
-        } else if (mirrors.isEmpty()) {
+            out().println(MirrorText.json(mirrors, fenced));
+            return;
+        }
+        if (mirrors.isEmpty()) {
             text.line("This cluster has no mirrors.");
         } else {
             text.describe(mirrors.getFirst());
@@ -259,6 +267,7 @@ public final class ClusterMirrorsCommand extends Tool {
                 text.describe(next);
             });
         }
+        text.fenced(fenced);
     }
 
     private static DescribedTopic withFailedPartitions(DescribedTopic topic) {

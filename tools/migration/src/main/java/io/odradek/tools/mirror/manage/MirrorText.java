@@ -11,6 +11,7 @@ import io.odradek.wire.message.DescribeMirrorsResponse.DescribedMirror;
 import io.odradek.wire.message.DescribeMirrorsResponse.DescribedPartition;
 import io.odradek.wire.message.DescribeMirrorsResponse.DescribedTopic;
 import io.odradek.wire.message.DescribeMirrorsResponse.DescribedTransaction;
+import io.odradek.wire.message.DescribeMirrorsResponse.FencedTopic;
 import java.io.PrintWriter;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -30,8 +31,11 @@ record MirrorText(PrintWriter out) {
     }
 
     /** The fields of DescribeMirrors. */
-    static String json(List<DescribedMirror> mirrors) {
-        return TerminalText.printableJson(Json.write(Json.object("mirrors", mirrors)));
+    static String json(List<DescribedMirror> mirrors, List<FencedTopic> fenced) {
+        return TerminalText.printableJson(Json.write(
+                fenced.isEmpty()
+                        ? Json.object("mirrors", mirrors)
+                        : Json.object("mirrors", mirrors, "fencedTopics", fenced)));
     }
 
     /** What a stop of these topics may be waiting for: the mirror's problems, and the first few partitions' messages. */
@@ -84,6 +88,14 @@ record MirrorText(PrintWriter out) {
                                         .count()),
                                 mirror.sourceClusterId().isEmpty() ? "-" : mirror.sourceClusterId(),
                                 servers(mirror))));
+    }
+
+    void fenced(List<FencedTopic> topics) {
+        if (!topics.isEmpty()) {
+            out.println();
+            line("These topics refuse writes, because a mirror has moved them to another cluster:");
+            table(List.of("TOPIC", "OWNER"), topics.stream().map(topic -> List.of(topic.name(), topic.owner())));
+        }
     }
 
     static String servers(DescribedMirror mirror) {

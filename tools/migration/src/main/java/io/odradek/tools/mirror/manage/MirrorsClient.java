@@ -85,10 +85,15 @@ final class MirrorsClient implements AutoCloseable {
      * @throws RetriableException if no broker responds
      */
     List<DescribedMirror> describe(String mirror, boolean live) {
+        return describeAll(mirror, live).mirrors();
+    }
+
+    /** Also the fenced topics, if {@code mirror} is empty. */
+    DescribeMirrorsResponse describeAll(String mirror, boolean live) {
         var request = new DescribeMirrorsRequest(mirror, List.of(), live, false);
         DescribeMirrorsResponse response = call(broker(), request, 0, DescribeMirrorsResponse.class, TIMEOUT);
         check(response.errorCode(), response.errorMessage(), "DescribeConfigs");
-        return response.mirrors();
+        return response;
     }
 
     private static void check(short code, @Nullable String message, String operation) {

@@ -104,8 +104,11 @@ final class MirrorTextTest {
 
                 TOPIC|PARTITION|STATE|SOURCE-OFFSET|OFFSET|LAG|LAG-MS|MESSAGE|
                 t|0|FAILED|9|4|5|-|a?b??|
+
+                PARTITION|TRANSACTIONS|RECOVERY-OFFSET|RECOVERY-MS|
+                t-0|may be cut|-|-|
                 """, print(text -> text.describe(mirror)));
-        String json = MirrorText.json(List.of(mirror));
+        String json = MirrorText.json(List.of(mirror), List.of());
         assertFalse(json.chars().anyMatch(Character::isISOControl), json);
         assertTrue(String.valueOf(Json.parse(json)).contains("problems=[" + forged + "]"), json);
     }

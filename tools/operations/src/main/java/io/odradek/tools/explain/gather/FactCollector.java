@@ -23,7 +23,7 @@ import io.odradek.tools.explain.facts.TransactionFacts;
 import io.odradek.tools.partitions.StopSafety;
 import io.odradek.tools.state.ConfigView;
 import io.odradek.tools.state.PartitionView;
-import io.odradek.wire.message.DescribeMirrorsResponse.DescribedMirror;
+import io.odradek.wire.message.DescribeMirrorsResponse;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
@@ -129,7 +129,7 @@ public final class FactCollector {
      *
      * @param names topics; empty for all
      */
-    public List<DescribedMirror> mirrors(List<String> names) {
+    public DescribeMirrorsResponse mirrors(List<String> names) {
         return reports.mirrors(responsive.getFirst(), names);
     }
 

@@ -17,7 +17,6 @@ import io.odradek.wire.message.DescribeClientActivityRequest;
 import io.odradek.wire.message.DescribeClientActivityResponse;
 import io.odradek.wire.message.DescribeMirrorsRequest;
 import io.odradek.wire.message.DescribeMirrorsResponse;
-import io.odradek.wire.message.DescribeMirrorsResponse.DescribedMirror;
 import io.odradek.wire.message.DescribeTieredPartitionsRequest;
 import io.odradek.wire.message.DescribeTieredPartitionsResponse;
 import java.util.Collection;
@@ -74,15 +73,16 @@ record ReportSource(Map<String, ?> settings, Collection<Node> nodes, HedgedAdmin
      *
      * @param topics empty for all
      */
-    List<DescribedMirror> mirrors(int broker, List<String> topics) {
-        DescribeMirrorsResponse stored =
-                requestMirrors(broker, topics, false).values().get(broker);
-        if (stored == null || stored.mirrors().isEmpty()) {
-            return List.of();
+    DescribeMirrorsResponse mirrors(int broker, List<String> topics) {
+        DescribeMirrorsResponse stored = requestMirrors(broker, topics, false)
+                .values()
+                .getOrDefault(broker, DescribeMirrorsResponse.builder().build());
+        if (stored.mirrors().isEmpty()) {
+            return stored;
         }
         var live = requestMirrors(broker, topics, true);
         live.failures().values().forEach(failure -> calls.recordMissing("the progress of mirrors", failure));
-        return live.values().getOrDefault(broker, stored).mirrors();
+        return live.values().getOrDefault(broker, stored);
     }
 
     private HedgedAdminCalls.Results<Integer, DescribeMirrorsResponse> requestMirrors(
