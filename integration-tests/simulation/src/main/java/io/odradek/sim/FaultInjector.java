@@ -142,10 +142,16 @@ final class FaultInjector {
             heal();
             repair();
             recoverHosts();
+            if (storeFaults != null) {
+                storeFaults.suspend();
+            }
         }
     }
 
     void resume() {
+        if (suspended && !stopped && storeFaults != null) {
+            storeFaults.begin();
+        }
         suspended = false;
     }
 

@@ -1,6 +1,5 @@
 package io.odradek.sim;
 
-import java.util.function.Predicate;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.raft.RaftMessage;
 import io.odradek.raft.core.Input;
@@ -64,6 +63,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.LongStream;

@@ -47,6 +47,7 @@ final class SiteEnvironment implements SimEnvironment, ClientHistory {
             "log.local.retention.ms", "300",
             "log.remote.copy.max.age.ms", "1000",
             "remote.log.object.bytes", "2000",
+            "remote.log.cache.bytes", "40000",
             "remote.log.manager.task.interval.ms", "300",
             "remote.log.manager.task.retry.backoff.max.ms", "1000");
 

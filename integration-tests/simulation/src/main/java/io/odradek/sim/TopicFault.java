@@ -15,7 +15,8 @@ enum TopicFault {
     static final String TOPIC = "scratch";
 
     void createTopic(MirrorSite source) {
-        source.createTopic(TOPIC, 1, this == OFFLINE ? 1 : 3, this == OFFLINE ? Map.of("min.insync.replicas", "1") : Map.of());
+        source.createTopic(
+                TOPIC, 1, this == OFFLINE ? 1 : 3, this == OFFLINE ? Map.of("min.insync.replicas", "1") : Map.of());
     }
 
     /** Returns what makes the source available again. */
@@ -27,7 +28,13 @@ enum TopicFault {
             }
             case PAUSED -> copy.alter(MirrorAction.PAUSE, TOPIC, false);
             case OFFLINE -> {
-                int replica = source.image().topic(TOPIC).orElseThrow().partitions().getFirst().replicas().getFirst();
+                int replica = source.image()
+                        .topic(TOPIC)
+                        .orElseThrow()
+                        .partitions()
+                        .getFirst()
+                        .replicas()
+                        .getFirst();
                 SimHost host = source.hosts.get(source.ids.indexOf(replica));
                 host.kill();
                 host.holdForMaintenance(true);

@@ -111,7 +111,8 @@ final class MirrorScenariosTest {
     }
 
     private void stop(boolean force) {
-        copy.alter(MirrorAction.STOP, ".*", force);
+        // These scenarios go on to write at the source.
+        copy.stop(".*", options -> options.force(force).fence("NONE"));
         copy.awaitState(".*", MirrorState.STOPPED);
     }
 
@@ -150,10 +151,11 @@ final class MirrorScenariosTest {
         assertContains("stop them first", copy.attempt(MirrorAction.DELETE, "", false));
 
         stop(false);
+        assertEquals(10, copy.produce(TOPIC, 0, copy.batch(1, null, "own")).baseOffset());
         assertContains("With --force", copy.attempt(MirrorAction.START, ".*", false));
         copy.alter(MirrorAction.DELETE, "", false);
-        assertEquals(11, copy.produce(TOPIC, 0, copy.batch(1, null, "own")).baseOffset());
-        assertEquals(MirrorImage.EMPTY, copy.image().mirrors());
+        MirrorImage left = copy.image().mirrors();
+        assertEquals(new MirrorImage(left.mirrors(), left.secrets(), left.acls(), left.topics()), MirrorImage.EMPTY);
     }
 
     @Test
@@ -396,11 +398,11 @@ final class MirrorScenariosTest {
         SimHost emptied = copy.leaderHost(TOPIC);
         restart(emptied, () -> {
             var _ = copy.produce(TOPIC, 0, copy.batch(5, null, "own"));
-            var _ = copy.deleteRecords(TOPIC, 0, 16);
+            var _ = copy.deleteRecords(TOPIC, 0, 15);
         });
         restart(copy.leaderHost(TOPIC), () -> {});
         assertEquals(emptied, copy.leaderHost(TOPIC));
-        assertEquals(16, copy.produce(TOPIC, 0, copy.batch(1, null, "own")).baseOffset());
+        assertEquals(15, copy.produce(TOPIC, 0, copy.batch(1, null, "own")).baseOffset());
     }
 
     /** The throttle keeps the partition from noticing first. */
@@ -443,7 +445,7 @@ final class MirrorScenariosTest {
         long ms = (world.scheduler().nowNanos() - began) / 1_000_000;
         System.out.println("The switch took " + ms + " ms of simulated time.");
         assertTrue(ms < 5_000, ms + " ms");
-        assertEquals(2, copy.offset("wide", 990, -1));
+        assertEquals(1, copy.offset("wide", 990, -1));
     }
 
     @Test

@@ -60,7 +60,7 @@ final class MirrorWithOtherFeaturesTest {
     }
 
     private void failOver() {
-        copy.alter(MirrorAction.STOP, ".*", true);
+        copy.stop(".*", options -> options.force(true).fence("NONE"));
         copy.awaitState(".*", MirrorState.STOPPED);
     }
 
@@ -100,7 +100,7 @@ final class MirrorWithOtherFeaturesTest {
         UUID id = id(copy);
         var _ = copy.deleteTopic(TOPIC);
         restore(copy, id);
-        assertEquals(11, write(copy, 1));
+        assertEquals(10, write(copy, 1));
         assertNull(copy.image().mirrors().topic(id));
     }
 
@@ -131,15 +131,14 @@ final class MirrorWithOtherFeaturesTest {
         copy.leaderHost(TOPIC).kill();
         failOver();
         write(copy, 2);
-        // The stop has written a control record.
-        assertEquals(offsets(16, 18), group.readUpTo(18));
+        assertEquals(offsets(15, 17), group.readUpTo(17));
 
         copy.hosts.forEach(SimHost::start);
         copy.awaitInSync();
         copy.alter(MirrorAction.DELETE, "", false);
         copy.leaderHost(TOPIC).kill();
         write(copy, 2);
-        assertEquals(offsets(18, 20), group.readUpTo(20));
+        assertEquals(offsets(17, 19), group.readUpTo(19));
     }
 
     @Test
@@ -151,8 +150,8 @@ final class MirrorWithOtherFeaturesTest {
         write(copy, 9);
         source.createMirror(copy, Map.of());
         source.alter(MirrorAction.START, ".*", true);
-        source.await(() -> source.offset(TOPIC, 0, -1) == 20 ? "" : "the failback is behind");
-        assertEquals(offsets(11, 20), group.readUpTo(20));
+        source.await(() -> source.offset(TOPIC, 0, -1) == 19 ? "" : "the failback is behind");
+        assertEquals(offsets(10, 19), group.readUpTo(19));
     }
 
     private static List<Long> offsets(long from, long to) {

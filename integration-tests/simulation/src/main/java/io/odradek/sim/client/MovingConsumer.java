@@ -1,13 +1,13 @@
 package io.odradek.sim.client;
 
+import io.odradek.controller.image.Uuids;
 import io.odradek.log.batch.BatchCursor;
 import io.odradek.log.batch.RecordBatchView;
 import io.odradek.log.batch.RecordIterator;
 import io.odradek.wire.api.ErrorCode;
+import io.odradek.wire.codec.ByteRecords;
 import io.odradek.wire.codec.Request;
 import io.odradek.wire.codec.Response;
-import io.odradek.wire.codec.ByteRecords;
-import io.odradek.controller.image.Uuids;
 import io.odradek.wire.message.FetchRequest;
 import io.odradek.wire.message.FetchResponse;
 import io.odradek.wire.message.OffsetForLeaderEpochRequest;

@@ -1,9 +1,9 @@
 package io.odradek.sim.client;
 
+import io.odradek.controller.image.Uuids;
 import io.odradek.log.batch.BatchBuilder;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.codec.ByteRecords;
-import io.odradek.controller.image.Uuids;
 import io.odradek.wire.message.InitProducerIdRequest;
 import io.odradek.wire.message.InitProducerIdResponse;
 import io.odradek.wire.message.ProduceRequest;

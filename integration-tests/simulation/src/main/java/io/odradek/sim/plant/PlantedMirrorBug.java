@@ -16,7 +16,7 @@ import java.util.stream.IntStream;
 
 /** One wrong line of code each, planted where a broker reports to the controller. */
 public enum PlantedMirrorBug implements BugHooks {
-    /** A partition becomes writable with the source's producers. */
+    /** A partition becomes writable with the source's producers. Like the next one, it matters only without topic owners. */
     PRODUCERS_ARE_KEPT(
             "a new producer with the id|cannot be read beyond",
             command -> forEachReport(command, report -> {
@@ -41,6 +41,11 @@ public enum PlantedMirrorBug implements BugHooks {
                             .setOffset(report.getParting().getOffset() + 1);
                 }
             })),
+    SOURCE_KEEPS_ITS_TOPICS("not fenced", command -> {
+        if (command.hasChangeOwners()) {
+            command.getChangeOwnersBuilder().getTopicsBuilderList().forEach(topic -> topic.setRelease(true));
+        }
+    }),
     FAILOVER_IGNORES_THE_CUT("partly visible|its visible transactions end|an earlier one is not", command -> {
         if (command.hasRecordCut()) {
             command.getRecordCutBuilder()

@@ -35,6 +35,7 @@ public final class StoreFaults {
     }
 
     public void begin() {
+        store.faults().latency(1, plan.latencyMsMax());
         plan.faultRates().forEach(store.faults()::probability);
     }
 
@@ -69,6 +70,11 @@ public final class StoreFaults {
 
     public void end() {
         ended = true;
+        suspend();
+    }
+
+    /** The store is healthy until the next {@link #begin}. */
+    public void suspend() {
         store.heal();
         store.faults().latency(1, HEALTHY_LATENCY_MS_MAX);
     }

@@ -1,0 +1,321 @@
+package io.odradek.sim;
+
+import static io.odradek.sim.MirroredPair.ORDERS;
+import static io.odradek.sim.MirroredPair.assertContains;
+import static io.odradek.sim.MirroredPair.transact;
+import static io.odradek.sim.MirroredPair.write;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
+
+import io.odradek.controller.image.AccessImage;
+import io.odradek.controller.image.ConfigResource;
+import io.odradek.testing.VirtualTime;
+import io.odradek.wire.api.ErrorCode;
+import io.odradek.wire.api.MirrorAction;
+import io.odradek.wire.api.MirrorState;
+import io.odradek.wire.message.AlterClientQuotasRequest;
+import io.odradek.wire.message.AlterClientQuotasResponse;
+import io.odradek.wire.message.AlterMirrorsResponse;
+import io.odradek.wire.message.AlterShareGroupOffsetsRequest;
+import io.odradek.wire.message.AlterShareGroupOffsetsResponse;
+import io.odradek.wire.message.AlterUserScramCredentialsRequest;
+import io.odradek.wire.message.AlterUserScramCredentialsResponse;
+import io.odradek.wire.message.ConsumerGroupHeartbeatRequest;
+import io.odradek.wire.message.ConsumerGroupHeartbeatResponse;
+import io.odradek.wire.message.CreateAclsRequest;
+import io.odradek.wire.message.CreateAclsResponse;
+import io.odradek.wire.message.DeleteAclsRequest;
+import io.odradek.wire.message.DeleteAclsResponse;
+import io.odradek.wire.message.DescribeShareGroupOffsetsRequest;
+import io.odradek.wire.message.DescribeShareGroupOffsetsResponse;
+import io.odradek.wire.message.ShareGroupHeartbeatRequest;
+import io.odradek.wire.message.ShareGroupHeartbeatResponse;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What a planned switch takes along, and what it says about the rest. */
+@VirtualTime
+final class MirrorCheckTest {
+    private static final byte TOPIC = 2;
+    private static final byte ALL = 2;
+    private static final byte ALLOW = 3;
+
+    private final MirroredPair pair = new MirroredPair(Map.of(
+            "authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
+            "super.users", "User:root",
+            "allow.everyone.if.no.acl.found", "true",
+            "remote.log.storage.system.enable", "true",
+            "share.coordinator.state.topic.num.partitions", "1"));
+    private final MirrorSite source = pair.source;
+    private final MirrorSite copy = pair.copy;
+
+    private List<String> obstacles(String topics) {
+        return copy.check(topics).stream()
+                .filter(AlterMirrorsResponse.Finding::blocks)
+                .map(finding -> finding.kind() + " " + finding.message())
+                .toList();
+    }
+
+    @Test
+    void aSlowProducerHoldsUpTheSwitch() {
+        copy.configureMirror(MirrorAction.ALTER, Map.of("switch.quiet.ms", "10000"));
+        pair.start();
+        copy.stop(".*", options -> options);
+        for (int i = 0; i < 10; i++) {
+            assertEquals(10L * i, write(source).baseOffset());
+            source.run(3_000);
+        }
+        assertContains("CLIENTS 'orders' has not been seen without new records", obstacles(".*"));
+        copy.awaitState(ORDERS, MirrorState.STOPPED);
+        assertEquals(100, copy.offset(ORDERS, 0, -1));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"consumer", "share"})
+    void aGroupMemberHoldsUpTheSwitchOfItsTopicsUnlessThatIsAccepted(String type) {
+        source.createTopic("audit", 1, Map.of());
+        pair.start();
+        if (type.equals("share")) {
+            var join = new ShareGroupHeartbeatRequest("billing", "member", 0, null, List.of(ORDERS));
+            var _ = source.call(
+                    () -> source.coordinator("billing"),
+                    join,
+                    1,
+                    ShareGroupHeartbeatResponse.class,
+                    response -> MirrorSite.unless(response.errorCode()));
+        } else {
+            var join = ConsumerGroupHeartbeatRequest.builder()
+                    .groupId("billing")
+                    .memberId("member")
+                    .rebalanceTimeoutMs(60_000)
+                    .subscribedTopicNames(List.of(ORDERS))
+                    .topicPartitions(List.of())
+                    .build();
+            var _ = source.call(
+                    () -> source.coordinator("billing"),
+                    join,
+                    1,
+                    ConsumerGroupHeartbeatResponse.class,
+                    response -> MirrorSite.unless(response.errorCode()));
+        }
+        copy.run(2_000);
+        assertEquals(List.of(), obstacles("audit"));
+        copy.stop(ORDERS, options -> options);
+        pair.awaitProblem("Group 'billing' still reads 'orders' at the source, with client 'sim-1000'");
+        assertFalse(source.isFenced(ORDERS));
+        pair.stop(options -> options.accept(List.of("CLIENTS")));
+    }
+
+    @Test
+    void aTopicThatBelongsToTheApplicationButStaysHoldsUpTheSwitch() {
+        List.of("audit", "both").forEach(topic -> source.createTopic(topic, 1, Map.of()));
+        transact(source, "shop", ORDERS, "audit");
+        copy.createTopic("both", 1, Map.of());
+        var _ = copy.produce("both", 0, copy.batch(1, null, "own"));
+        assertContains("records of its own", copy.attempt(MirrorAction.START, ".*", false));
+        copy.run(2_000);
+        assertEquals(List.of("TOPICS 'audit' stays, but shares transactions with 'orders'."), obstacles(ORDERS));
+        assertEquals(
+                List.of("TOPICS 'both' is not mirrored, because a topic of that name exists here."), obstacles(".*"));
+        copy.stop(".*", options -> options);
+        pair.awaitProblem("'both' is not mirrored");
+        pair.stop(options -> options.accept(List.of("TOPICS")));
+    }
+
+    private static long shareOffset(MirrorSite site) {
+        var group = new DescribeShareGroupOffsetsRequest.DescribeShareGroupOffsetsRequestGroup(
+                "queue",
+                List.of(new DescribeShareGroupOffsetsRequest.DescribeShareGroupOffsetsRequestTopic(
+                        ORDERS, List.of(0))));
+        return site.call(
+                        () -> site.coordinator("queue"),
+                        new DescribeShareGroupOffsetsRequest(List.of(group)),
+                        0,
+                        DescribeShareGroupOffsetsResponse.class,
+                        response ->
+                                MirrorSite.unless(response.groups().getFirst().errorCode()))
+                .groups()
+                .getFirst()
+                .topics()
+                .getFirst()
+                .partitions()
+                .getFirst()
+                .startOffset();
+    }
+
+    private void setShareOffset(long offset) {
+        var partition = new AlterShareGroupOffsetsRequest.AlterShareGroupOffsetsRequestPartition(0, offset);
+        var request = new AlterShareGroupOffsetsRequest(
+                "queue",
+                List.of(new AlterShareGroupOffsetsRequest.AlterShareGroupOffsetsRequestTopic(
+                        ORDERS, List.of(partition))));
+        var _ = source.call(
+                () -> source.coordinator("queue"),
+                request,
+                0,
+                AlterShareGroupOffsetsResponse.class,
+                response -> MirrorSite.unless(
+                        response.errorCode() != 0
+                                ? response.errorCode()
+                                : response.responses()
+                                        .getFirst()
+                                        .partitions()
+                                        .getFirst()
+                                        .errorCode()));
+    }
+
+    @Test
+    void aShareGroupsBacklogMoves() {
+        write(source);
+        setShareOffset(3);
+        pair.start();
+        copy.await(() -> shareOffset(copy) == 3 ? "" : "the share group does not follow");
+        copy.configureMirror(MirrorAction.ALTER, Map.of("sync.interval.ms", "600000"));
+        copy.run(2_000);
+        setShareOffset(7);
+        pair.stop(options -> options);
+        assertEquals(7, shareOffset(copy));
+    }
+
+    /** @param password empty to delete the user */
+    private static void setUser(MirrorSite site, String name, String password) {
+        byte sha256 = 1;
+        var request = password.isEmpty()
+                ? new AlterUserScramCredentialsRequest(
+                        List.of(new AlterUserScramCredentialsRequest.ScramCredentialDeletion(name, sha256)), List.of())
+                : new AlterUserScramCredentialsRequest(
+                        List.of(),
+                        List.of(new AlterUserScramCredentialsRequest.ScramCredentialUpsertion(
+                                name, sha256, 4096, StandardCharsets.UTF_8.encode(password), ByteBuffer.allocate(32))));
+        var _ = site.call(
+                request,
+                0,
+                AlterUserScramCredentialsResponse.class,
+                response -> MirrorSite.unless(response.results().getFirst().errorCode()));
+    }
+
+    private static void setQuota(MirrorSite site, String user, double rate) {
+        var quota = new AlterClientQuotasRequest.EntryData(
+                List.of(new AlterClientQuotasRequest.EntityData("user", user)),
+                List.of(new AlterClientQuotasRequest.OpData("producer_byte_rate", rate, rate == 0)));
+        var _ = site.call(
+                new AlterClientQuotasRequest(List.of(quota), false),
+                1,
+                AlterClientQuotasResponse.class,
+                response -> MirrorSite.unless(response.entries().getFirst().errorCode()));
+    }
+
+    /** The salts stand for the passwords. */
+    private String usersAndQuotas() {
+        copy.run(2_500);
+        AccessImage access = copy.image().access();
+        Map<String, String> all = new TreeMap<>();
+        access.credentials()
+                .forEach((user, credential) ->
+                        all.put(user.user(), credential.salt().toStringUtf8()));
+        access.quotas()
+                .forEach((entity, values) -> all.put(
+                        "quota " + entity.parts().get("user"), values.values().toString()));
+        return all.toString();
+    }
+
+    @Test
+    void usersAndQuotasFollowExceptThoseOfThisClusterAndOfMovedApplications() {
+        source.createTopic("audit", 1, Map.of());
+        List.of("shop", "gone", "own", "root").forEach(user -> setUser(source, user, "one"));
+        List.of("shop", "gone", "own").forEach(user -> setQuota(source, user, 100));
+        setUser(copy, "own", "kept");
+        setQuota(copy, "own", 5);
+        pair.start();
+        assertEquals(
+                "{gone=one, own=kept, quota gone=[100.0], quota own=[5.0], quota shop=[100.0], shop=one}",
+                usersAndQuotas());
+        assertContains("User 'root' has a SCRAM credential at the source, but none here.", copy.check(".*"));
+        setUser(source, "shop", "two");
+        setQuota(source, "shop", 200);
+        setUser(source, "gone", "");
+        setQuota(source, "gone", 0);
+        String followed = "{own=kept, quota own=[5.0], quota shop=[200.0], shop=two}";
+        assertEquals(followed, usersAndQuotas());
+        copy.stop(ORDERS, options -> options);
+        copy.awaitState(ORDERS, MirrorState.STOPPED);
+        setUser(source, "shop", "");
+        setQuota(source, "shop", 1);
+        assertEquals(followed, usersAndQuotas());
+    }
+
+    private static void allow(MirrorSite site, String principal, byte operation) {
+        var acl = new CreateAclsRequest.AclCreation(TOPIC, ORDERS, (byte) 3, principal, "*", operation, ALLOW);
+        var _ = site.call(
+                new CreateAclsRequest(List.of(acl)),
+                3,
+                CreateAclsResponse.class,
+                response -> MirrorSite.unless(response.results().getFirst().errorCode()));
+    }
+
+    private static Set<String> principals(MirrorSite site) {
+        return site.image().access().acls().values().stream()
+                .map(acl -> acl.principal() + " " + acl.permission())
+                .collect(Collectors.toSet());
+    }
+
+    @Test
+    void anAclFencesTheSourceAndIsNotCopied() {
+        pair.start();
+        copy.stop(".*", options -> options.fence("ACL"));
+        pair.awaitProblem("It has no ACL there");
+        allow(source, "User:*", ALL);
+        pair.stop(options -> options.fence("ACL"));
+        assertEquals(ErrorCode.TOPIC_AUTHORIZATION_FAILED.code(), write(source).errorCode());
+        assertEquals(Set.of("User:* 3"), principals(copy));
+        assertEquals(0, write(copy).baseOffset());
+    }
+
+    @Test
+    void withoutThePermissionToFenceOnlyASwitchOfStoppedClientsFinishes() {
+        // Read, Write and DescribeConfigs.
+        Stream.of(3, 4, 10).forEach(operation -> allow(source, "User:*", operation.byteValue()));
+        pair.start();
+        copy.stop(".*", options -> options.moveClients(true));
+        pair.awaitProblem("and Alter to fence them");
+        pair.stop(options -> options);
+        assertContains("The source stays writable.", copy.describe(ORDERS).notes());
+        write(source);
+        pair.awaitProblem("10 offsets of 'orders'");
+    }
+
+    @Test
+    void whatTheNewOwnerHasRevokedIsRevokedAfterAFailback() {
+        List.of("User:*", "User:dismissed").forEach(principal -> allow(source, principal, ALL));
+        pair.start();
+        pair.stop(options -> options);
+        var revoked = new DeleteAclsRequest.DeleteAclsFilter(
+                (byte) 1, null, (byte) 1, "User:dismissed", null, (byte) 1, (byte) 1);
+        var _ = copy.call(new DeleteAclsRequest(List.of(revoked)), 3, DeleteAclsResponse.class, _ -> "");
+        source.createMirror(copy, Map.of());
+        source.alter(MirrorAction.START, ORDERS, false);
+        source.run(3_000);
+        assertEquals(Set.of("User:* 3"), principals(source));
+    }
+
+    @Test
+    void chosenTopicsAreTieredFromTheirFirstRecord() {
+        source.createTopic("audit", 1, Map.of());
+        copy.configureMirror(MirrorAction.ALTER, Map.of("remote.storage.topics", "ord.*"));
+        pair.start();
+        copy.run(2_000);
+        assertEquals(
+                "true", copy.image().configsOf(ConfigResource.topic(ORDERS)).get("remote.storage.enable"));
+        assertNull(copy.image().configsOf(ConfigResource.topic("audit")).get("remote.storage.enable"));
+    }
+}
