@@ -308,6 +308,11 @@ final class MirrorSimulation {
                                 state -> state.hasRejoin() || state.getFailure().getCopyAgain())
                 ? "a failback is undecided: " + site.describe()
                 : "");
+        site.await(() -> site.describe().topics().stream()
+                        .flatMap(topic -> topic.partitions().stream())
+                        .anyMatch(partition -> partition.discardedTo() > 0 && partition.offset() < 0)
+                ? "a leader has not rewound: " + site.describe()
+                : "");
         if (site.image().mirrors().topics().values().stream()
                 .anyMatch(topic -> topic.record().getCopiedAgain())) {
             outcomes.add(Outcome.FAILBACK_COPIED_AGAIN);

@@ -340,12 +340,16 @@ final class MirrorSite {
 
     /** @param timestamp -2 for the log start offset, and -1 for the last stable offset */
     long offset(String topic, int partition, long timestamp) {
+        return offset(topic, partition, timestamp, (byte) 1);
+    }
+
+    private long offset(String topic, int partition, long timestamp, byte isolationLevel) {
         var query = ListOffsetsRequest.ListOffsetsPartition.builder()
                 .partitionIndex(partition)
                 .timestamp(timestamp)
                 .build();
         var request = new ListOffsetsRequest(
-                -1, (byte) 1, List.of(new ListOffsetsRequest.ListOffsetsTopic(topic, List.of(query))), 0);
+                -1, isolationLevel, List.of(new ListOffsetsRequest.ListOffsetsTopic(topic, List.of(query))), 0);
         Function<ListOffsetsResponse, ListOffsetsResponse.ListOffsetsPartitionResponse> result =
                 response -> response.topics().getFirst().partitions().getFirst();
         return result.apply(call(
@@ -361,8 +365,9 @@ final class MirrorSite {
     List<Batch> read(String topic, int partition) {
         List<Batch> batches = new ArrayList<>();
         long[] position = {offset(topic, partition, -2)};
-        long[] end = {Long.MAX_VALUE};
-        while (position[0] < end[0]) {
+        // That of a fetch may be a new leader's stale one, or keep running ahead of a slow read.
+        long end = offset(topic, partition, -1, (byte) 0);
+        while (position[0] < end) {
             var wanted = FetchRequest.FetchPartition.builder()
                     .partition(partition)
                     .fetchOffset(position[0])
@@ -383,10 +388,9 @@ final class MirrorSite {
                     return unless(data.errorCode());
                 }
                 position[0] = decode(data, from, batches);
-                end[0] = data.highWatermark();
-                return position[0] > from || from >= end[0]
+                return position[0] > from
                         ? ""
-                        : "%s-%d cannot be read beyond %d of %d".formatted(topic, partition, from, end[0]);
+                        : "%s-%d cannot be read beyond %d of %d".formatted(topic, partition, from, end);
             });
         }
         return batches;
