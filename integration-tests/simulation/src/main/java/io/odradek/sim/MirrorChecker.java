@@ -232,9 +232,24 @@ final class MirrorChecker {
                 List.of(new SimPartition(MirrorWorkload.PLAIN, 0), new SimPartition(MirrorWorkload.TRANSACTIONAL, 0))) {
             List<MirrorSite.Batch> batches = site.read(at.topic(), at.partition());
             long end = site.offset(at.topic(), at.partition(), -1);
-            batches.stream()
+            List<Long> ids = batches.stream()
                     .map(MirrorSite.Batch::producerId)
                     .filter(id -> id >= 0)
+                    .distinct()
+                    .sorted()
+                    .toList();
+            if (!ids.isEmpty()) {
+                long highest = ids.getLast();
+                require(
+                        hasOwners
+                                ? ProducerIdRanges.isOutsideOwn(site.image(), highest)
+                                : site.image().nextProducerId() > highest,
+                        "the next producer id may be %d",
+                        highest);
+            }
+            // An id from a cluster's range has only one producer. Any other may have been assigned here before.
+            ids.stream()
+                    .filter(id -> !hasOwners || ProducerIdRanges.isUntagged(id))
                     .max(Long::compare)
                     .ifPresent(id -> {
                         var result = site.produce(
@@ -250,12 +265,6 @@ final class MirrorChecker {
                                 result,
                                 at,
                                 end);
-                        require(
-                                hasOwners
-                                        ? ProducerIdRanges.isOutsideOwn(site.image(), id)
-                                        : site.image().nextProducerId() > id,
-                                "the next producer id may be %d",
-                                id);
                     });
         }
     }

@@ -32,11 +32,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Only one of two clusters accepts writes to a topic, and clients that change between them lose nothing. */
@@ -75,6 +77,26 @@ final class MirrorOwnershipTest {
                 ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER.code(),
                 send(copy, moved, 0, record("another's")).errorCode());
         assertEquals(1, send(copy, moved, 1, record("second")).baseOffset());
+    }
+
+    /** The restart leaves only a snapshot of the producers, whose timestamp is not that of the batch. */
+    @ParameterizedTest
+    @CsvSource({"false, 0", "true, 3600000"})
+    void aMovedProducersRetryIsRecognizedAfterARestart(boolean hasRange, long clockAheadMs) {
+        pair.start();
+        if (hasRange) {
+            source.createMirror(copy, Map.of());
+            source.run(500);
+        }
+        long moved = newProducer(source, null).producerId();
+        Supplier<BatchBuilder> batch = () -> new BatchBuilder().add(1_750_000_000_000L + clockAheadMs, null, null);
+        assertEquals(0, send(source, moved, 0, batch.get()).baseOffset());
+        pair.stop(options -> options);
+        copy.hosts.forEach(SimHost::stop);
+        copy.await(() -> copy.hosts.stream().anyMatch(SimHost::isUp) ? "a node is up" : "");
+        copy.hosts.forEach(SimHost::start);
+        copy.awaitInSync();
+        assertEquals(0, send(copy, moved, 0, batch.get()).baseOffset());
     }
 
     @Test

@@ -44,10 +44,9 @@ final class ProducerEntry {
         }
 
         boolean hasContentOf(RecordBatchView retry) {
-            if (fingerprint != 0) {
-                return fingerprint == fingerprint(retry);
-            }
-            return hasAppendTime(retry) ? retry.baseTimestamp() <= timestamp : retry.maxTimestamp() == timestamp;
+            // A snapshot may have the time of the append instead of the batch's, and a retry's records are older than
+            // both.
+            return fingerprint == 0 ? retry.baseTimestamp() <= timestamp : fingerprint == fingerprint(retry);
         }
 
         long firstOffset() {

@@ -25,6 +25,11 @@ public final class ProducerIdRanges {
         return tag(clusterId) != tag(otherClusterId);
     }
 
+    /** Whether the id was assigned without a range, so that any cluster may have assigned it too. */
+    public static boolean isUntagged(long producerId) {
+        return (producerId >>> COUNTER_BITS) % TAGS == 0;
+    }
+
     /** False if the cluster has no range of its own. */
     public static boolean isOutsideOwn(ClusterImage image, long producerId) {
         return GatedFeature.TOPIC_OWNERS.isEnabled(image)

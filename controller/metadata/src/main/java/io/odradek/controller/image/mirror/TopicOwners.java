@@ -56,7 +56,7 @@ public record TopicOwners(ClusterImage image) {
     /** Whether the topic's log may know this id as that of another cluster's producer. */
     public boolean mayShareProducerId(UUID topicId, long producerId) {
         @Nullable TopicOwnership stored = stored(topicId);
-        return stored != null && stored.getMovesCount() > 0 && ProducerIdRanges.isOutsideOwn(image, producerId);
+        return stored != null && stored.getMovesCount() > 0 && ProducerIdRanges.isUntagged(producerId);
     }
 
     /**
