@@ -65,6 +65,7 @@ final class ConfigFuzzIT {
             "message.timestamp.before.max.ms", "9223372036854775807",
             "message.timestamp.after.max.ms", "9223372036854775807",
             "cleanup.policy", "delete",
+            "remote.storage.enable", "false",
             "retention.ms", "-1",
             "retention.bytes", "-1");
 

@@ -28,6 +28,8 @@ public final class TieredTopicRules {
 
     private static final String ENABLE = TopicKeys.REMOTE_STORAGE.name();
     private static final String INTERNAL_PREFIX = "__";
+    private static final String BY_DEFAULT =
+            " New topics are tiered because %s is true.".formatted(TieredStorageKeys.DEFAULT_ENABLE.name());
 
     private TieredTopicRules() {}
 
@@ -67,7 +69,8 @@ public final class TieredTopicRules {
         if (obstacle.isPresent()) {
             throw ConfigRules.invalid(
                     "Tiered Storage functionality is disabled in the broker. Topic cannot be configured with remote log storage. "
-                            + obstacle.get());
+                            + obstacle.get()
+                            + (isTieredByDefault(image, context.settings(), topic) ? BY_DEFAULT : ""));
         }
         EffectiveConfigs effective = new EffectiveConfigs(withConfigs(image, topic, configs), context.settings());
         Limits limits = new Limits(effective, topic);

@@ -138,6 +138,16 @@ final class TieringFeatureTest {
     }
 
     @Test
+    void aRefusalThatTheDefaultCausesNamesIt() {
+        cluster.register(4, 0);
+        String key = TieredStorageKeys.DEFAULT_ENABLE.name();
+        assertFalse(cluster.create("t", TIERED).message().contains(key));
+        controller.alterConfig(ConfigResource.brokerDefault(), key, AlterConfigs.Kind.SET, "true");
+        assertError(ErrorCode.INVALID_CONFIG, key, cluster.create("t", Map.of()));
+        assertEquals(ApiError.NONE, cluster.create("t", Map.of(ENABLE, "false")));
+    }
+
+    @Test
     void theDefaultAppliesOnlyToNewTopicsThatAreNotInternal() {
         cluster.create("old", Map.of());
         String key = TieredStorageKeys.DEFAULT_ENABLE.name();
