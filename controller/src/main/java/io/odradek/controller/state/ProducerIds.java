@@ -1,6 +1,6 @@
 package io.odradek.controller.state;
 
-import io.odradek.controller.image.mirror.ProducerIdRanges;
+import io.odradek.controller.image.owner.ProducerIdRanges;
 import io.odradek.controller.record.MetadataRecords;
 import io.odradek.controller.state.context.ApiError;
 import io.odradek.controller.state.context.BrokerEpochs;

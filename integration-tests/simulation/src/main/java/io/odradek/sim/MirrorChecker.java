@@ -1,7 +1,7 @@
 package io.odradek.sim;
 
-import io.odradek.controller.image.mirror.ProducerIdRanges;
-import io.odradek.controller.image.mirror.TopicOwners;
+import io.odradek.controller.image.owner.ProducerIdRanges;
+import io.odradek.controller.image.owner.TopicOwners;
 import io.odradek.log.batch.LogRecord;
 import io.odradek.sim.check.ClusterChecker;
 import io.odradek.sim.client.RecordId;

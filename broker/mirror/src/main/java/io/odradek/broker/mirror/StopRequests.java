@@ -2,7 +2,7 @@ package io.odradek.broker.mirror;
 
 import io.odradek.broker.mirror.host.MirrorException;
 import io.odradek.controller.image.ClusterImage;
-import io.odradek.controller.image.mirror.TopicOwners;
+import io.odradek.controller.image.owner.TopicOwners;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.api.LeftBehind;
 import io.odradek.wire.api.MirrorAction;

@@ -4,7 +4,7 @@ import io.odradek.broker.net.handler.ClientSoftware;
 import io.odradek.broker.net.handler.RequestContext;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.PartitionImage;
-import io.odradek.controller.image.mirror.TopicOwners;
+import io.odradek.controller.image.owner.TopicOwners;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.message.MetadataResponse;
 import io.odradek.wire.message.MetadataResponse.MetadataResponseBroker;

@@ -53,7 +53,7 @@ import io.odradek.controller.image.BrokerImage;
 import io.odradek.controller.image.CoordinatorTopics;
 import io.odradek.controller.image.SchemasTopic;
 import io.odradek.controller.image.config.TopicConfigs;
-import io.odradek.controller.image.mirror.ProducerIdRanges;
+import io.odradek.controller.image.owner.ProducerIdRanges;
 import io.odradek.controller.image.secret.TokenSecret;
 import io.odradek.log.shard.Shard;
 import java.util.ArrayList;

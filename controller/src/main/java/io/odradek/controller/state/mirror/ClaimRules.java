@@ -3,7 +3,7 @@ package io.odradek.controller.state.mirror;
 import io.odradek.controller.image.MirrorRecords;
 import io.odradek.controller.image.SchemasTopic;
 import io.odradek.controller.image.mirror.MirrorTopic;
-import io.odradek.controller.image.mirror.TopicOwners;
+import io.odradek.controller.image.owner.TopicOwners;
 import io.odradek.wire.control.mirror.Claim;
 import io.odradek.wire.control.mirror.ClaimChanges;
 import io.odradek.wire.control.mirror.MirrorPartitionRecord;

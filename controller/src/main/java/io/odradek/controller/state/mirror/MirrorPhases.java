@@ -3,7 +3,7 @@ package io.odradek.controller.state.mirror;
 import io.odradek.config.MirrorKeys;
 import io.odradek.controller.image.MirrorRecords;
 import io.odradek.controller.image.mirror.MirrorTopic;
-import io.odradek.controller.image.mirror.TopicOwners;
+import io.odradek.controller.image.owner.TopicOwners;
 import io.odradek.controller.record.MetadataRecords;
 import io.odradek.controller.state.config.MirrorFeature;
 import io.odradek.controller.state.context.ItemRejectedException;

@@ -4,7 +4,7 @@ import io.odradek.controller.image.MirrorRecords;
 import io.odradek.controller.image.PartitionImage;
 import io.odradek.controller.image.Uuids;
 import io.odradek.controller.image.mirror.MirrorTopic;
-import io.odradek.controller.image.mirror.TopicOwners;
+import io.odradek.controller.image.owner.TopicOwners;
 import io.odradek.controller.image.tiering.RemoteLogHead;
 import io.odradek.controller.state.replica.MirrorEdits;
 import io.odradek.wire.control.metadata.MetadataRecord;

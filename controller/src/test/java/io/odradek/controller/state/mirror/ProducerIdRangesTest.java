@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.ImageRecords;
 import io.odradek.controller.image.mirror.MirrorImage;
-import io.odradek.controller.image.mirror.ProducerIdRanges;
+import io.odradek.controller.image.owner.ProducerIdRanges;
 import io.odradek.controller.record.MetadataRecords;
 import java.util.List;
 import org.junit.jupiter.api.Test;

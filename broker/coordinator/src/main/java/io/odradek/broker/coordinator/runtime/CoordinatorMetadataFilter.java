@@ -5,7 +5,7 @@ import io.odradek.controller.image.ImageDelta;
 import io.odradek.controller.image.ImageDelta.Kind;
 import io.odradek.controller.image.ImageDelta.PartitionDelta;
 import io.odradek.controller.image.ImageDelta.TopicDelta;
-import io.odradek.controller.image.mirror.TopicOwners;
+import io.odradek.controller.image.owner.TopicOwners;
 import java.util.UUID;
 
 /**

@@ -9,7 +9,7 @@ import io.odradek.controller.image.PartitionImage;
 import io.odradek.controller.image.TopicImage;
 import io.odradek.controller.image.Uuids;
 import io.odradek.controller.image.mirror.MirrorTopic;
-import io.odradek.controller.image.mirror.TopicOwners;
+import io.odradek.controller.image.owner.TopicOwners;
 import io.odradek.wire.api.MirrorState;
 import io.odradek.wire.control.mirror.Claim;
 import io.odradek.wire.control.mirror.MirrorPartitionRecord;

@@ -7,7 +7,7 @@ import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.PartitionImage;
 import io.odradek.controller.image.TopicImage;
 import io.odradek.controller.image.Uuids;
-import io.odradek.controller.image.mirror.TopicOwners;
+import io.odradek.controller.image.owner.TopicOwners;
 import io.odradek.wire.api.BrokerFeature;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.control.mirror.ChangeOwners;

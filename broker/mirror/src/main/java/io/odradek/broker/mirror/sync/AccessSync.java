@@ -12,7 +12,7 @@ import io.odradek.controller.image.AccessImage;
 import io.odradek.controller.image.AccessRecords;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.mirror.MirrorTopic;
-import io.odradek.controller.image.mirror.TopicOwners;
+import io.odradek.controller.image.owner.TopicOwners;
 import io.odradek.wire.api.ApiKey;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.control.metadata.ClientQuotaRecord;

@@ -6,7 +6,7 @@ import io.odradek.config.MirrorKeys;
 import io.odradek.config.key.ConfigKey;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.mirror.MirrorTopic;
-import io.odradek.controller.image.mirror.TopicOwners;
+import io.odradek.controller.image.owner.TopicOwners;
 import io.odradek.wire.api.ApiKey;
 import io.odradek.wire.control.mirror.Checkpoints;
 import io.odradek.wire.control.mirror.MirrorCheckpoint;

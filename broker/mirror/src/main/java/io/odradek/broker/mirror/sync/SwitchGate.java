@@ -6,7 +6,7 @@ import io.odradek.broker.mirror.source.SourceMetadata;
 import io.odradek.broker.mirror.source.SourceOwners;
 import io.odradek.controller.image.SchemasTopic;
 import io.odradek.controller.image.mirror.MirrorTopic;
-import io.odradek.controller.image.mirror.TopicOwners;
+import io.odradek.controller.image.owner.TopicOwners;
 import io.odradek.wire.api.LeftBehind;
 import io.odradek.wire.api.MirrorState;
 import io.odradek.wire.control.mirror.Claim;

@@ -2,7 +2,7 @@ package io.odradek.broker.replica.partition;
 
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.mirror.MirrorTopic;
-import io.odradek.controller.image.mirror.TopicOwners;
+import io.odradek.controller.image.owner.TopicOwners;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 

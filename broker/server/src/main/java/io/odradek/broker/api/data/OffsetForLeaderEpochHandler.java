@@ -14,7 +14,7 @@ import io.odradek.broker.replica.rules.EpochEnd;
 import io.odradek.broker.replica.rules.PartitionReplica;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.TopicImage;
-import io.odradek.controller.image.mirror.TopicOwners;
+import io.odradek.controller.image.owner.TopicOwners;
 import io.odradek.wire.api.ApiKey;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.codec.Response;

@@ -2,7 +2,7 @@ package io.odradek.broker.api.group;
 
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.TopicImage;
-import io.odradek.controller.image.mirror.TopicOwners;
+import io.odradek.controller.image.owner.TopicOwners;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.message.OffsetCommitRequest.OffsetCommitRequestPartition;
 import io.odradek.wire.message.OffsetCommitRequest.OffsetCommitRequestTopic;

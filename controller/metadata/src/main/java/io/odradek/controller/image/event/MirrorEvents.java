@@ -6,7 +6,7 @@ import io.odradek.controller.image.MirrorRecords;
 import io.odradek.controller.image.TopicImage;
 import io.odradek.controller.image.mirror.MirrorImage;
 import io.odradek.controller.image.mirror.MirrorTopic;
-import io.odradek.controller.image.mirror.TopicOwners;
+import io.odradek.controller.image.owner.TopicOwners;
 import io.odradek.wire.api.MirrorState;
 import io.odradek.wire.control.metadata.MetadataRecord;
 import io.odradek.wire.control.mirror.MirrorPartitionRecord;

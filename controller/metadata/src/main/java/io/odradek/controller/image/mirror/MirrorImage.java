@@ -24,7 +24,7 @@ import org.pcollections.PMap;
  * @param secrets by mirror; kept apart, because copies of the metadata omit them
  * @param acls the mirror that created each ACL
  * @param topics includes the stopped ones, until they or their mirror are deleted
- * @param owners by topic; they outlast the mirrors. See {@link TopicOwners}
+ * @param owners by topic; they outlast the mirrors. See {@code TopicOwners}
  */
 public record MirrorImage(
         PMap<String, MirrorRecord> mirrors,

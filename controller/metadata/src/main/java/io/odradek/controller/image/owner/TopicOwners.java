@@ -1,7 +1,8 @@
-package io.odradek.controller.image.mirror;
+package io.odradek.controller.image.owner;
 
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.GatedFeature;
+import io.odradek.controller.image.mirror.MirrorTopic;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.control.mirror.MirrorPartitionRecord;
 import io.odradek.wire.control.mirror.Move;

@@ -1,4 +1,4 @@
-package io.odradek.controller.image.mirror;
+package io.odradek.controller.image.owner;
 
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.GatedFeature;
