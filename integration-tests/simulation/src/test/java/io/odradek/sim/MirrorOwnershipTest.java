@@ -79,9 +79,9 @@ final class MirrorOwnershipTest {
         assertEquals(1, send(copy, moved, 1, record("second")).baseOffset());
     }
 
-    /** The restart leaves only a snapshot of the producers, whose timestamp is not that of the batch. */
+    /** The restart leaves only a snapshot of the producers, which does not tell what a batch contained. */
     @ParameterizedTest
-    @CsvSource({"false, 0", "true, 3600000"})
+    @CsvSource({"false, 0", "false, 3600000", "true, 3600000"})
     void aMovedProducersRetryIsRecognizedAfterARestart(boolean hasRange, long clockAheadMs) {
         pair.start();
         if (hasRange) {
@@ -97,6 +97,11 @@ final class MirrorOwnershipTest {
         copy.hosts.forEach(SimHost::start);
         copy.awaitInSync();
         assertEquals(0, send(copy, moved, 0, batch.get()).baseOffset());
+        if (!hasRange) {
+            assertEquals(
+                    ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER.code(),
+                    send(copy, moved, 0, record("another's")).errorCode());
+        }
     }
 
     @Test

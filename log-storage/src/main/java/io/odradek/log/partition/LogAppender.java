@@ -11,6 +11,7 @@ import io.odradek.log.batch.TimestampType;
 import io.odradek.log.batch.TransactionMarker;
 import io.odradek.log.io.Invariants;
 import io.odradek.log.segment.AbortedTransaction;
+import io.odradek.log.segment.HeaderScan;
 import io.odradek.log.segment.Segment;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -59,9 +60,15 @@ final class LogAppender {
                             + batches);
         }
         if (idempotent) {
-            view.wrap(records, records.position());
-            switch (sharedId ? parts.producers.checkWithContent(view) : parts.producers.check(view)) {
+            switch (parts.producers.check(view.wrap(records, records.position()))) {
                 case ProducerCheckResult.Accepted _ -> {}
+                case ProducerCheckResult.Duplicate _
+                when sharedId && !hasContentOfOriginal(view) -> {
+                    return new AppendOutcome.Rejected(
+                            RejectReason.OUT_OF_ORDER_SEQUENCE,
+                            "A producer with id %d, perhaps of another cluster, has used sequence number %d for other records"
+                                    .formatted(view.producerId(), view.baseSequence()));
+                }
                 case ProducerCheckResult.Duplicate(long first, long last, long timestamp) -> {
                     return new AppendOutcome.Duplicate(first, last, logAppendTime(timestamp));
                 }
@@ -78,6 +85,32 @@ final class LogAppender {
                             + parts.config.segmentBytes());
         }
         return appendAssigned(records, leaderEpoch, nowMs, null);
+    }
+
+    /** False if that cannot be told any more, because storing a batch twice does less harm than losing it. */
+    private boolean hasContentOfOriginal(RecordBatchView retry) throws LogException {
+        ProducerEntry.@Nullable Batch original = parts.producers.originalOf(retry);
+        if (original == null) {
+            return false;
+        }
+        int fingerprint = ProducerEntry.Batch.fingerprint(retry);
+        if (original.fingerprint() != 0) {
+            return original.fingerprint() == fingerprint;
+        }
+        long offset = original.lastOffset();
+        int index = segments.floor(offset);
+        if (index < 0) {
+            return false;
+        }
+        try {
+            Segment segment = segments.get(index, parts.config.indexIntervalBytes());
+            HeaderScan scan = segment.headersFrom(segment.positionOf(offset));
+            return scan.next()
+                    && scan.header().lastOffset() == offset
+                    && ProducerEntry.Batch.fingerprint(scan.header()) == fingerprint;
+        } catch (IOException e) {
+            throw parts.health.failed(e, "read");
+        }
     }
 
     /** See {@link PartitionLog#isDuplicate}. */

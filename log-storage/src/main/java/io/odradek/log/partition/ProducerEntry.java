@@ -35,18 +35,12 @@ final class ProducerEntry {
         }
 
         /** What a retry has in common with the original. An append time changes the checksum. */
-        private static int fingerprint(RecordBatchView batch) {
+        static int fingerprint(RecordBatchView batch) {
             return hasAppendTime(batch) ? 31 * Long.hashCode(batch.baseTimestamp()) + batch.sizeInBytes() : batch.crc();
         }
 
         private static boolean hasAppendTime(RecordBatchView batch) {
             return batch.timestampType() == TimestampType.LOG_APPEND_TIME;
-        }
-
-        boolean hasContentOf(RecordBatchView retry) {
-            // A snapshot may have the time of the append instead of the batch's, and a retry's records are older than
-            // both.
-            return fingerprint == 0 ? retry.baseTimestamp() <= timestamp : fingerprint == fingerprint(retry);
         }
 
         long firstOffset() {

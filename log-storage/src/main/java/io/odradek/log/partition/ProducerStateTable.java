@@ -12,7 +12,6 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
@@ -99,18 +98,10 @@ final class ProducerStateTable {
                 : outOfOrder(batch, "its last sequence was " + entry.lastSequence());
     }
 
-    /** Like {@link #check}, if two producers may have the id: the sequence numbers alone do not make a duplicate. */
-    ProducerCheckResult checkWithContent(RecordBatchView batch) {
-        ProducerCheckResult result = check(batch);
-        if (!(result instanceof ProducerCheckResult.Duplicate)) {
-            return result;
-        }
-        ProducerEntry.@Nullable Batch original =
-                Objects.requireNonNull(find(batch.producerId())).find(batch.baseSequence(), batch.lastSequence());
-        return original != null && original.hasContentOf(batch)
-                ? result
-                : outOfOrder(
-                        batch, "a producer with that id, perhaps of another cluster, has used it for other records");
+    /** The tracked batch that has this batch's producer id and sequence numbers; null if there is none. */
+    ProducerEntry.@Nullable Batch originalOf(RecordBatchView batch) {
+        @Nullable ProducerEntry entry = find(batch.producerId());
+        return entry == null ? null : entry.find(batch.baseSequence(), batch.lastSequence());
     }
 
     private static ProducerCheckResult outOfOrder(RecordBatchView batch, String reason) {

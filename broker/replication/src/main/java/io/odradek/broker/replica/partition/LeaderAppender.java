@@ -17,6 +17,8 @@ import io.odradek.log.batch.BatchFormat;
 import io.odradek.log.batch.RecordBatchView;
 import io.odradek.log.batch.RejectReason;
 import io.odradek.log.batch.TransactionMarker;
+import io.odradek.log.io.NonBlockingReader;
+import io.odradek.log.io.PageCacheMissException;
 import io.odradek.log.partition.AppendOutcome;
 import io.odradek.log.partition.LogException;
 import io.odradek.log.partition.PartitionLog;
@@ -49,6 +51,9 @@ public final class LeaderAppender implements IdleReplicaSweeper.Part {
 
     /** Deferred markers are still to be written. No other write may precede them. */
     private boolean markersDue;
+
+    /** Kept while a comparison waits for the disk, because it bounds the attempts. */
+    private @Nullable NonBlockingReader retryReader;
 
     LeaderAppender(
             ManagedReplica host,
@@ -198,12 +203,9 @@ public final class LeaderAppender implements IdleReplicaSweeper.Part {
             return;
         }
         try {
-            switch (context.disk()
-                    .isolate(() -> log.appendAsLeader(
-                            item.records(),
-                            replica.leaderEpoch(),
-                            context.wallClockMs(),
-                            mayShareProducerId(item.records())))) {
+            switch (context.disk().<@Nullable AppendOutcome>isolate(() -> appendToLog(item.records()))) {
+                case null ->
+                    reject(batch, item, PartitionAppendResult.failed(ErrorCode.NOT_LEADER_OR_FOLLOWER, null, -1, -1));
                 case AppendOutcome.Appended appended -> {
                     traffic.written(
                             appended.lastOffset() - appended.firstOffset() + 1,
@@ -232,6 +234,24 @@ public final class LeaderAppender implements IdleReplicaSweeper.Part {
         } catch (LogException e) {
             reject(batch, item, errorResult(ErrorCode.KAFKA_STORAGE_ERROR));
             context.disk().logFailed(access, e);
+        }
+    }
+
+    /** Null if a retry must be compared with a batch that is not in the page cache yet. The producer then sends it again. */
+    private @Nullable AppendOutcome appendToLog(ByteBuffer records) throws LogException {
+        if (!mayShareProducerId(records) || !log.isDuplicate(records)) {
+            return log.appendAsLeader(records, replica.leaderEpoch(), context.wallClockMs());
+        }
+        NonBlockingReader reader = retryReader == null ? new NonBlockingReader() : retryReader;
+        retryReader = null;
+        try {
+            // The append of a duplicate writes nothing, so it may end at any read.
+            return reader.tryRead(
+                    () -> log.appendAsLeader(records, replica.leaderEpoch(), context.wallClockMs(), true));
+        } catch (PageCacheMissException miss) {
+            retryReader = reader;
+            context.disk().prefetch(miss, () -> {});
+            return null;
         }
     }
 
