@@ -1,9 +1,12 @@
 package io.odradek.sim;
 
+import io.odradek.controller.image.ClusterImage;
+import io.odradek.controller.image.CoordinatorTopics;
 import io.odradek.controller.image.owner.ProducerIdRanges;
 import io.odradek.controller.image.owner.TopicOwners;
 import io.odradek.log.batch.LogRecord;
 import io.odradek.sim.check.ClusterChecker;
+import io.odradek.sim.check.ReplicaInspector;
 import io.odradek.sim.client.RecordId;
 import io.odradek.sim.client.SimPartition;
 import io.odradek.sim.client.TransactionAttempt;
@@ -195,6 +198,24 @@ final class MirrorChecker {
         Set<RecordId> missing = new HashSet<>(due);
         missing.removeAll(committedRecords(copy));
         require(missing.isEmpty(), "a healthy topic has lost %d of %d records", missing.size(), due.size());
+    }
+
+    /**
+     * Whether the mirror reports that it holds topics back, and has a reason: a coordinator of the source has loaded a compacted
+     * log since {@code before}, which no longer says which topics have shared transactions.
+     */
+    static boolean isHeldForLackOfHistory(MirrorSite copy, MirrorSite source, ClusterImage before) {
+        boolean[] reloaded = {false};
+        ReplicaInspector.each(
+                source.hosts,
+                (_, replica) -> reloaded[0] |= CoordinatorTopics.contains(replica.topic())
+                        && replica.log().cleanedTo() > 0
+                        && before.partition(
+                                        replica.key().topicId(), replica.key().partition())
+                                .filter(then ->
+                                        then.leaderEpoch() < replica.replica().leaderEpoch())
+                                .isPresent());
+        return reloaded[0] && copy.describe().problems().toString().contains("may share transactions");
     }
 
     static void acknowledgedIsKept(MirrorSite site, MirrorWorkload workload) {

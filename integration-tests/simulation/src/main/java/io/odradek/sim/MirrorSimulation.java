@@ -1,5 +1,6 @@
 package io.odradek.sim;
 
+import io.odradek.controller.image.ClusterImage;
 import io.odradek.sim.check.ClusterChecker;
 import io.odradek.sim.client.IdempotentProducer;
 import io.odradek.sim.client.LogReader;
@@ -242,16 +243,18 @@ final class MirrorSimulation {
         }
         a.awaitInSync();
         b.awaitInSync();
-        workload.run(SETTLING_MS, this::nowMs);
+        ClusterImage settled = a.image();
+        workload.run(SETTLING_MS + 2_000, this::nowMs);
         Runnable repair = fault.inject(a, b);
         workload.run(2_000, this::nowMs);
         Set<RecordId> due = workload.committedSoFar();
         workload.run(2 * SETTLING_MS, this::nowMs);
+        boolean held = MirrorChecker.isHeldForLackOfHistory(b, a, settled);
         boolean whole = failOver(workload, clients, false, repair);
         outcomes.add(Outcome.FAILOVER_BESIDE_A_FAULT);
-        if (!shares) {
+        if (!shares && !held) {
             MirrorChecker.healthyTopicsKept(b, due);
-        } else if (whole) {
+        } else if (shares && whole) {
             MirrorChecker.scratchTransactionsAreWhole(b, Objects.requireNonNull(workload.scratch));
         }
     }

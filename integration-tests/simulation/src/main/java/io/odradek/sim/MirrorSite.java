@@ -116,7 +116,7 @@ final class MirrorSite {
         this.world = world;
         this.random = random;
         this.name = number == 0 ? "A" : "B";
-        this.ids = List.of(10 * number + 1, 10 * number + 2, 10 * number + 3);
+        this.ids = idsOf(number);
         this.clients = 1000 * (number + 1);
         var properties = new HashMap<>(Map.of(
                 "min.insync.replicas", "2",
@@ -136,6 +136,10 @@ final class MirrorSite {
             hosts.getLast().varyIdleSettings(random.nextLong());
         }
         this.operator = client();
+    }
+
+    static List<Integer> idsOf(int number) {
+        return List.of(10 * number + 1, 10 * number + 2, 10 * number + 3);
     }
 
     /** The operator calls it while waiting, once a wait has become long. */

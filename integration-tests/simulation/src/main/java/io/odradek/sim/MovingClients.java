@@ -39,8 +39,8 @@ final class MovingClients {
     MovingClients(MirrorSite first, SplittableRandom random) {
         this.random = random;
         this.name = first;
-        for (int i = 0; i < 3; i++) {
-            consumers.add(new MovingConsumer(first.client(), PARTITION));
+        for (int i = 0; i < 4; i++) {
+            consumers.add(new MovingConsumer(first.client(), PARTITION, i % 2 == 0));
             following.add(consumers.getLast().client());
         }
     }
@@ -138,6 +138,7 @@ final class MovingClients {
             require(
                     !planned
                             || movedEarly
+                            || consumer.hasGroup()
                             || seen.size() == consumer.delivered().size(),
                     "consumer %d has read records twice"
                             .formatted(consumer.client().host()));

@@ -89,8 +89,12 @@ final class SiteEnvironment implements SimEnvironment, ClientHistory {
         raftNetwork.quality(swarm.raftNetwork());
         checkers.add(new AcknowledgedIsKept());
         generalCheckers().forEach(checker -> (assumesNoRewind(checker) ? sinceRewind : checkers).add(checker));
+        ZoneLayout layout = ZoneLayout.oneRackEach(MirrorSite.idsOf(number), random.nextInt(3) == 0);
+        ZoneRules rules = ZoneRules.draw(random);
         this.site = new MirrorSite(this, random.split(), number, plan -> {
             Map<String, String> properties = new HashMap<>(plan.properties());
+            properties.putAll(layout.properties(plan.id()));
+            properties.putAll(layout.hasRacks() ? rules.properties() : Map.of());
             properties.putAll(SwarmSettings.of(seed, swarm, plan.id() % 10, random));
             properties.putAll(tiered ? TIERED : Map.of());
             return new HostPlan(
@@ -113,7 +117,7 @@ final class SiteEnvironment implements SimEnvironment, ClientHistory {
                 Set.of(),
                 faultyDisk ? new FaultyDiskInjector(this, site.hosts) : null,
                 tiered ? new StoreFaults(this, store, TierPlan.draw(seed)) : null,
-                null);
+                layout.hasRacks() ? new ZoneFaultInjector(this, layout, site.hosts) : null);
         if (Stress.of(seed).contains(Stress.IO_PAUSES)) {
             site.hosts.forEach(host -> host.pauseIo(pauses));
         }

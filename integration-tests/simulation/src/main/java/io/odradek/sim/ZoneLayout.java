@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 /**
  * The nodes of a simulated cluster, and their racks.
  *
- * @param brokers their ids count from 1
+ * @param brokers their ids count from 1, except in the second of two clusters
  * @param controllers a dedicated one has an id above 50
  * @param rackByNode empty for a cluster without racks
  */
@@ -26,6 +26,15 @@ record ZoneLayout(List<Integer> brokers, List<Integer> controllers, Map<Integer,
                         .mapToObj(id -> dedicated ? DEDICATED + id : id)
                         .toList(),
                 Map.of());
+    }
+
+    /** Three nodes that are both broker and controller, with any ids. */
+    static ZoneLayout oneRackEach(List<Integer> nodes, boolean hasRacks) {
+        Map<Integer, String> racks = new HashMap<>();
+        for (int i = 0; hasRacks && i < nodes.size(); i++) {
+            racks.put(nodes.get(i), RACKS.get(i));
+        }
+        return new ZoneLayout(nodes, nodes, Map.copyOf(racks));
     }
 
     /** Three zones of 1 to 4 brokers each, or two sites of 2 to 6. */

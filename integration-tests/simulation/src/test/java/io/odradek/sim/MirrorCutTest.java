@@ -8,6 +8,8 @@ import static io.odradek.sim.MirroredPair.transact;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.odradek.controller.image.CoordinatorTopics;
+import io.odradek.sim.node.SimHost;
 import io.odradek.testing.VirtualTime;
 import io.odradek.wire.api.MirrorAction;
 import io.odradek.wire.message.InitProducerIdResponse;
@@ -72,6 +74,25 @@ final class MirrorCutTest {
         failOver(keepsAll);
         assertEquals(keepsAll ? 3 : 1, committedRecords(copy, ORDERS));
         assertEquals(!keepsAll, copy.describe(ORDERS).endedAtCut());
+    }
+
+    @Test
+    void aSourceThatHasForgottenItsTransactionsHoldsAllTopicsBackAndSaysSo() {
+        start(TopicFault.PAUSED);
+        copy.alter(MirrorAction.PAUSE, SCRATCH, false);
+        var _ = source.produce(SCRATCH, 0, source.batch(1, null, "new"));
+        source.configure(CoordinatorTopics.TRANSACTIONS, "segment.ms", "100");
+        source.configure(CoordinatorTopics.TRANSACTIONS, "min.cleanable.dirty.ratio", "0.01");
+        for (int i = 0; i < 2; i++) {
+            transact(source, "shop", ORDERS);
+            source.run(500);
+        }
+        source.hosts.forEach(SimHost::kill);
+        source.hosts.forEach(SimHost::start);
+        transact(source, "shop", ORDERS);
+        pair.awaitProblem("'orders' with 'scratch'");
+        failOver(true);
+        assertEquals(4, committedRecords(copy, ORDERS));
     }
 
     @Test

@@ -184,6 +184,25 @@ final class MirrorOwnershipTest {
     }
 
     @Test
+    void aTopicMovesMoreOftenThanItsMovesAreRemembered() {
+        source.createMirror(copy, Map.of());
+        List<Integer> epochs = new ArrayList<>();
+        for (int move = 0; move < 10; move++) {
+            MirrorSite from = move % 2 == 0 ? source : copy;
+            MirrorSite to = move % 2 == 0 ? copy : source;
+            assertEquals(10L * move, write(from).baseOffset());
+            epochs.add(leaderEpoch(from));
+            to.alter(MirrorAction.START, ORDERS, false);
+            to.awaitCopy(from, ORDERS);
+            to.stop(".*", options -> options);
+            to.awaitState(".*", MirrorState.STOPPED);
+        }
+        assertEquals(
+                List.of(30L, 30L, 30L, 40L, 50L, 60L, 70L, 80L, 90L, 100L),
+                epochs.stream().map(epoch -> epochEnd(source, epoch)).toList());
+    }
+
+    @Test
     void aSwitchFencesTheSourceUntilItReclaimsTheTopic() {
         write(source);
         pair.start();

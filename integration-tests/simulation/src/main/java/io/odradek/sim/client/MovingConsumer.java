@@ -16,10 +16,12 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A consumer with {@code assign()} that keeps its position when it moves to another cluster. Like the Java client, it checks
- * the position with every new leader (KIP-320), and falls back on {@code auto.offset.reset=latest}.
+ * the position with every new leader (KIP-320), and falls back on {@code auto.offset.reset=latest}. With a group, it also
+ * commits its position, and now and then continues at the committed one, as after a rebalance.
  */
 public final class MovingConsumer {
     private static final long MS = SimClient.MS;
@@ -31,6 +33,7 @@ public final class MovingConsumer {
 
     private final SimClient client;
     private final SimPartition at;
+    private final @Nullable MovingGroup group;
     private final List<Delivery> delivered = new ArrayList<>();
     private Leader validatedBy = new Leader(-1, -1);
     private long position;
@@ -38,14 +41,19 @@ public final class MovingConsumer {
     /** That of the last batch. */
     private int epoch = -1;
 
-    public MovingConsumer(SimClient client, SimPartition at) {
+    public MovingConsumer(SimClient client, SimPartition at, boolean hasGroup) {
         this.client = client;
         this.at = at;
+        this.group = hasGroup ? new MovingGroup(client, at) : null;
         later();
     }
 
     public SimClient client() {
         return client;
+    }
+
+    public boolean hasGroup() {
+        return group != null;
     }
 
     public List<Delivery> delivered() {
@@ -67,6 +75,23 @@ public final class MovingConsumer {
     }
 
     private void poll() {
+        int choice = client.random().nextInt(20);
+        if (group != null && choice == 0) {
+            group.fetch(this::seek, this::later);
+        } else if (group != null && choice < 5 && position != LATEST) {
+            group.commit(new MovingGroup.Position(position, epoch), this::later);
+        } else {
+            consume();
+        }
+    }
+
+    private void seek(MovingGroup.Position committed) {
+        position = committed.offset();
+        epoch = committed.leaderEpoch();
+        validatedBy = new Leader(-1, -1);
+    }
+
+    private void consume() {
         var leader = new Leader(client.leader(at).orElse(-1), client.leaderEpoch(at));
         if (leader.broker < 0) {
             retry();
