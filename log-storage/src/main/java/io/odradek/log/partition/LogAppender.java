@@ -88,7 +88,7 @@ final class LogAppender {
     }
 
     /** False if that cannot be told any more, because storing a batch twice does less harm than losing it. */
-    private boolean hasContentOfOriginal(RecordBatchView retry) throws LogException {
+    boolean hasContentOfOriginal(RecordBatchView retry) throws LogException {
         ProducerEntry.@Nullable Batch original = parts.producers.originalOf(retry);
         if (original == null) {
             return false;

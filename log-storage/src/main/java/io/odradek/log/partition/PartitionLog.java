@@ -2,6 +2,7 @@ package io.odradek.log.partition;
 
 import io.odradek.log.batch.BatchFormat;
 import io.odradek.log.batch.ProducerReset;
+import io.odradek.log.batch.RecordBatchView;
 import io.odradek.log.batch.TransactionMarker;
 import io.odradek.log.clean.CleanPlan;
 import io.odradek.log.clean.CleanRules;
@@ -299,6 +300,11 @@ public final class PartitionLog {
                 .appender
                 .appendAsLeader(
                         records, leaderEpoch, nowMs, parts.config.rules().withMaxMessageBytes(bytesMax), false);
+    }
+
+    /** For a batch that {@link #isDuplicate}: whether it has the records of the stored one, which may have to be read. */
+    public boolean hasContentOfOriginal(ByteBuffer records) throws LogException {
+        return helpers().appender.hasContentOfOriginal(new RecordBatchView().wrap(records, records.position()));
     }
 
     /** Whether these records repeat an idempotent producer's batch, so that {@link #appendAsLeader} would write nothing. */

@@ -17,6 +17,7 @@ import io.odradek.broker.validation.ValidationRequest;
 import io.odradek.config.SchemaValidationKeys;
 import io.odradek.log.batch.BatchProblem;
 import io.odradek.log.batch.Repacking;
+import io.odradek.log.io.NonBlockingReader;
 import io.odradek.log.partition.PartitionLog;
 import io.odradek.log.shard.Shard;
 import io.odradek.wire.api.ErrorCode;
@@ -168,7 +169,8 @@ final class AppendQueue {
         /** Another thread reads its records, so it cannot be finished, not even by the request's timeout. */
         private boolean inWork;
 
-        private boolean awaitsBudget;
+        private boolean awaitsDisk;
+        private @Nullable NonBlockingReader reader;
         private Shard.Timer hangWatch = () -> {};
 
         /** Its records are valid and in the topic's format, or will not be written. */
@@ -264,15 +266,22 @@ final class AppendQueue {
             request.startTimer(loop); // Fires at once if the timeout has passed meanwhile.
         }
 
+        private NonBlockingReader reader() {
+            if (reader == null) {
+                reader = new NonBlockingReader();
+            }
+            return reader;
+        }
+
         private void endDelay() {
-            awaitsBudget = false;
+            awaitsDisk = false;
             hangWatch.cancel();
             advance(key);
         }
 
         @Override
         boolean proceed() {
-            if (isFinished() || inWork || awaitsBudget) {
+            if (isFinished() || inWork || awaitsDisk) {
                 return isFinished();
             }
             @Nullable AssignedPartition assigned = ledPartition();
@@ -293,8 +302,14 @@ final class AppendQueue {
                         return true;
                     }
                     hangWatch = disks.whenHung(loop, log, this::endDelay);
-                    awaitsBudget = true;
+                    awaitsDisk = true;
                     assigned.hosted.delayAppend(this::endDelay);
+                    return false;
+                }
+                LeaderAppender leader = assigned.hosted.asLeader();
+                awaitsDisk = leader.needsOriginal(item.records())
+                        && leader.prefetchOriginal(item.records(), reader(), this::endDelay);
+                if (awaitsDisk) {
                     return false;
                 }
             }

@@ -52,9 +52,6 @@ public final class LeaderAppender implements IdleReplicaSweeper.Part {
     /** Deferred markers are still to be written. No other write may precede them. */
     private boolean markersDue;
 
-    /** Kept while a comparison waits for the disk, because it bounds the attempts. */
-    private @Nullable NonBlockingReader retryReader;
-
     LeaderAppender(
             ManagedReplica host,
             PartitionAccess access,
@@ -203,9 +200,12 @@ public final class LeaderAppender implements IdleReplicaSweeper.Part {
             return;
         }
         try {
-            switch (context.disk().<@Nullable AppendOutcome>isolate(() -> appendToLog(item.records()))) {
-                case null ->
-                    reject(batch, item, PartitionAppendResult.failed(ErrorCode.NOT_LEADER_OR_FOLLOWER, null, -1, -1));
+            switch (context.disk()
+                    .isolate(() -> log.appendAsLeader(
+                            item.records(),
+                            replica.leaderEpoch(),
+                            context.wallClockMs(),
+                            mayShareProducerId(item.records())))) {
                 case AppendOutcome.Appended appended -> {
                     traffic.written(
                             appended.lastOffset() - appended.firstOffset() + 1,
@@ -237,22 +237,26 @@ public final class LeaderAppender implements IdleReplicaSweeper.Part {
         }
     }
 
-    /** Null if a retry must be compared with a batch that is not in the page cache yet. The producer then sends it again. */
-    private @Nullable AppendOutcome appendToLog(ByteBuffer records) throws LogException {
-        if (!mayShareProducerId(records) || !log.isDuplicate(records)) {
-            return log.appendAsLeader(records, replica.leaderEpoch(), context.wallClockMs());
-        }
-        NonBlockingReader reader = retryReader == null ? new NonBlockingReader() : retryReader;
-        retryReader = null;
+    /** Whether the batch looks like a retry, but may be another producer's. Its append then compares it with the stored batch. */
+    public boolean needsOriginal(ByteBuffer records) {
+        return mayShareProducerId(records) && log.isDuplicate(records);
+    }
+
+    /**
+     * Returns whether that comparison would wait for the disk. Then this loads the stored batch, and runs {@code retry}.
+     *
+     * @param reader the same for all attempts of one append
+     */
+    public boolean prefetchOriginal(ByteBuffer records, NonBlockingReader reader, Runnable retry) {
         try {
-            // The append of a duplicate writes nothing, so it may end at any read.
-            return reader.tryRead(
-                    () -> log.appendAsLeader(records, replica.leaderEpoch(), context.wallClockMs(), true));
+            var _ = reader.tryRead(() -> log.hasContentOfOriginal(records));
         } catch (PageCacheMissException miss) {
-            retryReader = reader;
-            context.disk().prefetch(miss, () -> {});
-            return null;
+            context.disk().prefetch(miss, retry);
+            return true;
+        } catch (LogException e) {
+            context.disk().logFailed(access, e);
         }
+        return false;
     }
 
     /** Writes a transaction marker, which is acknowledged as with acks=all. */

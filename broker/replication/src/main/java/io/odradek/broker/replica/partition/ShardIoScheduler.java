@@ -207,7 +207,7 @@ public final class ShardIoScheduler {
      * Runs an operation of one log. An unchecked exception fails only that operation, and not the other partitions' work in the
      * same task; it is thrown again in a task of its own.
      */
-    <T extends @Nullable Object> T isolate(CallableOp<T, LogException> operation) throws LogException {
+    <T> T isolate(CallableOp<T, LogException> operation) throws LogException {
         try {
             return operation.call();
         } catch (RuntimeException | Error e) {
