@@ -421,7 +421,8 @@ final class LeaderReplica {
     private void propose(long now) {
         List<IsrProposal.Member> members = new ArrayList<>(followers.size() + 1);
         members.add(new IsrProposal.Member(rules.brokerId(), -1));
-        boolean changes = false;
+        // Any proposal ends the recovery from an unclean election, and without followers there would never be one.
+        boolean changes = followers.isEmpty() && partition.recovering() && partition.partitionEpoch() == partitionEpoch;
         for (FollowerState followerState : followers) {
             boolean inNewIsr = followerState.inIsr()
                     ? !isLagging(
