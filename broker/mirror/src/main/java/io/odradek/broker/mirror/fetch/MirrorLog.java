@@ -35,6 +35,9 @@ final class MirrorLog {
     private static final int SCAN_BYTES = 1 << 20;
     private static final int UNCOMMITTED_BYTES_MAX = 2 * SourceBroker.BYTES_MAX;
 
+    /** Further ones are counted with the last. */
+    private static final int UNCOMMITTED_APPENDS_MAX = 32;
+
     /** A segment spans at most this many offsets. */
     private static final long SPAN_MAX = Integer.MAX_VALUE;
 
@@ -284,7 +287,8 @@ final class MirrorLog {
                     ? cursor.view().baseOffset()
                     : lastMarker;
         }
-        uncommitted.add(new Append(end(), batches.remaining()));
+        int merged = uncommitted.size() < UNCOMMITTED_APPENDS_MAX ? 0 : uncommitted.removeLast().bytes;
+        uncommitted.add(new Append(end(), merged + batches.remaining()));
         uncommittedBytes += batches.remaining();
         return Optional.empty();
     }

@@ -64,6 +64,9 @@ final class MirroredPartition {
     private @Nullable MirrorException problem;
     private CopyStage stage = CopyStage.LOCATING;
 
+    /** The last step that asked the source. It is given up when the copy ends, because the source may never answer. */
+    private CompletableFuture<Boolean> sourceStep = CompletableFuture.completedFuture(false);
+
     /** A failover would keep at least what the source had at this time. */
     private long recoverableMs = -1;
 
@@ -141,6 +144,7 @@ final class MirroredPartition {
             stopFetching();
             stage = CopyStage.LOCATING;
             problem = null;
+            sourceStep.complete(false);
         }
         if (busy
                 || state.getParting().getSealed()
@@ -197,6 +201,11 @@ final class MirroredPartition {
         });
     }
 
+    private void awaitSource(CompletableFuture<Boolean> work) {
+        sourceStep = work;
+        await(work);
+    }
+
     private void later() {
         if (!scheduled && !closed) {
             scheduled = true;
@@ -218,7 +227,7 @@ final class MirroredPartition {
         } else if (stage instanceof CopyStage.Locating) {
             Optional<MirrorFetcher.Location> cached =
                     location == null ? fetcher.cached(topic, key.partition()) : Optional.empty();
-            await(cached.map(CompletableFuture::completedFuture)
+            awaitSource(cached.map(CompletableFuture::completedFuture)
                     .orElseGet(() -> fetcher.locate(topic, key.partition()))
                     .thenApply(this::onLocated));
         } else if (stage instanceof CopyStage.Skipping && open.start() < open.end()) {
@@ -414,7 +423,7 @@ final class MirroredPartition {
         leaveBroker();
         SourceClient client = fetcher.client();
         MetadataResponse.MetadataResponsePartition partition = location().partition();
-        await(client.offset(topic, partition, SourceClient.EARLIEST)
+        awaitSource(client.offset(topic, partition, SourceClient.EARLIEST)
                 .thenCombine(client.offset(topic, partition, SourceClient.LATEST), (start, end) -> {
                     if (!closed && open.equals(log)) {
                         onSourceRange(open, start, end);
