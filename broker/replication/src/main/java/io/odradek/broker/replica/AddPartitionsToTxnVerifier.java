@@ -9,6 +9,7 @@ import io.odradek.config.TransactionKeys;
 import io.odradek.controller.image.CoordinatorTopics;
 import io.odradek.controller.image.PartitionImage;
 import io.odradek.controller.image.config.TopicConfigs;
+import io.odradek.controller.image.owner.ProducerIdRanges;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.codec.Response;
 import io.odradek.wire.message.AddPartitionsToTxnRequest;
@@ -53,7 +54,12 @@ final class AddPartitionsToTxnVerifier implements TransactionVerifier {
                 .map(PartitionImage::leader)
                 .orElse(-1);
         if (coordinator < 0) {
-            callback.accept(new VerificationResult(ErrorCode.COORDINATOR_NOT_AVAILABLE, -1));
+            // A producer that has moved here from another cluster would wait for a topic that nobody creates.
+            boolean unknown =
+                    brokers.image().topic(CoordinatorTopics.TRANSACTIONS).isEmpty()
+                            && ProducerIdRanges.isOutsideOwn(brokers.image(), writer.producerId());
+            callback.accept(new VerificationResult(
+                    unknown ? ErrorCode.INVALID_PRODUCER_ID_MAPPING : ErrorCode.COORDINATOR_NOT_AVAILABLE, -1));
             return;
         }
         var transaction = new AddPartitionsToTxnTransaction(
