@@ -1,7 +1,9 @@
 package io.odradek.common.text;
 
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Gatherers;
 
 /** Reads a comma-separated list of regular expressions, as MirrorMaker's configs have them. Pure. */
 public final class RegexList {
@@ -25,5 +27,14 @@ public final class RegexList {
             joined.append(depth == 0 && token.group("comma") != null ? "|" : text);
         }
         return joined.toString();
+    }
+
+    /** Expressions that together match exactly these topics, each short enough for a broker to compile. */
+    public static List<String> ofTopicNames(List<String> names) {
+        return names.stream()
+                .map(name -> name.replace(".", "[.]"))
+                .gather(Gatherers.windowFixed(50))
+                .map(some -> String.join("|", some))
+                .toList();
     }
 }

@@ -8,6 +8,7 @@ import io.odradek.sim.client.RecordId;
 import io.odradek.sim.client.SimPartition;
 import io.odradek.sim.node.BugHooks;
 import io.odradek.sim.node.SimHost;
+import io.odradek.wire.api.LeftBehind;
 import io.odradek.wire.api.MirrorAction;
 import io.odradek.wire.api.MirrorState;
 import java.util.ArrayList;
@@ -209,13 +210,15 @@ final class MirrorSimulation {
         if (underLoad && random.nextInt(3) == 0) {
             cancelSwitch(to);
         }
-        to.stop(ALL, options -> options.moveClients(underLoad));
+        // A consumer that has moved early, or is late with the last move, has offsets of its own there.
+        to.stop(ALL, options -> options.moveClients(underLoad).accept(List.of(LeftBehind.GROUPS.name())));
         boolean early = random.nextInt(3) == 0;
         if (early) {
             clients.moveTo(to, true);
         }
         to.awaitState(ALL, MirrorState.STOPPED);
         clients.moveTo(to, early);
+        clients.windDown();
         workload.kill();
         MirrorChecker.leaderEpochsRose(from, to);
         outcomes.add(Outcome.PLANNED_SWITCH);
@@ -279,6 +282,7 @@ final class MirrorSimulation {
         a.run(random.nextInt(1_000));
         workload.kill();
         b.awaitState(ALL, MirrorState.STOPPED);
+        clients.windDown();
         clients.excuse(
                 a,
                 b.describe(MovingClients.PARTITION.topic())

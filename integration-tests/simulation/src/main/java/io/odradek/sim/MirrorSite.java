@@ -1,6 +1,7 @@
 package io.odradek.sim;
 
 import io.odradek.controller.image.ClusterImage;
+import io.odradek.controller.image.ConfigResource;
 import io.odradek.controller.image.PartitionImage;
 import io.odradek.controller.image.Uuids;
 import io.odradek.controller.image.owner.TopicOwners;
@@ -282,9 +283,14 @@ final class MirrorSite {
 
     /** @param value null to remove it */
     void configure(String topic, String key, @Nullable String value) {
+        configure(ConfigResource.topic(topic), key, value);
+    }
+
+    void configure(ConfigResource resource, String key, @Nullable String value) {
         var change = new IncrementalAlterConfigsRequest.AlterableConfig(key, (byte) (value == null ? 1 : 0), value);
         var request = new IncrementalAlterConfigsRequest(
-                List.of(new IncrementalAlterConfigsRequest.AlterConfigsResource((byte) 2, topic, List.of(change))),
+                List.of(new IncrementalAlterConfigsRequest.AlterConfigsResource(
+                        (byte) resource.type().code(), resource.name(), List.of(change))),
                 false);
         var _ = call(
                 request,

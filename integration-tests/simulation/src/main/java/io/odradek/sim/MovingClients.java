@@ -21,6 +21,7 @@ import java.util.stream.Collectors;
 final class MovingClients {
     static final SimPartition PARTITION = new SimPartition("moving", 0);
     private static final long MS = 1_000_000;
+    private static final long MOVE_MS_MAX = 12_000;
 
     private final SplittableRandom random;
     private final List<MovingProducer> producers = new ArrayList<>();
@@ -54,16 +55,23 @@ final class MovingClients {
 
     void write() {
         for (MovingProducer producer : producers) {
-            producer.setWriting(true);
+            producer.writeUntil(Long.MAX_VALUE);
             if (!following.contains(producer.client())) {
                 following.add(producer.client());
             }
         }
     }
 
+    /** Lets the producers write for as long as a move may take. With slow disks, a checker's read would never catch up with them. */
+    void windDown() {
+        producers.stream()
+                .filter(MovingProducer::isWriting)
+                .forEach(producer -> producer.writeUntil(producer.client().nowNanos() + MOVE_MS_MAX * MS));
+    }
+
     /** Returns once no record is in flight. */
     void pause() {
-        producers.forEach(producer -> producer.setWriting(false));
+        producers.forEach(producer -> producer.writeUntil(0));
         name.await(() -> producers.stream().allMatch(MovingProducer::isIdle) ? "" : "a moving producer is retrying");
     }
 
@@ -73,7 +81,8 @@ final class MovingClients {
         name = site;
         for (SimClient client : following) {
             client.after(
-                    random.nextLong(random.nextInt(4) == 0 ? 12_000 : 2_000) * MS, () -> client.rebootstrap(name.ids));
+                    random.nextLong(random.nextInt(4) == 0 ? MOVE_MS_MAX : 2_000) * MS,
+                    () -> client.rebootstrap(name.ids));
         }
     }
 

@@ -1,5 +1,7 @@
 package io.odradek.sim;
 
+import io.odradek.broker.replica.partition.PartitionAccess;
+import io.odradek.broker.replica.rules.PartitionKey;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.mirror.MirrorTopic;
 import io.odradek.raft.RaftMessage;
@@ -12,6 +14,7 @@ import io.odradek.sim.check.AcknowledgedIsKept;
 import io.odradek.sim.check.ChecksumsAgree;
 import io.odradek.sim.check.ClusterChecker;
 import io.odradek.sim.check.InSyncHoldCommitted;
+import io.odradek.sim.check.ReplicaInspector;
 import io.odradek.sim.check.WatermarkNeverFalls;
 import io.odradek.sim.client.ClientHistory;
 import io.odradek.sim.client.RecordId;
@@ -33,7 +36,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
-import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -51,7 +53,15 @@ final class SiteEnvironment implements SimEnvironment, ClientHistory {
             "remote.log.manager.task.interval.ms", "300",
             "remote.log.manager.task.retry.backoff.max.ms", "1000");
 
-    private record Rewind(UUID topicId, int partition, int leaderEpoch) {}
+    private record Rewind(PartitionKey partition, int leaderEpoch, long offset) {
+        /** A replica may be late, or return from a copy of its disk. */
+        boolean isDueAt(PartitionAccess replica) {
+            long first = Math.max(offset, replica.log().logStartOffset());
+            return replica.key().equals(partition)
+                    && first < replica.log().logEndOffset()
+                    && replica.log().latestEpoch() < leaderEpoch;
+        }
+    }
 
     final MirrorSite site;
     final FaultInjector faults;
@@ -138,7 +148,9 @@ final class SiteEnvironment implements SimEnvironment, ClientHistory {
     /** A violation is thrown here, and not into a node, which would handle it as its own failure. */
     private void poll() {
         scheduler().after(CHECK_INTERVAL_NANOS, () -> {
-            if (sinceRewind.isEmpty() && Convergence.reached(site.hosts)) {
+            if (!dueRewinds().isEmpty()) {
+                sinceRewind.clear();
+            } else if (sinceRewind.isEmpty() && Convergence.reached(site.hosts)) {
                 generalCheckers().stream()
                         .filter(SiteEnvironment::assumesNoRewind)
                         .forEach(sinceRewind::add);
@@ -149,6 +161,16 @@ final class SiteEnvironment implements SimEnvironment, ClientHistory {
             }
             poll();
         });
+    }
+
+    private List<String> dueRewinds() {
+        List<String> due = new ArrayList<>();
+        ReplicaInspector.each(
+                site.hosts,
+                (host, replica) -> rewinds.stream()
+                        .filter(rewind -> rewind.isDueAt(replica))
+                        .forEach(rewind -> due.add("%s on node %d: %s".formatted(replica.name(), host.id(), rewind))));
+        return due;
     }
 
     private void observe(Consumer<ClusterChecker> check) {
@@ -178,6 +200,10 @@ final class SiteEnvironment implements SimEnvironment, ClientHistory {
         }
         site.awaitInSync();
         site.run(1_000);
+        if (!dueRewinds().isEmpty()) {
+            throw new ClusterChecker.Violation(
+                    SiteEnvironment.class, "records that were given up remain in " + dueRewinds());
+        }
         checkers.forEach(checker -> checker.finished(site.hosts));
         pauses.requireNoLoopWaited();
     }
@@ -186,7 +212,11 @@ final class SiteEnvironment implements SimEnvironment, ClientHistory {
     public void metadataApplied(int host, ClusterImage image) {
         for (MirrorTopic topic : image.mirrors().topics().values()) {
             topic.partitions().forEach((index, state) -> {
-                if (state.getRewindEpoch() > 0 && rewinds.add(new Rewind(topic.id(), index, state.getRewindEpoch()))) {
+                if (state.getRewindEpoch() > 0
+                        && rewinds.add(new Rewind(
+                                new PartitionKey(topic.id(), index),
+                                state.getRewindEpoch(),
+                                state.getDiscardedFrom()))) {
                     sinceRewind.clear();
                 }
             });

@@ -10,10 +10,14 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.odradek.controller.image.AccessImage;
 import io.odradek.controller.image.ConfigResource;
+import io.odradek.controller.image.Uuids;
+import io.odradek.sim.node.BugHooks;
+import io.odradek.sim.node.SimHost;
 import io.odradek.testing.VirtualTime;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.api.MirrorAction;
 import io.odradek.wire.api.MirrorState;
+import io.odradek.wire.codec.ByteRecords;
 import io.odradek.wire.message.AlterClientQuotasRequest;
 import io.odradek.wire.message.AlterClientQuotasResponse;
 import io.odradek.wire.message.AlterMirrorsResponse;
@@ -27,8 +31,12 @@ import io.odradek.wire.message.CreateAclsRequest;
 import io.odradek.wire.message.CreateAclsResponse;
 import io.odradek.wire.message.DeleteAclsRequest;
 import io.odradek.wire.message.DeleteAclsResponse;
+import io.odradek.wire.message.DeleteGroupsRequest;
+import io.odradek.wire.message.DeleteGroupsResponse;
 import io.odradek.wire.message.DescribeShareGroupOffsetsRequest;
 import io.odradek.wire.message.DescribeShareGroupOffsetsResponse;
+import io.odradek.wire.message.ProduceRequest;
+import io.odradek.wire.message.ProduceResponse;
 import io.odradek.wire.message.ShareGroupHeartbeatRequest;
 import io.odradek.wire.message.ShareGroupHeartbeatResponse;
 import java.nio.ByteBuffer;
@@ -50,17 +58,23 @@ final class MirrorCheckTest {
     private static final byte ALL = 2;
     private static final byte ALLOW = 3;
 
-    private final MirroredPair pair = new MirroredPair(Map.of(
+    private static final Map<String, String> SETTINGS = Map.of(
             "authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
             "super.users", "User:root",
             "allow.everyone.if.no.acl.found", "true",
             "remote.log.storage.system.enable", "true",
-            "share.coordinator.state.topic.num.partitions", "1"));
+            "share.coordinator.state.topic.num.partitions", "1");
+
+    private final MirroredPair pair = new MirroredPair(SETTINGS);
     private final MirrorSite source = pair.source;
     private final MirrorSite copy = pair.copy;
 
     private List<String> obstacles(String topics) {
-        return copy.check(topics).stream()
+        return obstacles(copy, topics);
+    }
+
+    private static List<String> obstacles(MirrorSite site, String topics) {
+        return site.check(topics).stream()
                 .filter(AlterMirrorsResponse.Finding::blocks)
                 .map(finding -> finding.kind() + " " + finding.message())
                 .toList();
@@ -216,9 +230,9 @@ final class MirrorCheckTest {
     }
 
     /** The salts stand for the passwords. */
-    private String usersAndQuotas() {
-        copy.run(2_500);
-        AccessImage access = copy.image().access();
+    private static String usersAndQuotas(MirrorSite site) {
+        site.run(2_500);
+        AccessImage access = site.image().access();
         Map<String, String> all = new TreeMap<>();
         access.credentials()
                 .forEach((user, credential) ->
@@ -239,28 +253,42 @@ final class MirrorCheckTest {
         pair.start();
         assertEquals(
                 "{gone=one, own=kept, quota gone=[100.0], quota own=[5.0], quota shop=[100.0], shop=one}",
-                usersAndQuotas());
+                usersAndQuotas(copy));
         assertContains("User 'root' has a SCRAM credential at the source, but none here.", copy.check(".*"));
         setUser(source, "shop", "two");
         setQuota(source, "shop", 200);
         setUser(source, "gone", "");
         setQuota(source, "gone", 0);
         String followed = "{own=kept, quota own=[5.0], quota shop=[200.0], shop=two}";
-        assertEquals(followed, usersAndQuotas());
+        assertEquals(followed, usersAndQuotas(copy));
         copy.stop(ORDERS, options -> options);
         copy.awaitState(ORDERS, MirrorState.STOPPED);
         setUser(source, "shop", "");
         setQuota(source, "shop", 1);
-        assertEquals(followed, usersAndQuotas());
+        assertEquals(followed, usersAndQuotas(copy));
+        pair.awaitProblem("user 'shop'; quota producer_byte_rate of {user=shop}");
+        assertContains("USERS User 'shop' was changed or deleted", obstacles("audit"));
     }
 
     private static void allow(MirrorSite site, String principal, byte operation) {
-        var acl = new CreateAclsRequest.AclCreation(TOPIC, ORDERS, (byte) 3, principal, "*", operation, ALLOW);
+        create(site, new CreateAclsRequest.AclCreation(TOPIC, ORDERS, (byte) 3, principal, "*", operation, ALLOW));
+    }
+
+    private static void allowPrefix(MirrorSite site, String principal, String prefix) {
+        create(site, new CreateAclsRequest.AclCreation(TOPIC, prefix, (byte) 4, principal, "*", ALL, ALLOW));
+    }
+
+    private static void create(MirrorSite site, CreateAclsRequest.AclCreation acl) {
         var _ = site.call(
                 new CreateAclsRequest(List.of(acl)),
                 3,
                 CreateAclsResponse.class,
                 response -> MirrorSite.unless(response.results().getFirst().errorCode()));
+    }
+
+    private static void revoke(MirrorSite site, String principal) {
+        var all = new DeleteAclsRequest.DeleteAclsFilter((byte) 1, null, (byte) 1, principal, null, (byte) 1, (byte) 1);
+        var _ = site.call(new DeleteAclsRequest(List.of(all)), 3, DeleteAclsResponse.class, _ -> "");
     }
 
     private static Set<String> principals(MirrorSite site) {
@@ -299,13 +327,179 @@ final class MirrorCheckTest {
         List.of("User:*", "User:dismissed").forEach(principal -> allow(source, principal, ALL));
         pair.start();
         pair.stop(options -> options);
-        var revoked = new DeleteAclsRequest.DeleteAclsFilter(
-                (byte) 1, null, (byte) 1, "User:dismissed", null, (byte) 1, (byte) 1);
-        var _ = copy.call(new DeleteAclsRequest(List.of(revoked)), 3, DeleteAclsResponse.class, _ -> "");
+        revoke(copy, "User:dismissed");
         source.createMirror(copy, Map.of());
         source.alter(MirrorAction.START, ORDERS, false);
         source.run(3_000);
         assertEquals(Set.of("User:* 3"), principals(source));
+    }
+
+    @Test
+    void afterAFailbackUsersQuotasAndPrefixedAclsAreTheOwnersUnlessThisClusterNeedsThem() {
+        source.createTopic("other", 1, Map.of());
+        allowPrefix(source, "User:odradek-mirror", "o");
+        allowPrefix(source, "User:shop", "ord");
+        allowPrefix(source, "User:gone", "ord");
+        allowPrefix(source, "User:both", "o");
+        for (String user : List.of("shop", "gone", "both")) {
+            setUser(source, user, "one");
+            setQuota(source, user, 100);
+        }
+        copy.alter(MirrorAction.START, ORDERS, false);
+        copy.run(3_000);
+        pair.stop(options -> options);
+        List.of("shop", "both").forEach(user -> setUser(copy, user, "two"));
+        List.of("shop", "both").forEach(user -> setQuota(copy, user, 200));
+        setUser(copy, "gone", "");
+        setQuota(copy, "gone", 0);
+        List.of("User:gone", "User:both").forEach(principal -> revoke(copy, principal));
+
+        source.createMirror(copy, Map.of());
+        source.alter(MirrorAction.START, ORDERS, false);
+        assertEquals("{both=one, quota both=[100.0], quota shop=[200.0], shop=two}", usersAndQuotas(source));
+        assertEquals(Set.of("User:odradek-mirror 3", "User:shop 3", "User:both 3"), principals(source));
+        List<String> obstacles = obstacles(source, ".*");
+        assertEquals(3, obstacles.size(), obstacles::toString);
+        Stream.of("USERS User 'both'", "lacks an ACL of User:both on 'o'", "quota producer_byte_rate of {user=both}")
+                .forEach(part -> assertContains(part, obstacles));
+    }
+
+    @Test
+    void aGroupWithOtherOffsetsOrConfigsHereHoldsUpTheSwitch() {
+        write(source);
+        List.of("billing", "same", "configured").forEach(group -> source.commit(group, ORDERS, 0, 3));
+        source.configure(ConfigResource.group("configured"), "consumer.session.timeout.ms", "50000");
+        setShareOffset(3);
+        source.configure(ConfigResource.group("queue"), "share.isolation.level", "read_committed");
+        pair.start();
+        copy.run(2_000);
+        copy.commit("billing", ORDERS, 0, 10);
+        copy.commit("same", ORDERS, 0, 3);
+        assertEquals(
+                Set.of(
+                        "GROUPS The offsets of a group are not copied: 'billing': it has committed offsets of its own in this cluster.",
+                        "SETTINGS Group 'configured' has consumer.session.timeout.ms=50000 at the source: set it here with kafka-configs.sh.",
+                        "SETTINGS Group 'queue' has share.isolation.level=read_committed at the source: set it here with kafka-configs.sh."),
+                Set.copyOf(obstacles(".*")));
+        copy.configure(ConfigResource.group("queue"), "share.isolation.level", "read_committed");
+        assertEquals(2, obstacles(".*").size());
+    }
+
+    @Test
+    void offsetsThatWereDeletedAtTheSourceDoNotSurviveASwitch() {
+        write(source);
+        List.of("billing", "replay").forEach(group -> source.commit(group, ORDERS, 0, 3));
+        pair.start();
+        copy.await(() -> copy.committed("replay", ORDERS, 0) == 3 ? "" : "the offset has not arrived");
+        var _ = source.call(
+                () -> source.coordinator("replay"),
+                new DeleteGroupsRequest(List.of("replay")),
+                2,
+                DeleteGroupsResponse.class,
+                response -> MirrorSite.unless(response.results().getFirst().errorCode()));
+        pair.stop(options -> options);
+        assertEquals(
+                List.of(3L, -1L),
+                Stream.of("billing", "replay")
+                        .map(group -> copy.committed(group, ORDERS, 0))
+                        .toList());
+    }
+
+    @Test
+    void aTopicThatWasNeverStartedHoldsUpASwitchThatNamesIt() {
+        source.createTopic("payments", 1, Map.of());
+        copy.alter(MirrorAction.START, ORDERS, false);
+        copy.run(2_000);
+        assertEquals(
+                List.of("TOPICS 'payments' stays, because the mirror does not include it."),
+                obstacles("orders|payments"));
+        assertEquals(List.of(), obstacles(".*"));
+        assertContains("'payments' stays", copy.check(".*"));
+    }
+
+    @Test
+    void aFailedTopicIsAnObstacleThatCannotBeAccepted() {
+        write(source);
+        pair.start();
+        var _ = source.deleteTopic(ORDERS);
+        source.createTopic(ORDERS, 1, Map.of());
+        copy.awaitState(ORDERS, MirrorState.FAILED);
+        copy.run(2_000);
+        assertContains("OBSTACLE 'orders' has failed partitions", obstacles(".*"));
+    }
+
+    @Test
+    void aclsThatThisClusterWouldNotEnforceHoldUpTheSwitch() {
+        var world = new FaultFreeWorld(pair.random, _ -> {}, BugHooks.NONE);
+        var secured = new MirrorSite(world, pair.random.split(), 0, SETTINGS);
+        var open = new MirrorSite(world, pair.random.split(), 1, Map.of());
+        secured.awaitInSync();
+        secured.createTopic(ORDERS, 1, Map.of());
+        allow(secured, "User:*", ALL);
+        open.createMirror(secured, Map.of());
+        open.alter(MirrorAction.START, ORDERS, false);
+        open.run(2_000);
+        assertContains("SETTINGS The source has ACLs for these topics", obstacles(open, ".*"));
+    }
+
+    @Test
+    void recordsAboveTheSourcesHighWatermarkHoldUpASwitchWithoutAFence() {
+        source.createTopic("audit", 1, 2, Map.of());
+        pair.start();
+        int follower = source.image()
+                .topic("audit")
+                .orElseThrow()
+                .partitions()
+                .getFirst()
+                .replicas()
+                .getLast();
+        SimHost down = source.hosts.get(source.ids.indexOf(follower));
+        down.kill();
+        down.holdForMaintenance(true);
+        source.run(5_000);
+        var data = new ProduceRequest.PartitionProduceData(
+                0, new ByteRecords(source.batch(3, null, "acknowledged").build()));
+        var _ = source.call(
+                () -> source.leader("audit", 0),
+                new ProduceRequest(
+                        null,
+                        (short) 1,
+                        1500,
+                        List.of(new ProduceRequest.TopicProduceData("audit", Uuids.ZERO, List.of(data)))),
+                11,
+                ProduceResponse.class,
+                response -> MirrorSite.unless(response.responses()
+                        .getFirst()
+                        .partitionResponses()
+                        .getFirst()
+                        .errorCode()));
+        copy.stop("audit", options -> options.fence("NONE"));
+        pair.awaitProblem("records that its replicas there have yet to copy");
+        down.holdForMaintenance(false);
+        down.start();
+        copy.awaitState("audit", MirrorState.STOPPED);
+        assertEquals(3, copy.offset("audit", 0, -1));
+    }
+
+    @Test
+    void aCheckDoesNotCompeteWithTheCuts() {
+        copy.configureMirror(MirrorAction.ALTER, Map.of("sync.interval.ms", "100"));
+        pair.start();
+        for (int i = 0; i < 20; i++) {
+            assertEquals("", copy.attempt(MirrorAction.CHECK, ".*", false));
+        }
+    }
+
+    @Test
+    void mirroringATopicAgainLiftsItsAclFence() {
+        allow(source, "User:*", ALL);
+        pair.start();
+        pair.stop(options -> options.fence("ACL"));
+        copy.alter(MirrorAction.START, ORDERS, false);
+        copy.run(3_000);
+        assertEquals(0, write(source).errorCode());
+        pair.stop(options -> options);
+        assertEquals(0, write(copy).errorCode());
     }
 
     @Test

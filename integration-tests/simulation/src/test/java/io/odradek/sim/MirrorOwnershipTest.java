@@ -13,6 +13,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.odradek.controller.image.ConfigResource;
+import io.odradek.controller.image.SchemasTopic;
 import io.odradek.controller.image.Uuids;
 import io.odradek.log.batch.BatchBuilder;
 import io.odradek.log.partition.CheckpointFile;
@@ -21,17 +23,27 @@ import io.odradek.testing.VirtualTime;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.api.MirrorAction;
 import io.odradek.wire.api.MirrorState;
+import io.odradek.wire.codec.ByteRecords;
+import io.odradek.wire.message.AlterMirrorsRequest;
+import io.odradek.wire.message.AlterMirrorsResponse;
+import io.odradek.wire.message.DescribeMirrorsResponse;
+import io.odradek.wire.message.FetchRequest;
+import io.odradek.wire.message.FetchResponse;
 import io.odradek.wire.message.InitProducerIdResponse;
 import io.odradek.wire.message.MetadataRequest;
 import io.odradek.wire.message.MetadataResponse;
 import io.odradek.wire.message.OffsetForLeaderEpochRequest;
 import io.odradek.wire.message.OffsetForLeaderEpochResponse;
+import io.odradek.wire.message.ProduceRequest;
 import io.odradek.wire.message.ProduceResponse;
+import io.odradek.wire.message.ShareFetchRequest;
+import io.odradek.wire.message.ShareFetchResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -102,6 +114,26 @@ final class MirrorOwnershipTest {
                     ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER.code(),
                     send(copy, moved, 0, record("another's")).errorCode());
         }
+    }
+
+    @Test
+    void aMovedTransactionFailsAtOnceWhereThereHasNeverBeenOne() {
+        InitProducerIdResponse moved = newProducer(source, "app");
+        pair.start();
+        pair.stop(options -> options);
+        var batch = record("late")
+                .producer(moved.producerId(), moved.producerEpoch(), 0)
+                .transactional();
+        var data = new ProduceRequest.PartitionProduceData(0, new ByteRecords(batch.build()));
+        var request = new ProduceRequest(
+                "app",
+                (short) -1,
+                1500,
+                List.of(new ProduceRequest.TopicProduceData(ORDERS, Uuids.ZERO, List.of(data))));
+        var response = copy.call(() -> copy.leader(ORDERS, 0), request, 11, ProduceResponse.class, _ -> "");
+        assertEquals(
+                ErrorCode.INVALID_PRODUCER_ID_MAPPING.code(),
+                response.responses().getFirst().partitionResponses().getFirst().errorCode());
     }
 
     @Test
@@ -203,6 +235,21 @@ final class MirrorOwnershipTest {
     }
 
     @Test
+    void someTopicsAreMirroredBackWhileTheSchemasStillComeFromTheFormerOwner() {
+        source.createTopic("audit", 1, Map.of());
+        source.createTopic(SchemasTopic.NAME, 1, Map.of("cleanup.policy", "compact"));
+        pair.start();
+        copy.stop(ORDERS, options -> options);
+        copy.awaitState(ORDERS, MirrorState.STOPPED);
+        source.createMirror(copy, Map.of());
+        assertEquals("", source.attempt(MirrorAction.START, ORDERS, false));
+        write(copy);
+        source.awaitCopy(copy, ORDERS);
+        source.stop(".*", options -> options);
+        source.awaitState(".*", MirrorState.STOPPED);
+    }
+
+    @Test
     void aSwitchFencesTheSourceUntilItReclaimsTheTopic() {
         write(source);
         pair.start();
@@ -217,6 +264,52 @@ final class MirrorOwnershipTest {
         assertEquals(10, write(source).baseOffset());
         pair.awaitProblem("10 offsets of 'orders'");
         assertFalse(source.isFenced(ORDERS));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 20, 35, 50})
+    void aFailoverDoesNotWaitForRequestsToASilentSource(int seconds) {
+        write(source);
+        pair.start();
+        pair.faults.separate(true);
+        copy.run(seconds * 1_000L);
+        copy.stop(".*", options -> options.force(true));
+        copy.run(2_000);
+        assertEquals(MirrorState.STOPPED.name(), copy.describe(ORDERS).state());
+    }
+
+    @Test
+    void aConsumerThatHasReadTheStandbyKeepsItsPositionAtTheOwner() {
+        write(source);
+        pair.start();
+        pair.stop(options -> options);
+        SimHost first = copy.leaderHost(ORDERS);
+        first.kill();
+        write(copy);
+        first.start();
+        source.createMirror(copy, Map.of());
+        source.alter(MirrorAction.START, ORDERS, false);
+        source.awaitCopy(copy, ORDERS);
+        int stamped = leaderEpoch(source);
+        assertTrue(stamped + 5 < leaderEpoch(copy));
+        assertEquals(
+                List.of(20L, 20L),
+                Stream.of(stamped, stamped + 5)
+                        .map(epoch -> epochEnd(copy, epoch))
+                        .toList());
+    }
+
+    @Test
+    void anUnknownTopicIdHasANameWhereClientsMayHaveMovedFrom() {
+        var topic = new MetadataRequest.MetadataRequestTopic(
+                source.image().topic(ORDERS).orElseThrow().id(), null);
+        var request = MetadataRequest.builder().topics(List.of(topic)).build();
+        pair.start();
+        pair.stop(options -> options);
+        var unknown =
+                copy.call(request, 13, MetadataResponse.class, _ -> "").topics().getFirst();
+        assertEquals(ErrorCode.UNKNOWN_TOPIC_ID.code(), unknown.errorCode());
+        assertEquals("", unknown.name());
     }
 
     @Test
@@ -289,6 +382,75 @@ final class MirrorOwnershipTest {
         return response.errorCode();
     }
 
+    private short allTopicsError() {
+        return source.call(MetadataRequest.builder().topics(null).build(), 13, MetadataResponse.class, _ -> "")
+                .errorCode();
+    }
+
+    @Test
+    void consumersThatAreCaughtUpAreMadeToRequestMetadata() {
+        int epoch = leaderEpoch(source);
+        UUID id = source.image().topic(ORDERS).orElseThrow().id();
+        pair.start();
+        pair.stop(options -> options.moveClients(true));
+        var partition =
+                FetchRequest.FetchPartition.builder().currentLeaderEpoch(epoch).build();
+        var fetch = FetchRequest.builder()
+                .topics(List.of(new FetchRequest.FetchTopic("", id, List.of(partition))))
+                .build();
+        var fetched = source.call(() -> source.leader(ORDERS, 0), fetch, 17, FetchResponse.class, _ -> "")
+                .responses()
+                .getFirst()
+                .partitions()
+                .getFirst();
+        assertEquals(ErrorCode.FENCED_LEADER_EPOCH.code(), fetched.errorCode());
+        assertEquals(-1, fetched.currentLeader().leaderId());
+
+        var topic = new ShareFetchRequest.FetchTopic(
+                id, List.of(ShareFetchRequest.FetchPartition.builder().build()));
+        var share = ShareFetchRequest.builder()
+                .groupId("queue")
+                .memberId("member")
+                .maxRecords(1)
+                .batchSize(1)
+                .topics(List.of(topic))
+                .build();
+        var acquired = source.call(() -> source.leader(ORDERS, 0), share, 1, ShareFetchResponse.class, _ -> "")
+                .responses()
+                .getFirst()
+                .partitions()
+                .getFirst();
+        assertEquals(ErrorCode.NOT_LEADER_OR_FOLLOWER.code(), acquired.errorCode());
+        assertEquals(-1, acquired.currentLeader().leaderId());
+
+        assertEquals(ErrorCode.REBOOTSTRAP_REQUIRED.code(), allTopicsError());
+        source.createTopic("stays", 1, Map.of());
+        source.run(500);
+        assertEquals(0, allTopicsError());
+    }
+
+    @Test
+    void aReversedMirrorGetsThePatternWithoutTheNewOwnersOwnTopics() {
+        copy.createTopic("own", 1, Map.of());
+        pair.start();
+        pair.stop(options -> options);
+        assertEquals(List.of(".*"), copy.describe().endedPatterns());
+        source.createMirror(copy, Map.of());
+        var start = AlterMirrorsRequest.builder()
+                .mirror(MirrorSite.MIRROR)
+                .action(MirrorAction.START.name())
+                .only(List.of(ORDERS));
+        var _ = source.call(
+                start.build(), 1, AlterMirrorsResponse.class, response -> MirrorSite.unless(response.errorCode()));
+        copy.createTopic("later", 1, Map.of());
+        source.run(5_000);
+        assertEquals(
+                List.of("later", ORDERS),
+                source.describe().topics().stream()
+                        .map(DescribeMirrorsResponse.DescribedTopic::name)
+                        .toList());
+    }
+
     @Test
     void runningClientsAreRedirectedForAWhileAndTheirTransactionsAborted() {
         copy.configureMirror(MirrorAction.ALTER, Map.of("clients.redirect.ms", "20000"));
@@ -354,8 +516,12 @@ final class MirrorOwnershipTest {
         assertEquals(List.of(), uncut);
     }
 
-    @Test
-    void aFailbackThatCannotRewindQuarantinesAndCopiesAgain() {
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void aFailbackThatCannotRewindQuarantinesAndCopiesAgain(int replicas) {
+        var _ = source.deleteTopic(ORDERS);
+        source.createTopic(ORDERS, 1, replicas, Map.of("min.insync.replicas", "1", "flush.ms", "77"));
+        copy.configureMirror(MirrorAction.ALTER, Map.of("replication.factor", "3"));
         Map.of("cleanup.policy", "compact", "segment.ms", "100", "min.cleanable.dirty.ratio", "0.01")
                 .forEach((key, value) -> source.configure(ORDERS, key, value));
         var _ = source.produce(ORDERS, 0, source.batch(1, "key", "shared"));
@@ -381,5 +547,16 @@ final class MirrorOwnershipTest {
                 .flatMap(host -> host.disk().files().stream())
                 .anyMatch(file -> file.toString().matches(".*/[.]quarantine/[0-9]+/orders-0/.*[.]log")));
         assertEquals(1, epochEnd(source, 0));
+        assertEquals(
+                replicas,
+                source.image()
+                        .topic(ORDERS)
+                        .orElseThrow()
+                        .partitions()
+                        .getFirst()
+                        .replicas()
+                        .size());
+        assertEquals(
+                "77", source.image().configsOf(ConfigResource.topic(ORDERS)).get("flush.ms"));
     }
 }

@@ -318,7 +318,8 @@ final class MirrorScenariosTest {
         assertEquals(odradek, copy.describe().hasCut());
 
         source.commit(GROUP, TOPIC, 0, 12);
-        stop(false);
+        copy.stop(".*", options -> options.fence("NONE").accept(List.of("GROUPS")));
+        copy.awaitState(".*", MirrorState.STOPPED);
         assertEquals(12, copy.committed(GROUP, TOPIC, 0));
         assertEquals(22, copy.committed("moved", TOPIC, 0));
         assertContains("'moved'", copy.describe(TOPIC).skippedGroups().toString());

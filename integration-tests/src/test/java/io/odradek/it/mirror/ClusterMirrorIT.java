@@ -173,6 +173,7 @@ final class ClusterMirrorIT {
             assertOutput(0, mirrors(primary, "--stop"), "orders-0: offsets 47 to 51 were moved to quarantine");
             assertTrue(quarantined(primary).contains("payload: 1004"));
             write(primary, 50, 60, Map.of());
+            assertOutput(1, mirrors(standby, "--reverse", "--force"), "Topic orders has since moved to cluster");
             assertEquals(numbers(50, 60), consume(primary, "shop"));
             assertEquals(id + 1_003, first.registry(1).register("third", "AVRO", "\"long\""));
         }

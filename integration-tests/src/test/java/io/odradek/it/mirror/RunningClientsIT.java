@@ -30,6 +30,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -42,7 +43,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the drill of docs/operate/mirror.md between two clusters of three nodes, with applications that are never restarted. */
+/** Runs the drill of docs/operate/handover.md between two clusters of three nodes, with applications that are never restarted. */
 @ExtendWith(LogTails.class)
 final class RunningClientsIT {
     private static final Duration DEADLINE = Duration.ofSeconds(90);
@@ -50,6 +51,7 @@ final class RunningClientsIT {
             Path.of("client-matrix/clients/node-rdkafka").toAbsolutePath();
     private static final String JAVA = "java.orders";
     private static final String NATIVE = "librdkafka.orders";
+    private static final String PATTERN = ".*[.]orders";
     private static final int PARTITIONS = 3;
 
     private final Path directory;
@@ -79,8 +81,7 @@ final class RunningClientsIT {
                     Files.writeString(directory.resolve("first.properties"), "bootstrap.servers=" + first.bootstrap());
             ClusterMirrorIT.mirrors(second, "--create", "--mirror-config=" + config)
                     .ok();
-            ClusterMirrorIT.mirrors(second, "--start", "--topics=" + JAVA + "," + NATIVE)
-                    .ok();
+            ClusterMirrorIT.mirrors(second, "--start", "--topics=" + PATTERN).ok();
             List<String> line = List.of("node", LIBRDKAFKA.resolve("moving.js").toString(), name.address(), NATIVE);
             try (var threads = Executors.newCachedThreadPool();
                     var librdkafka =
@@ -116,11 +117,18 @@ final class RunningClientsIT {
                 .forEach(topic -> assertTrue(
                         check.all().contains("Group '%s' still reads '%s'".formatted(topic, topic)), check::toString));
         for (ProcessCluster next : List.of(second, first)) {
-            ClusterMirrorIT.mirrors(next, "--reverse", "--move-clients", "--timeout-ms=60000")
+            // Without the reversal, nothing but the redirect makes a consumer that is caught up request metadata.
+            ClusterMirrorIT.mirrors(
+                            next, next == second ? "--stop" : "--reverse", "--move-clients", "--timeout-ms=60000")
                     .ok();
             name.pointAt(next);
             awaitProgress(librdkafka);
+            if (next == second) {
+                ClusterMirrorIT.mirrors(next, "--reverse").ok();
+            }
         }
+        String described = ClusterMirrorIT.mirrors(second, "--describe").ok();
+        assertTrue(described.contains(PATTERN), described);
 
         writing.set(false);
         librdkafka.input().close();
@@ -201,10 +209,13 @@ final class RunningClientsIT {
     private boolean consume(BootstrapName name, boolean inGroup) {
         Map<String, Object> settings =
                 new HashMap<>(Map.of("bootstrap.servers", name.address(), "auto.offset.reset", "earliest"));
-        settings.putAll(inGroup ? Map.of("group.id", JAVA, "auto.commit.interval.ms", "200") : Map.of());
+        settings.putAll(
+                inGroup
+                        ? Map.of("group.id", JAVA, "auto.commit.interval.ms", "200", "session.timeout.ms", "10000")
+                        : Map.of());
         try (var consumer = new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {
             if (inGroup) {
-                consumer.subscribe(List.of(JAVA));
+                consumer.subscribe(Pattern.compile("java.*"));
             } else {
                 consumer.assign(IntStream.range(0, PARTITIONS)
                         .mapToObj(index -> new TopicPartition(JAVA, index))

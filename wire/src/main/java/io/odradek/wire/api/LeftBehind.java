@@ -11,5 +11,8 @@ public enum LeftBehind {
     /** Topic configs, ACLs and quotas that are not copied. */
     SETTINGS,
     /** Topics that belong with the chosen ones, but stay. */
-    TOPICS
+    TOPICS;
+
+    /** The kind of a finding that no switch can accept. */
+    public static final String OBSTACLE = "OBSTACLE";
 }

@@ -6,6 +6,7 @@ import io.odradek.broker.replica.partition.PartitionAccess;
 import io.odradek.broker.replica.rules.PartitionKey;
 import io.odradek.broker.share.rules.Acknowledgement;
 import io.odradek.controller.image.ConfigResource;
+import io.odradek.controller.image.owner.TopicOwners;
 import io.odradek.wire.api.ErrorCode;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -99,7 +100,12 @@ final class ShardSharePartitions {
 
     private ErrorCode leaderError(PartitionKey partition) {
         @Nullable PartitionAccess led = context.replicas().access(partition);
-        return led == null ? ErrorCode.NOT_LEADER_OR_FOLLOWER : led.replica().checkLeader(-1);
+        // A share consumer does not notice the leader epoch that a fence begins.
+        boolean moved = new TopicOwners(context.metadata().current())
+                .redirects(partition.topicId(), context.shard().wallClockMs());
+        return led == null || moved
+                ? ErrorCode.NOT_LEADER_OR_FOLLOWER
+                : led.replica().checkLeader(-1);
     }
 
     void acknowledge(

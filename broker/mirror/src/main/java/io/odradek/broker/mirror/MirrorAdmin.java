@@ -67,6 +67,9 @@ final class MirrorAdmin {
         if (request.force() && action != MirrorAction.START && action != MirrorAction.STOP) {
             throw invalid(action + " cannot be forced.");
         }
+        if (!request.only().isEmpty() && action != MirrorAction.START) {
+            throw invalid(action + " takes no list of topics.");
+        }
         StopOptions options = StopRequests.options(request, action);
         // The previous command may have gone to another broker.
         CompletableFuture<ClusterImage> latest =
@@ -143,7 +146,7 @@ final class MirrorAdmin {
 
     private CompletableFuture<List<TopicError>> start(
             RequestContext client, AlterMirrorsRequest request, MirrorSettings settings) {
-        return withSource(settings, context -> TopicStarter.start(context, client, request.topics(), request.force()));
+        return withSource(settings, context -> TopicStarter.start(context, client, request));
     }
 
     private <T> CompletableFuture<T> withSource(
@@ -166,7 +169,8 @@ final class MirrorAdmin {
         Pattern pattern = MirrorSettings.compile(request.topics());
         return withSource(
                         MirrorSettings.of(image, request.mirror()),
-                        context -> SwitchCheck.of(context, pattern::matches, options))
+                        context -> SwitchCheck.of(
+                                context, pattern::matches, !request.topics().equals(".*"), options))
                 .thenApply(findings ->
                         AlterMirrorsResponse.builder().findings(findings).build());
     }

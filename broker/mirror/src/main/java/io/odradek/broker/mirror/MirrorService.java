@@ -20,7 +20,7 @@ import io.odradek.common.runtime.Futures;
 import io.odradek.controller.image.AccessRecords;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.ImageDelta;
-import io.odradek.wire.control.mirror.SyncAccess;
+import io.odradek.wire.control.mirror.ExportedAccess;
 import io.odradek.wire.message.AlterMirrorsRequest;
 import io.odradek.wire.message.AlterMirrorsResponse;
 import io.odradek.wire.message.DescribeMirrorsRequest;
@@ -179,7 +179,14 @@ public final class MirrorService implements MetadataListener {
     /** A broker that is behind would make the mirror remove users. */
     public CompletableFuture<ExportUsersResponse> exportUsers() {
         return Async.on(host.loop(), host.controller().latestImage()).thenApply(image -> {
-            SyncAccess.Builder users = SyncAccess.newBuilder();
+            ExportedAccess.Builder users = ExportedAccess.newBuilder();
+            image.mirrors()
+                    .mirrors()
+                    .values()
+                    .forEach(mirror -> users.addMirrorsBuilder()
+                            .setSourceClusterId(mirror.getSourceClusterId())
+                            .addAllFollowedUsers(mirror.getFollowedUsersList())
+                            .addAllFollowedQuotas(mirror.getFollowedQuotasList()));
             image.access()
                     .credentials()
                     .forEach((user, credential) -> users.addCredentials(

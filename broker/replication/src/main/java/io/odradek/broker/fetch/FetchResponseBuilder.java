@@ -6,6 +6,7 @@ import io.odradek.broker.replica.request.PartitionReadResult;
 import io.odradek.broker.replica.rules.EpochEnd;
 import io.odradek.controller.image.BrokerImage;
 import io.odradek.controller.image.ClusterImage;
+import io.odradek.controller.image.owner.TopicOwners;
 import io.odradek.log.partition.LogSlice;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.codec.ByteRecords;
@@ -102,12 +103,19 @@ final class FetchResponseBuilder {
             data.divergingEpoch(new FetchResponse.EpochEndOffset(diverging.epoch(), diverging.endOffset()));
         }
         if (call.context().apiVersion() >= LEADER_HINT_VERSION
-                && (read.error() == ErrorCode.NOT_LEADER_OR_FOLLOWER
-                        || read.error() == ErrorCode.FENCED_LEADER_EPOCH)) {
+                && (read.error() == ErrorCode.NOT_LEADER_OR_FOLLOWER || read.error() == ErrorCode.FENCED_LEADER_EPOCH)
+                && !isRedirected(partition)) {
             data.currentLeader(new FetchResponse.LeaderIdAndEpoch(read.leader(), read.leaderEpoch()));
             endpoint(read.leader());
         }
         add(partition, data);
+    }
+
+    /** Without a leader hint, a consumer requests metadata, which sends it to the topic's new owner. */
+    private boolean isRedirected(FetchSessionPartition partition) {
+        return call.follower() < 0
+                && new TopicOwners(image)
+                        .redirects(partition.topicId(), sessions.shard().wallClockMs());
     }
 
     private void endpoint(int leader) {

@@ -121,7 +121,7 @@ public final class MetadataHandler implements ApiHandler<MetadataRequest> {
                                 ? AuthorizedOperations.CLUSTER
                                 : AuthorizedOperations.OMITTED)
                 .build();
-        return all ? response : Rebootstrap.ifMoved(context, view.image(), response);
+        return Rebootstrap.ifMoved(context, view.image(), response, all);
     }
 
     private static MetadataResponseBroker broker(ListenerClusterView.Node node) {
@@ -142,9 +142,11 @@ public final class MetadataHandler implements ApiHandler<MetadataRequest> {
         UUID id = requested.topicId();
         if (!id.equals(Limits.ZERO_UUID)) {
             Optional<TopicImage> topic = view.image().topic(id);
+            // A Java consumer that has moved here asks for its former cluster's ids, and fails on a null name.
+            boolean named = version < 12 || !view.image().mirrors().owners().isEmpty();
             return topic.isPresent()
                     ? topic(view, topic.get(), version, operations)
-                    : error(ErrorCode.UNKNOWN_TOPIC_ID, version < 12 ? "" : null, id);
+                    : error(ErrorCode.UNKNOWN_TOPIC_ID, named ? "" : null, id);
         }
         if (name == null || !TopicNames.isLegal(name)) {
             return error(ErrorCode.INVALID_TOPIC_EXCEPTION, name == null && version < 12 ? "" : name, id).toBuilder()

@@ -10,6 +10,7 @@ import io.odradek.wire.message.MetadataResponse;
 import io.odradek.wire.message.MetadataResponse.MetadataResponseBroker;
 import io.odradek.wire.message.MetadataResponse.MetadataResponseTopic;
 import java.util.List;
+import java.util.function.Predicate;
 
 /** Sends a client back to its {@code bootstrap.servers}, because a topic that it uses has moved to another cluster (KIP-1102). */
 final class Rebootstrap {
@@ -20,14 +21,26 @@ final class Rebootstrap {
 
     private Rebootstrap() {}
 
-    /** Returns the response to a request for named topics, changed if one of them has moved and the client can follow. */
-    static MetadataResponse ifMoved(RequestContext context, ClusterImage image, MetadataResponse response) {
+    /**
+     * Returns the response, changed if one of the client's topics has moved and it can follow.
+     *
+     * @param all whether all topics were requested. A Java consumer with a pattern does only that, so its topics are unknown
+     *     unless all have moved; librdkafka also requests them by name
+     */
+    static MetadataResponse ifMoved(
+            RequestContext context, ClusterImage image, MetadataResponse response, boolean all) {
         if (context.apiVersion() < FIRST_VERSION || image.mirrors().owners().isEmpty()) {
             return response;
         }
         var owners = new TopicOwners(image);
         long nowMs = context.shard().wallClockMs();
-        if (response.topics().stream().noneMatch(topic -> owners.redirects(topic.topicId(), nowMs))) {
+        Predicate<MetadataResponseTopic> moved = topic -> owners.redirects(topic.topicId(), nowMs);
+        Predicate<MetadataResponseTopic> stays =
+                moved.negate().and(topic -> !String.valueOf(topic.name()).startsWith("_"));
+        if (response.topics().stream().noneMatch(moved)
+                || (all
+                        && (isLibrdkafka(context.software())
+                                || response.topics().stream().anyMatch(stays)))) {
             return response;
         }
         // A client that has turned rebootstrapping off, or only looks a topic up, uses the rest of the response.

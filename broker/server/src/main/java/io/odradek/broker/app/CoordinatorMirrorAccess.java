@@ -177,15 +177,14 @@ record CoordinatorMirrorAccess(
                 .flatMap(group -> group.getOffsetsList().stream()
                         .map(offset -> Map.entry(group.getGroup(), offset.getPartition())))
                 .collect(Collectors.toSet());
-        BiPredicate<String, Integer> kept =
-                (group, partition) -> !mirrored.failsOverToCut() || inCut.contains(Map.entry(group, partition));
+        BiPredicate<String, Integer> kept = (group, partition) ->
+                !mirrored.record().getEndsAtCheckpoint() || inCut.contains(Map.entry(group, partition));
         Map<Integer, Long> rewoundEnds = mirrored.rewoundEnds();
         var result = new CompletableFuture<Boolean>();
         groups.<Boolean>submitToAll(
                 CoordinatorAccess.WRITE,
                 (state, to, now, out) -> {
-                    state.lowerMirrored(topic(topicId, image), limits, kept, rules(request), now, out);
-                    state.lowerOwnOffsets(topic(topicId, image), rewoundEnds, now, out);
+                    state.lowerMirrored(topic(topicId, image), limits, rewoundEnds, kept, rules(request), now, out);
                     out.reply(to, true);
                 },
                 all -> {
@@ -197,7 +196,7 @@ record CoordinatorMirrorAccess(
     }
 
     private static MirroredOffsets rules(CommitOffsets request) {
-        return new MirroredOffsets(request.getMetadataOffset(), request.getFinal());
+        return new MirroredOffsets(request.getMetadataOffset(), request.getFinal(), request.getDryRun());
     }
 
     private static MirroredOffsets.Topic topic(UUID id, ClusterImage image) {

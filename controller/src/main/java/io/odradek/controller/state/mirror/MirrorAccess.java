@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Applies the source's users and quotas. A mirror changes only those that it has created, and none once its topics are stopped. */
+/** Applies the source's users and quotas. A mirror changes only those that it has created or adopted, and none once its topics are stopped. */
 record MirrorAccess(MirrorDraft draft) {
     void sync(SyncAccess request) throws ItemRejectedException {
         if (draft.topics().stream().noneMatch(MirrorTopic::isCopying)) {
@@ -22,6 +22,8 @@ record MirrorAccess(MirrorDraft draft) {
         }
         Set<String> users = new TreeSet<>(draft.mirror().getFollowedUsersList());
         Set<ClientQuotaRecord> quotas = new LinkedHashSet<>(draft.mirror().getFollowedQuotasList());
+        users.addAll(request.getAdoptedUsersList());
+        quotas.addAll(request.getAdoptedQuotasList());
         request.getCredentialsList().forEach(credential -> apply(credential, users));
         request.getQuotasList().forEach(quota -> apply(quota, quotas));
         draft.set(draft.mirror().toBuilder()

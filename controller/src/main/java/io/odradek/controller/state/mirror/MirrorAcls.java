@@ -5,6 +5,7 @@ import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.MirrorRecords;
 import io.odradek.controller.image.Uuids;
 import io.odradek.controller.image.mirror.MirrorTopic;
+import io.odradek.controller.image.owner.Applications;
 import io.odradek.controller.state.access.CreateAcls;
 import io.odradek.controller.state.context.ApiError;
 import io.odradek.controller.state.context.Decision;
@@ -12,20 +13,37 @@ import io.odradek.wire.control.metadata.MetadataRecord;
 import io.odradek.wire.control.metadata.RemoveAclRecord;
 import io.odradek.wire.control.mirror.SyncAcls;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 
 /** Applies the source's ACLs. A mirror removes only the ACLs that it has created or adopted, and none once its topics are stopped. */
 record MirrorAcls(MirrorDraft draft) {
-    private static final int TOPIC = 2;
-    private static final int LITERAL = 3;
+    private static final Set<Integer> FOLLOWED_TYPES =
+            Set.of(Applications.TOPIC, Applications.GROUP, Applications.TRANSACTIONAL_ID);
 
-    /** After a failback, the ACLs of exactly this topic are the owner's, so they go if it has revoked them. */
-    void adopt(String topic) {
-        new TreeMap<>(draft.image().access().acls()).forEach((id, acl) -> {
-            if (acl.resourceType() == TOPIC
-                    && acl.patternType() == LITERAL
-                    && acl.resourceName().equals(topic)) {
+    /**
+     * After a failback, the ACLs of these topics' applications are the owner's, so they go if it has revoked them. Those that
+     * also concern a topic of this cluster stay its own.
+     */
+    void adopt(List<String> topics) {
+        if (topics.isEmpty()) {
+            return;
+        }
+        ClusterImage image = draft.image();
+        Applications returning = Applications.of(
+                topics.stream()
+                        .filter(name -> image.topic(name)
+                                .flatMap(topic -> draft.topic(Uuids.toProto(topic.id())))
+                                .filter(MirrorTopic::isRunning)
+                                .isPresent())
+                        .toList(),
+                image.access().acls().values());
+        Applications own = Applications.ownedBy(image);
+        new TreeMap<>(image.access().acls()).forEach((id, acl) -> {
+            if (FOLLOWED_TYPES.contains(acl.resourceType())
+                    && returning.areAffectedBy(acl)
+                    && !own.areAffectedBy(acl)) {
                 draft.add(MirrorRecords.acl(id, draft.name()));
             }
         });

@@ -20,6 +20,7 @@ import io.odradek.wire.control.mirror.TopicRule;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The records and the result of one command for one mirror, with the resulting image. Confined to its decision. */
@@ -108,7 +109,30 @@ final class MirrorDraft {
             throw invalid("Mirror '%s' has %d topic patterns already: use '.*', which replaces them all."
                     .formatted(name, rules.size() - 1));
         }
-        set(mirror().toBuilder().clearRules().addAllRules(rules).build());
+        setRules(rules, rule.getInclude());
+    }
+
+    /** @param replaced whether the including rules that go are covered by a new one, and not ended by a stop */
+    private void setRules(List<TopicRule> rules, boolean replaced) throws ItemRejectedException {
+        Stream<String> removed = replaced ? Stream.empty() : includes(mirror().getRulesList()).stream();
+        List<String> running = includes(rules);
+        List<String> ended = Stream.concat(mirror().getEndedPatternsList().stream(), removed)
+                .filter(regex -> !running.contains(regex))
+                .distinct()
+                .toList();
+        set(mirror().toBuilder()
+                .clearRules()
+                .addAllRules(rules)
+                .clearEndedPatterns()
+                .addAllEndedPatterns(ended.subList(Math.max(0, ended.size() - RULES_MAX), ended.size()))
+                .build());
+    }
+
+    private static List<String> includes(List<TopicRule> rules) {
+        return rules.stream()
+                .filter(TopicRule::getInclude)
+                .map(TopicRule::getRegex)
+                .toList();
     }
 
     void cancelSwitches(List<String> regexes) throws ItemRejectedException {
@@ -126,7 +150,7 @@ final class MirrorDraft {
             for (TopicRule rule : rules) {
                 finished = with(finished, rule.toBuilder().clearSwitching().build());
             }
-            set(mirror().toBuilder().clearRules().addAllRules(finished).build());
+            setRules(finished, false);
         }
     }
 

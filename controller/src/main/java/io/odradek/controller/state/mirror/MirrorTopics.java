@@ -29,6 +29,7 @@ import io.odradek.wire.control.mirror.NewMirrorTopic;
 import io.odradek.wire.control.mirror.Rejoin;
 import io.odradek.wire.control.mirror.TopicOwnership;
 import io.odradek.wire.control.mirror.TopicRef;
+import io.odradek.wire.control.mirror.TopicRule;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -69,6 +70,9 @@ record MirrorTopics(MirrorDraft draft, PolicyVerdicts policies) {
         if (request.hasRule()) {
             draft.addRule(request.getRule());
         }
+        for (String regex : request.getExceptionsList()) {
+            draft.addRule(TopicRule.newBuilder().setRegex(regex).build());
+        }
         if (request.getOrdered()) {
             draft.addAll(MirrorFeature.raiseIfPossible(draft.context()));
         }
@@ -86,6 +90,11 @@ record MirrorTopics(MirrorDraft draft, PolicyVerdicts policies) {
                 created.put(topic.getName(), topic);
             }
         }
+        new MirrorAcls(draft)
+                .adopt(request.getTopicsList().stream()
+                        .filter(NewMirrorTopic::getRelated)
+                        .map(NewMirrorTopic::getName)
+                        .toList());
         var decision = new CreateTopics(
                         created.values().stream().map(MirrorTopics::newTopic).toList(), false)
                 .decide(draft.context().withImage(draft.image()), policies);
@@ -114,7 +123,7 @@ record MirrorTopics(MirrorDraft draft, PolicyVerdicts policies) {
     private void replace(NewMirrorTopic topic, long wallMs) throws ItemRejectedException {
         @Nullable
         MirrorTopic old = draft.topic(topic.getReplaces())
-                .filter(found -> found.isCopying() && found.awaitsReplacement(draft.hosted(found)))
+                .filter(found -> found.isCopying() && new TopicOwners(draft.image()).awaitsReplacement(found))
                 .orElse(null);
         if (old == null) {
             return;
@@ -204,6 +213,10 @@ record MirrorTopics(MirrorDraft draft, PolicyVerdicts policies) {
         if (topic.getRelated()) {
             topic.getRejoinsList().forEach(rejoin -> record.addReplacedFrom(rejoin.getOffset()));
         }
+        Optional.ofNullable(draft.image().mirrors().topic(id))
+                .filter(stopped -> stopped.record().getClaim().getByAcl()
+                        && stopped.record().getSourceTopicId().equals(topic.getSourceTopicId()))
+                .ifPresent(stopped -> record.setClaim(new ClaimRules(draft).withdrawn(stopped)));
         draft.add(MirrorRecords.topic(id, null));
         draft.add(MirrorRecords.topic(id, record.build()));
         for (int partition = 0; partition < topic.getRejoinsCount(); partition++) {
@@ -219,9 +232,6 @@ record MirrorTopics(MirrorDraft draft, PolicyVerdicts policies) {
                             .build()));
         }
         new OwnerRules(draft).onStarted(id, topic, new TopicOwners(draft.image()).of(id));
-        if (topic.getRelated()) {
-            new MirrorAcls(draft).adopt(topic.getName());
-        }
     }
 
     void grow(GrowTopics request) {

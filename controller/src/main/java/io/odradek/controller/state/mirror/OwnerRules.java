@@ -128,12 +128,12 @@ record OwnerRules(MirrorDraft draft) {
         return moves.subList(Math.max(0, moves.size() - count), moves.size());
     }
 
-    /** What a mirror appends must not look older than the source's last move. */
+    /** What a mirror appends must not look older than the source's last move, nor like one of the owner's own epochs. */
     void raiseToLastMove(UUID id) {
         for (Move move : latest(owners().of(id).getMovesList(), 1)) {
             for (PartitionImage partition :
                     draft.image().topic(id).orElseThrow().partitions()) {
-                raise(id, partition, move.getLeaderEpoch());
+                raise(id, partition, TopicOwners.firstMirrorEpoch(move));
             }
         }
     }

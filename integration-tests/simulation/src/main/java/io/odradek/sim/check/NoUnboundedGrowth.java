@@ -69,6 +69,7 @@ public final class NoUnboundedGrowth implements ClusterChecker {
             Map.entry("ApiVersionsHandler.served", _ -> ApiKey.values().length),
             Map.entry("ApiVersionsHandler.versions", _ -> ApiKey.values().length),
             Map.entry("SegmentList.entries", ResourceCounts::segments),
+            Map.entry("LogIntegrity.holes", ResourceCounts::segments),
             Map.entry("AuxiliaryWrites.sealed", ResourceCounts::segments),
             Map.entry("FlushTask.files", c -> 3L * c.segments()),
             // The smallest chunks that fit into its budget.

@@ -29,7 +29,7 @@ public final class MovingProducer {
     private short epoch;
     private int sequence;
     private long number;
-    private boolean writing;
+    private long writingUntilNanos;
     private boolean busy;
 
     public MovingProducer(SimClient client, SimPartition at) {
@@ -52,8 +52,12 @@ public final class MovingProducer {
     }
 
     /** A record that has been sent is retried in any case. */
-    public void setWriting(boolean writes) {
-        writing = writes;
+    public void writeUntil(long nanos) {
+        writingUntilNanos = nanos;
+    }
+
+    public boolean isWriting() {
+        return client.nowNanos() < writingUntilNanos;
     }
 
     public boolean isIdle() {
@@ -80,7 +84,7 @@ public final class MovingProducer {
     private void next() {
         busy = false;
         client.after(client.random().nextLong(300) * MS, () -> {
-            if (writing) {
+            if (isWriting()) {
                 busy = true;
                 send(new RecordId(client.host(), number++), ShareGroupPlan.BEGIN_MS + client.nowNanos() / MS);
             } else {

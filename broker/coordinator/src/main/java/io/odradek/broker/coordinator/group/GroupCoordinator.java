@@ -390,51 +390,48 @@ public final class GroupCoordinator implements CoordinatorStateMachine, GroupReq
             ReplyTo<String> to,
             StepTime now,
             CoordinatorEffects out) {
-        @Nullable Group existing = groups.find(groupId);
         List<MirroredOffsets.Offset> due = rules.due(offsets, groupId, mirrored, now);
-        String problem =
-                rules.isInUse(offsets, groupId, mirrored) ? "it has committed offsets of its own in this cluster" : "";
-        if (existing != null && existing.type() == GroupType.SHARE) {
-            problem = "it is a share group in this cluster";
-        } else if (existing != null
-                && !existing.isEmpty()
-                && due.stream()
-                        .anyMatch(
-                                offset -> existing.isSubscribedTo(offset.topic().name()))) {
-            problem = "it has members in this cluster";
-        } else if (!due.isEmpty()) {
-            OffsetCommitRequest request = MirroredOffsets.asRequest(groupId, due);
+        String problem = obstacleToMirroring(groupId, due);
+        if (problem.isEmpty() && !due.isEmpty() && !rules.dryRun()) {
             try {
-                if (request.topics().stream()
-                        .flatMap(topic -> topic.partitions().stream())
-                        .allMatch(commits::accepts)) {
-                    var _ = groupForCommit(true, request, now);
-                    rules.write(groupId, due, now, replaying(out));
-                } else {
-                    problem = "its offsets' metadata exceeds offset.metadata.max.bytes";
-                }
+                var _ = groupForCommit(true, MirroredOffsets.asRequest(groupId, due), now);
+                rules.write(groupId, due, now, replaying(out));
             } catch (GroupException e) {
                 problem = String.valueOf(e.getMessage());
             }
         }
-        out.reply(to, problem);
+        boolean inUse = problem.isEmpty() && rules.isInUse(offsets, groupId, mirrored);
+        out.reply(to, inUse ? "it has committed offsets of its own in this cluster" : problem);
+    }
+
+    private String obstacleToMirroring(String groupId, List<MirroredOffsets.Offset> due) {
+        @Nullable Group existing = groups.find(groupId);
+        if (existing != null && existing.type() == GroupType.SHARE) {
+            return "it is a share group in this cluster";
+        }
+        if (existing != null
+                && !existing.isEmpty()
+                && due.stream()
+                        .anyMatch(
+                                offset -> existing.isSubscribedTo(offset.topic().name()))) {
+            return "it has members in this cluster";
+        }
+        boolean fits = MirroredOffsets.asRequest(groupId, due).topics().stream()
+                .flatMap(topic -> topic.partitions().stream())
+                .allMatch(commits::accepts);
+        return fits ? "" : "its offsets' metadata exceeds offset.metadata.max.bytes";
     }
 
     /** See {@link MirroredOffsets#lower}. */
     public void lowerMirrored(
             MirroredOffsets.Topic topic,
             List<Long> replacedFrom,
+            Map<Integer, Long> rewoundEnds,
             BiPredicate<String, Integer> kept,
             MirroredOffsets rules,
             StepTime now,
             CoordinatorEffects out) {
-        rules.lower(offsets, topic, replacedFrom, kept, now, replaying(out));
-    }
-
-    /** See {@link MirroredOffsets#lowerOwn}. */
-    public void lowerOwnOffsets(
-            MirroredOffsets.Topic topic, Map<Integer, Long> ends, StepTime now, CoordinatorEffects out) {
-        MirroredOffsets.lowerOwn(offsets, topic, ends, now, replaying(out));
+        rules.lower(offsets, topic, replacedFrom, rewoundEnds, kept, now, replaying(out));
     }
 
     /** Passes on the committed offsets for these topics, by group. */

@@ -61,6 +61,9 @@ public final class CutTaker {
     /** @param historyMs see TakeCutRequest */
     public CompletableFuture<Cut> take(List<String> names, long historyMs) {
         boolean partial = historyMs > 0;
+        if (names.isEmpty() && partial) {
+            return takeHistory(historyMs);
+        }
         if (busy) {
             throw MirrorException.retriable("The source is taking another cut.");
         }
@@ -114,6 +117,24 @@ public final class CutTaker {
                 })
                 .thenApply(latest -> assemble(samples, Set.copyOf(topics), partial, latest))
                 .whenComplete((_, _) -> host.loop().schedule(() -> busy = false, PAUSE_NANOS));
+    }
+
+    /** It needs no hold, so it does not compete with the cuts. */
+    private CompletableFuture<Cut> takeHistory(long historyMs) {
+        var samples = new Samples();
+        return cluster.sendToAll(SyncRequest.newBuilder().setReadTransactionsMs(historyMs))
+                .thenCompose(response -> {
+                    samples.transactions = response;
+                    return Async.on(host.loop(), host.controller().latestImage());
+                })
+                .thenApply(latest -> {
+                    Cut.Builder cut = Cut.newBuilder();
+                    var _ = addHistory(cut, samples, latest);
+                    if (!cut.hasHistory()) {
+                        throw unavailable(CoordinatorTopics.TRANSACTIONS + " or " + CoordinatorTopics.GROUPS);
+                    }
+                    return cut.build();
+                });
     }
 
     /** Every sample must be from a leader that was still the leader afterwards. */

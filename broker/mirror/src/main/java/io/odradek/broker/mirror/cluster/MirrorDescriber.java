@@ -147,6 +147,7 @@ public record MirrorDescriber(ClusterImage image, DescribeMirrorsRequest request
                 .rules(record.getRulesList().stream()
                         .map(rule -> new DescribeMirrorsResponse.DescribedRule(rule.getRegex(), rule.getInclude()))
                         .toList())
+                .endedPatterns(record.getEndedPatternsList())
                 .hasCut(record.getHasCut()
                         && image.mirrors().topicsOf(name).stream()
                                 .filter(MirrorTopic::isRunning)
@@ -182,7 +183,12 @@ public record MirrorDescriber(ClusterImage image, DescribeMirrorsRequest request
                 .build();
     }
 
-    private static List<String> notes(MirrorTopic topic) {
+    private List<String> notes(MirrorTopic topic) {
+        var owners = new TopicOwners(image);
+        if (owners.isFenced(topic.id())) {
+            return List.of("It has since moved to cluster %s, and is read-only here."
+                    .formatted(owners.of(topic.id()).getOwner()));
+        }
         Claim claim = topic.record().getClaim();
         String fence = switch (claim.getState()) {
             case FENCING -> "The source is fenced as soon as it can be reached.";

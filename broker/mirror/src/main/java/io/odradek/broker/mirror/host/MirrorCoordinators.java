@@ -44,7 +44,7 @@ public interface MirrorCoordinators {
     CompletableFuture<String> commit(
             String group, List<GroupOffsets> offsets, CommitOffsets request, ClusterImage image);
 
-    /** Lowers all groups' offsets that point into records that a failback or a failover has discarded, and deletes the mirrored ones that its final cut lacks. */
+    /** Lowers all groups' offsets that point into records that a failback or a failover has discarded, and deletes the mirrored ones that its final checkpoint lacks. */
     CompletableFuture<?> lower(UUID topicId, CommitOffsets request, ClusterImage image);
 
     /** Starts creating {@code __consumer_offsets}. */

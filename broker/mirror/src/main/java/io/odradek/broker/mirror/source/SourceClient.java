@@ -38,6 +38,9 @@ public final class SourceClient {
     public static final long EARLIEST = -2;
     public static final long LATEST = -1;
 
+    private static final int CONSUMER = -1;
+    private static final int DEBUGGING_REPLICA = -2;
+
     /** A new connection reads the keystore and truststore again if they were read that long ago. */
     private static final long RELOAD_NANOS = 10_000_000_000L;
 
@@ -201,6 +204,22 @@ public final class SourceClient {
      */
     public CompletableFuture<Map<String, List<Long>>> offsets(
             Collection<SourceMetadata.Topic> topics, long timestamp, boolean stable) {
+        return offsets(topics, timestamp, stable, CONSUMER);
+    }
+
+    /** Like the latest {@link #offsets}, but with the records above the high watermark, which acks=1 has acknowledged. */
+    public CompletableFuture<Map<String, List<Long>>> logEnds(Collection<SourceMetadata.Topic> topics) {
+        return offsets(topics, LATEST, false, DEBUGGING_REPLICA)
+                .thenCombine(offsets(topics, LATEST, false), (ends, watermarks) -> {
+                    // Some services do not answer for a debugging replica.
+                    Map<String, List<Long>> all = new TreeMap<>(watermarks);
+                    all.putAll(ends);
+                    return all;
+                });
+    }
+
+    private CompletableFuture<Map<String, List<Long>>> offsets(
+            Collection<SourceMetadata.Topic> topics, long timestamp, boolean stable, int replicaId) {
         Map<Integer, Map<String, List<ListOffsetsRequest.ListOffsetsPartition>>> byLeader = new TreeMap<>();
         topics.forEach(topic -> topic.partitions()
                 .forEach(partition -> byLeader.computeIfAbsent(partition.leaderId(), _ -> new TreeMap<>())
@@ -209,7 +228,7 @@ public final class SourceClient {
         Map<Partition, Long> found = new HashMap<>();
         List<CompletableFuture<Boolean>> calls = new ArrayList<>();
         byLeader.forEach((leader, queries) ->
-                calls.add(list(leader, queries, stable).handle((offsets, _) -> {
+                calls.add(list(leader, queries, stable, replicaId).handle((offsets, _) -> {
                     found.putAll(offsets == null ? Map.of() : offsets);
                     return true;
                 })));
@@ -231,7 +250,7 @@ public final class SourceClient {
     /** The log start offset or the high watermark of one partition. */
     public CompletableFuture<Long> offset(
             String topic, MetadataResponse.MetadataResponsePartition partition, long timestamp) {
-        return list(partition.leaderId(), Map.of(topic, List.of(query(partition, timestamp))), false)
+        return list(partition.leaderId(), Map.of(topic, List.of(query(partition, timestamp))), false, CONSUMER)
                 .thenApply(found -> found.values().stream()
                         .findFirst()
                         .orElseThrow(() -> MirrorException.retriable("The source's leader is changing.")));
@@ -247,9 +266,12 @@ public final class SourceClient {
     }
 
     private CompletableFuture<Map<Partition, Long>> list(
-            int leader, Map<String, List<ListOffsetsRequest.ListOffsetsPartition>> queries, boolean stable) {
+            int leader,
+            Map<String, List<ListOffsetsRequest.ListOffsetsPartition>> queries,
+            boolean stable,
+            int replicaId) {
         var request = ListOffsetsRequest.builder()
-                .replicaId(-1)
+                .replicaId(replicaId)
                 .isolationLevel((byte) (stable ? 1 : 0))
                 .topics(queries.entrySet().stream()
                         .map(topic -> new ListOffsetsRequest.ListOffsetsTopic(topic.getKey(), topic.getValue()))

@@ -4,6 +4,7 @@ import io.odradek.broker.mirror.host.MirrorException;
 import io.odradek.broker.mirror.source.SourceClient;
 import io.odradek.broker.mirror.source.SourceConnection;
 import io.odradek.controller.image.AccessImage;
+import io.odradek.controller.image.owner.Applications;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.message.CreateAclsRequest;
 import io.odradek.wire.message.CreateAclsResponse;
@@ -21,14 +22,14 @@ import java.util.concurrent.CompletableFuture;
 
 /** Fences a source's topics with an ACL that denies everyone Write. Super users pass it. Confined to {@link MirrorHost#loop}. */
 record AclFence(SourceConnection connection) {
-    private static final byte TOPIC = MovedApplications.TOPIC;
+    private static final byte TOPIC = Applications.TOPIC;
     private static final byte ANY = 1;
     private static final byte LITERAL = 3;
     private static final byte WRITE = 4;
     private static final byte DENY = 2;
 
     static AccessImage.Acl denial(String topic) {
-        return new AccessImage.Acl(TOPIC, topic, LITERAL, MovedApplications.EVERYONE, "*", WRITE, DENY);
+        return new AccessImage.Acl(TOPIC, topic, LITERAL, Applications.EVERYONE, "*", WRITE, DENY);
     }
 
     /** Completes with the topics that cannot be fenced, each with the reason. */
@@ -42,9 +43,9 @@ record AclFence(SourceConnection connection) {
                     List<CreateAclsRequest.AclCreation> denials = new ArrayList<>();
                     for (String topic : topics) {
                         var name = new TreeSet<>(List.of(topic));
-                        if (acls.stream().anyMatch(acl -> MovedApplications.covers(acl, name))) {
+                        if (acls.stream().anyMatch(acl -> Applications.covers(acl, name))) {
                             denials.add(new CreateAclsRequest.AclCreation(
-                                    TOPIC, topic, LITERAL, MovedApplications.EVERYONE, "*", WRITE, DENY));
+                                    TOPIC, topic, LITERAL, Applications.EVERYONE, "*", WRITE, DENY));
                         } else {
                             failed.put(topic, "It has no ACL there, so a first one would lock out its readers too.");
                         }
@@ -67,7 +68,7 @@ record AclFence(SourceConnection connection) {
     CompletableFuture<?> remove(List<String> topics) {
         var request = new DeleteAclsRequest(topics.stream()
                 .map(topic -> new DeleteAclsRequest.DeleteAclsFilter(
-                        TOPIC, topic, LITERAL, MovedApplications.EVERYONE, "*", WRITE, DENY))
+                        TOPIC, topic, LITERAL, Applications.EVERYONE, "*", WRITE, DENY))
                 .toList());
         return SourceClient.call(connection.ready(), request, 1, 3, DeleteAclsResponse.class)
                 .thenAccept(response -> response.filterResults().forEach(result -> {

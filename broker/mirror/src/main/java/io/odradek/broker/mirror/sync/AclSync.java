@@ -11,6 +11,7 @@ import io.odradek.controller.image.AclFilter;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.Uuids;
 import io.odradek.controller.image.mirror.MirrorTopic;
+import io.odradek.controller.image.owner.Applications;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.control.mirror.MirrorCommand;
 import io.odradek.wire.control.mirror.MirrorResult;
@@ -36,10 +37,29 @@ import org.jspecify.annotations.Nullable;
  * cluster, a token or a user: those would let the source's administrators run this cluster. Confined to {@link MirrorHost#loop}.
  */
 record AclSync(SyncContext context) {
-    private static final int GROUP = 3;
-    private static final int TRANSACTIONAL_ID = 5;
     private static final byte ANY = 1;
     private static final int CHANGES_PER_COMMAND = 1_000;
+
+    /**
+     * @param ofSource all of the source's ACLs, without this mirror's fences
+     * @param refused the resources whose ACLs this cluster has refused, each with the reason
+     * @param withheld the ACLs that were not added or removed for the sake of stopped topics
+     */
+    record Result(
+            Set<AccessImage.Acl> ofSource, List<String> refused, List<AccessImage.Acl> withheld, boolean isCompared) {
+        static final Result NONE = new Result(Set.of(), List.of(), List.of(), false);
+
+        String problem() {
+            String kept = SyncContext.summarize(
+                    "Some changes of the source's ACLs would affect the applications of stopped topics, so make them here if they should apply",
+                    withheld.stream().map(AclSync::describe).distinct().toList());
+            return (SyncContext.summarize("Some ACLs were refused", refused) + " " + kept).strip();
+        }
+    }
+
+    static String describe(AccessImage.Acl acl) {
+        return "%s on '%s'".formatted(acl.principal(), acl.resourceName());
+    }
 
     CompletableFuture<SyncLoop.Round> round() {
         if (!context.settings().get(MirrorKeys.ACLS)
@@ -47,11 +67,11 @@ record AclSync(SyncContext context) {
                         .isEmpty()) {
             return SyncLoop.Round.IDLE.done();
         }
-        return sync().thenApply(problem -> new SyncLoop.Round(context.settings().get(MirrorKeys.REFRESH_MS), problem));
+        return sync().thenApply(
+                        result -> new SyncLoop.Round(context.settings().get(MirrorKeys.REFRESH_MS), result.problem()));
     }
 
-    /** Completes with a description of the differences that remain; empty if there are none. */
-    CompletableFuture<String> sync() {
+    CompletableFuture<Result> sync() {
         var all = new DescribeAclsRequest(ANY, null, ANY, null, null, ANY, ANY);
         // The metadata request makes sure of the cluster. The image is read last, so that it has every stop that a
         // revocation followed.
@@ -59,7 +79,7 @@ record AclSync(SyncContext context) {
                 .metadata(List.of())
                 .thenCompose(_ -> SourceClient.call(context.source().any(), all, 1, 3, DescribeAclsResponse.class))
                 .thenCompose(response -> response.errorCode() == ErrorCode.SECURITY_DISABLED.code()
-                        ? CompletableFuture.completedFuture("")
+                        ? CompletableFuture.completedFuture(Result.NONE)
                         : Async.on(
                                         context.host().loop(),
                                         context.host().controller().latestImage())
@@ -87,14 +107,14 @@ record AclSync(SyncContext context) {
         return ofSource;
     }
 
-    private CompletableFuture<String> follow(Set<AccessImage.Acl> ofSource, ClusterImage image) {
+    private CompletableFuture<Result> follow(Set<AccessImage.Acl> ofSource, ClusterImage image) {
         var topics = new TreeSet<>(context.topics(image, MirrorTopic::isCopying).keySet());
         context.topics(image, topic -> topic.record().getClaim().getByAcl())
                 .keySet()
                 .forEach(name -> ofSource.remove(AclFence.denial(name)));
         Set<AccessImage.Acl> own = new HashSet<>(image.access().acls().values());
-        var moved = MovedApplications.of(
-                new TreeSet<>(context.topics(image, topic -> !topic.isRunning()).keySet()), own);
+        var moved = Applications.of(
+                context.topics(image, topic -> !topic.isRunning()).keySet(), own);
         List<SyncAcls> changes = new ArrayList<>();
         List<AccessImage.Acl> withheld = new ArrayList<>();
         // No allowance is ever in effect without the denials, so those are added first, and one that is withheld holds
@@ -105,8 +125,8 @@ record AclSync(SyncContext context) {
                 .sorted(Comparator.comparingInt(AccessImage.Acl::permission))
                 .toList()) {
             Set<String> denied = deniedByType.computeIfAbsent(acl.resourceType(), _ -> new HashSet<>());
-            boolean allows = acl.permission() == MovedApplications.ALLOW;
-            if (moved.areAffectedBy(acl) || (allows && MovedApplications.appliesTo(acl, denied))) {
+            boolean allows = acl.permission() == Applications.ALLOW;
+            if (moved.areAffectedBy(acl) || (allows && Applications.appliesTo(acl, denied))) {
                 withheld.add(acl);
                 if (!allows) {
                     denied.add(acl.principal());
@@ -129,7 +149,7 @@ record AclSync(SyncContext context) {
                 changes.add(SyncAcls.newBuilder().addRemove(Uuids.toProto(id)).build());
             }
         });
-        return submit(changes).thenApply(failed -> describe(failed, withheld));
+        return submit(changes).thenApply(failed -> new Result(ofSource, SyncContext.describe(failed), withheld, true));
     }
 
     /** Completes with the resources whose ACLs were refused. */
@@ -142,26 +162,15 @@ record AclSync(SyncContext context) {
         });
     }
 
-    private static String describe(List<TopicError> failed, List<AccessImage.Acl> withheld) {
-        String refused = SyncContext.summarize("Some ACLs were refused", SyncContext.describe(failed));
-        String kept = SyncContext.summarize(
-                "Some changes of the source's ACLs would affect the applications of stopped topics, so make them here if they should apply",
-                withheld.stream()
-                        .map(acl -> "%s on '%s'".formatted(acl.principal(), acl.resourceName()))
-                        .distinct()
-                        .toList());
-        return (refused + " " + kept).strip();
-    }
-
     private boolean isFollowed(AccessImage.Acl acl, TreeSet<String> topics) {
         String name = acl.resourceName();
         boolean prefixed = acl.patternType() == AclFilter.PREFIXED;
         return switch (acl.resourceType()) {
-            case MovedApplications.TOPIC -> MovedApplications.covers(acl, topics);
-            case GROUP ->
+            case Applications.TOPIC -> Applications.covers(acl, topics);
+            case Applications.GROUP ->
                 !context.settings().get(MirrorKeys.GROUPS).isEmpty()
                         && (prefixed || name.equals("*") || context.settings().matches(MirrorKeys.GROUPS, name));
-            case TRANSACTIONAL_ID -> true;
+            case Applications.TRANSACTIONAL_ID -> true;
             default -> false;
         };
     }

@@ -3,9 +3,12 @@ package io.odradek.broker.mirror.sync;
 import com.google.re2j.Pattern;
 import io.odradek.broker.mirror.host.Async;
 import io.odradek.broker.mirror.source.SourceClient;
+import io.odradek.broker.mirror.source.SourceConnection;
 import io.odradek.config.MirrorKeys;
 import io.odradek.config.TopicKeys;
 import io.odradek.config.key.ResourceKey;
+import io.odradek.controller.image.ConfigResource;
+import io.odradek.wire.api.ApiKey;
 import io.odradek.wire.message.DescribeConfigsRequest;
 import io.odradek.wire.message.DescribeConfigsResponse;
 import java.util.Collection;
@@ -19,6 +22,8 @@ import org.jspecify.annotations.Nullable;
 /** Decides which of a source topic's configs its mirror topic gets. */
 record FollowedConfigs(SyncContext context) {
     private static final byte TOPIC = 2;
+    private static final byte GROUP = 32;
+    private static final byte DYNAMIC_GROUP_CONFIG = 8;
     private static final byte DYNAMIC_TOPIC_CONFIG = 1;
     private static final byte DEFAULT_CONFIG = 5;
     private static final int TOPICS_PER_REQUEST = 500;
@@ -43,7 +48,7 @@ record FollowedConfigs(SyncContext context) {
 
     /** The overrides that each topic should have here. A topic is left out if the source does not describe it. */
     CompletableFuture<Map<String, Map<String, String>>> of(Collection<String> topics) {
-        return Async.inChunks(List.copyOf(topics), _ -> 1, TOPICS_PER_REQUEST, this::describe)
+        return Async.inChunks(List.copyOf(topics), _ -> 1, TOPICS_PER_REQUEST, chunk -> describe(TOPIC, chunk))
                 .thenApply(results -> {
                     Map<String, Map<String, String>> overrides = new TreeMap<>();
                     results.stream()
@@ -56,7 +61,7 @@ record FollowedConfigs(SyncContext context) {
 
     /** A sentence for each config that is set on one of the topics at the source, and does not exist here. */
     CompletableFuture<List<String>> unknown(Collection<String> topics) {
-        return Async.inChunks(List.copyOf(topics), _ -> 1, TOPICS_PER_REQUEST, this::describe)
+        return Async.inChunks(List.copyOf(topics), _ -> 1, TOPICS_PER_REQUEST, chunk -> describe(TOPIC, chunk))
                 .thenApply(results -> results.stream()
                         .flatMap(result -> result.configs().stream()
                                 .filter(config -> config.configSource() == DYNAMIC_TOPIC_CONFIG)
@@ -67,13 +72,32 @@ record FollowedConfigs(SyncContext context) {
                         .toList());
     }
 
+    /** A sentence for each config that is set on one of the groups at the source, and not to the same value here. */
+    CompletableFuture<List<String>> ofGroupsMissingHere(SourceConnection connection, Collection<String> groups) {
+        // Group configs came with Kafka 4.0, like this version.
+        List<String> asked = connection.highest(ApiKey.CONSUMER_GROUP_HEARTBEAT) < 1 ? List.of() : List.copyOf(groups);
+        return Async.inChunks(asked, _ -> 1, TOPICS_PER_REQUEST, chunk -> describe(GROUP, chunk))
+                .thenApply(results -> results.stream()
+                        .flatMap(result -> result.configs().stream()
+                                .filter(config -> config.configSource() == DYNAMIC_GROUP_CONFIG
+                                        && !String.valueOf(config.value())
+                                                .equalsIgnoreCase(context.host()
+                                                        .image()
+                                                        .configsOf(ConfigResource.group(result.resourceName()))
+                                                        .get(config.name())))
+                                .map(config -> "Group '%s' has %s=%s at the source: set it here with kafka-configs.sh."
+                                        .formatted(result.resourceName(), config.name(), config.value())))
+                        .toList());
+    }
+
     private boolean isLeftOut(String key) {
         return OWN.matches(key) || context.settings().matches(MirrorKeys.CONFIGS_EXCLUDE, key);
     }
 
-    private CompletableFuture<List<DescribeConfigsResponse.DescribeConfigsResult>> describe(List<String> topics) {
-        var resources = topics.stream()
-                .map(name -> new DescribeConfigsRequest.DescribeConfigsResource(TOPIC, name, null))
+    private CompletableFuture<List<DescribeConfigsResponse.DescribeConfigsResult>> describe(
+            byte type, List<String> names) {
+        var resources = names.stream()
+                .map(name -> new DescribeConfigsRequest.DescribeConfigsResource(type, name, null))
                 .toList();
         return SourceClient.call(
                         context.source().any(),

@@ -6,6 +6,7 @@ import io.odradek.broker.mirror.host.MirrorSettings;
 import io.odradek.broker.mirror.source.SourceClient;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.mirror.MirrorTopic;
+import io.odradek.controller.image.owner.TopicOwners;
 import io.odradek.wire.control.mirror.Claim;
 import io.odradek.wire.control.mirror.MirrorPhase;
 import io.odradek.wire.control.mirror.StopOptions;
@@ -31,7 +32,7 @@ public final class MirrorSync {
                     topic.phase(),
                     topic.record().getClaim(),
                     topic.record().getStop(),
-                    image.topic(topic.id()).filter(topic::awaitsReplacement).isPresent());
+                    new TopicOwners(image).awaitsReplacement(topic));
         }
     }
 

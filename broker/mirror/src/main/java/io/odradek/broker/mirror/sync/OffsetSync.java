@@ -117,10 +117,11 @@ final class OffsetSync {
         return true;
     }
 
-    /** The topics that go back, after a failback or to their cut, so that any group's offsets may point too far. */
+    /** The topics for which any group's offsets may be outdated: after a failback, or because they end at their checkpoint. */
     static List<Uuid> rewound(Collection<MirrorTopic> topics) {
         return topics.stream()
-                .filter(topic -> (topic.record().getReplacedFromCount() > 0 || topic.failsOverToCut())
+                .filter(topic -> (topic.record().getReplacedFromCount() > 0
+                                || topic.record().getEndsAtCheckpoint())
                         && topic.partitions().values().stream().noneMatch(MirrorPartitionRecord::hasRejoin))
                 .map(topic -> topic.ref().getTopicId())
                 .toList();

@@ -30,8 +30,15 @@ final class ShareOffsetSync {
     /** Setting an offset forgets the deliveries, so an unchanged one is not set again. */
     private Set<GroupOffsets> stored = Set.of();
 
+    private List<String> groups = List.of();
+
     ShareOffsetSync(SyncContext context) {
         this.context = context;
+    }
+
+    /** The share groups for which the last {@link #sync} has found offsets. */
+    List<String> groups() {
+        return groups;
     }
 
     CompletableFuture<SyncLoop.Round> round() {
@@ -66,6 +73,12 @@ final class ShareOffsetSync {
                         throw MirrorException.retriable("The offsets of a share group are unavailable at the source.");
                     }
                     found.keySet().retainAll(topics.keySet());
+                    groups = found.values().stream()
+                            .flatMap(List::stream)
+                            .map(GroupOffsets::getGroup)
+                            .distinct()
+                            .sorted()
+                            .toList();
                     return found.isEmpty()
                             ? CompletableFuture.completedFuture(List.of())
                             : store(found, topics, last, image);

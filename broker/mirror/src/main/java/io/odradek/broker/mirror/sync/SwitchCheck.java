@@ -1,22 +1,25 @@
 package io.odradek.broker.mirror.sync;
 
-import io.odradek.broker.mirror.source.SourceClient;
 import io.odradek.broker.mirror.source.SourceConnection;
 import io.odradek.broker.mirror.source.SourceMetadata;
 import io.odradek.config.MirrorKeys;
 import io.odradek.controller.image.ClusterImage;
+import io.odradek.controller.image.CoordinatorTopics;
 import io.odradek.controller.image.SchemasTopic;
 import io.odradek.controller.image.mirror.MirrorTopic;
+import io.odradek.controller.image.owner.TopicOwners;
 import io.odradek.wire.api.ApiKey;
 import io.odradek.wire.api.LeftBehind;
+import io.odradek.wire.control.mirror.CommitOffsets;
 import io.odradek.wire.control.mirror.GroupOffsets;
+import io.odradek.wire.control.mirror.MirrorPartitionRecord;
+import io.odradek.wire.control.mirror.MirrorPhase;
 import io.odradek.wire.control.mirror.StopOptions;
 import io.odradek.wire.message.AlterMirrorsResponse.Finding;
 import io.odradek.wire.message.DescribeMirrorsResponse;
-import io.odradek.wire.message.DescribeUserScramCredentialsRequest;
-import io.odradek.wire.message.DescribeUserScramCredentialsResponse;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -27,7 +30,6 @@ import java.util.stream.Stream;
 
 /** Finds what a planned switch of some topics would leave at the source. Confined to {@link MirrorHost#loop}. */
 public final class SwitchCheck {
-    private static final int FINDINGS_PER_KIND = 50;
 
     /** Topics that have shared a transaction this recently belong to one application. */
     private static final long SHARING_MS = 600_000;
@@ -35,60 +37,64 @@ public final class SwitchCheck {
     private final SyncContext context;
     private final Map<String, MirrorTopic> topics;
     private final Predicate<String> chosen;
+    private final boolean named;
     private final StopOptions options;
-    private final List<Finding> findings = new ArrayList<>();
+    private final Findings findings;
 
-    private SwitchCheck(SyncContext context, Predicate<String> chosen, StopOptions options) {
+    private SwitchCheck(SyncContext context, Predicate<String> chosen, boolean named, StopOptions options) {
+        this.named = named;
         this.context = context;
         this.topics = context.topics(context.host().image(), MirrorTopic::isRunning);
         this.chosen = chosen;
         this.options = options;
+        this.findings = new Findings(options);
         topics.keySet().removeIf(chosen.negate());
     }
 
     /**
-     * It first brings the configs, users, quotas and share groups up to date, as the mirror would anyway. A finding of a kind that
+     * It first brings the configs, ACLs, users, quotas and share groups up to date, as the mirror would anyway. A finding of a kind that
      * {@code options} accept does not block.
      *
      * @param chosen the topic names that the switch matches
+     * @param named whether that is a choice among the topics, and not {@code .*}
      */
     public static CompletableFuture<List<Finding>> of(
-            SyncContext context, Predicate<String> chosen, StopOptions options) {
-        var check = new SwitchCheck(context, chosen, options);
+            SyncContext context, Predicate<String> chosen, boolean named, StopOptions options) {
+        var check = new SwitchCheck(context, chosen, named, options);
         return context.source()
                 .metadata(null)
-                .thenCompose(source -> context.source()
-                        .verified()
-                        .thenCompose(connection -> CompletableFuture.allOf(
-                                check.producers(),
-                                check.groups(source),
-                                check.shareGroups(),
-                                check.settings(connection).thenCompose(_ -> check.users(connection)),
-                                check.topics(source, connection))))
-                .thenApply(_ -> check.findings.stream()
-                        .sorted(Comparator.comparing(finding -> LeftBehind.valueOf(finding.kind())))
-                        .toList());
+                .thenCompose(
+                        source -> context.source().verified().thenCompose(connection -> check.run(source, connection)))
+                .thenApply(_ -> check.findings.sorted());
     }
 
-    static boolean accepts(StopOptions options, LeftBehind kind) {
-        return options.getAcceptedList().contains(kind.name())
-                || (kind == LeftBehind.CLIENTS && options.getMoveClients());
+    private CompletableFuture<?> run(SourceMetadata source, SourceConnection connection) {
+        obstacles(connection);
+        return CompletableFuture.allOf(
+                producers(),
+                groups(source, connection),
+                shareGroups(connection),
+                topicConfigs(),
+                new AccessCheck(context, topics, findings).run(connection),
+                topics(source, connection));
     }
 
-    private void add(LeftBehind kind, boolean blocks, Stream<String> messages) {
-        List<String> all = messages.toList();
-        Stream<String> rest = Stream.of("There are %d more of this kind.".formatted(all.size() - FINDINGS_PER_KIND))
-                .filter(_ -> all.size() > FINDINGS_PER_KIND);
-        Stream.concat(all.stream().limit(FINDINGS_PER_KIND), rest)
-                .forEach(message -> findings.add(new Finding(kind.name(), message, blocks && !accepts(options, kind))));
+    private void obstacles(SourceConnection connection) {
+        findings.addObstacles(topics.entrySet().stream()
+                .filter(topic ->
+                        topic.getValue().partitions().values().stream().anyMatch(MirrorPartitionRecord::hasFailure))
+                .map(topic -> "'%s' has failed partitions; --describe says why.".formatted(topic.getKey())));
+        boolean canRedirect =
+                options.getFence() == StopOptions.Fence.ACL || connection.highest(ApiKey.TOPIC_OWNERS) >= 0;
+        findings.addObstacles(Stream.of("--move-clients needs a source that runs Odradek 0.5 or later, or --fence acl.")
+                .filter(_ -> options.getMoveClients() && !canRedirect));
     }
 
     private CompletableFuture<?> producers() {
         int quietMs = context.settings().get(MirrorKeys.QUIET_MS);
         return context.progress(topics.keySet())
-                .thenAccept(described -> add(
+                .thenAccept(described -> findings.addOfClients(
                         LeftBehind.CLIENTS,
-                        true,
                         described.stream()
                                 .filter(topic -> !topic.name().equals(SchemasTopic.NAME))
                                 .filter(topic ->
@@ -104,10 +110,10 @@ public final class SwitchCheck {
         return reports && quietMs > 0 && partition.quietMs() < quietMs;
     }
 
-    private CompletableFuture<?> groups(SourceMetadata source) {
+    private CompletableFuture<?> groups(SourceMetadata source, SourceConnection connection) {
         return SourceGroups.readAll(context, source, topics.keySet()).thenCompose(groups -> {
             Predicate<String> copied = group -> context.settings().matches(MirrorKeys.GROUPS, group);
-            add(
+            findings.add(
                     LeftBehind.GROUPS,
                     false,
                     groups.hidden().stream()
@@ -115,7 +121,7 @@ public final class SwitchCheck {
                             .map(
                                     "The mirror's user may not describe group '%s', so any offsets that it has are not copied."
                                             ::formatted));
-            add(
+            findings.add(
                     LeftBehind.GROUPS,
                     false,
                     groups.byTopic().values().stream()
@@ -125,85 +131,106 @@ public final class SwitchCheck {
                             .distinct()
                             .sorted()
                             .map("Group '%s' has offsets, but groups.include leaves it out."::formatted));
-            return SourceMembers.read(context, source, topics.keySet(), groups)
-                    .thenAccept(members -> add(LeftBehind.CLIENTS, true, members.stream()));
+            List<GroupOffsets> offsets = new ArrayList<>();
+            topics.forEach((name, topic) -> offsets.addAll(Samples.within(
+                    groups.of(name).stream()
+                            .filter(group -> copied.test(group.getGroup()))
+                            .toList(),
+                    topic.id(),
+                    Collections.nCopies(partitions(topic), Long.MAX_VALUE))));
+            return CompletableFuture.allOf(
+                    conflicts(offsets),
+                    groupConfigs(
+                            connection,
+                            offsets.stream()
+                                    .map(GroupOffsets::getGroup)
+                                    .distinct()
+                                    .toList()),
+                    SourceMembers.read(context, source, topics.keySet(), groups)
+                            .thenAccept(members -> findings.addOfClients(LeftBehind.CLIENTS, members.stream())));
         });
     }
 
-    private CompletableFuture<?> shareGroups() {
-        return new ShareOffsetSync(context)
-                .sync(topics, false)
-                .thenAccept(skipped -> add(
-                        LeftBehind.GROUPS,
-                        true,
-                        skipped.stream().map("The offsets of a share group are not copied: %s"::formatted)));
+    private int partitions(MirrorTopic topic) {
+        return context.host()
+                .image()
+                .topic(topic.id())
+                .map(hosted -> hosted.partitions().size())
+                .orElse(0);
     }
 
-    private CompletableFuture<?> settings(SourceConnection connection) {
-        var access = new AccessSync(context);
+    /** The groups whose offsets this cluster's coordinators would not store. Members that have just moved away expire soon. */
+    private CompletableFuture<?> conflicts(List<GroupOffsets> offsets) {
+        ClusterImage image = context.host().image();
+        if (!new TopicOwners(image).isEnabled()
+                || image.topic(CoordinatorTopics.GROUPS).isEmpty()) {
+            return CompletableFuture.completedFuture(true);
+        }
+        var request = CommitOffsets.newBuilder()
+                .setMetadataOffset(image.offset())
+                .setDryRun(true)
+                .addAllGroups(offsets);
+        return context.cluster()
+                .commit(request.build())
+                .thenAccept(skipped -> findings.addOfClients(
+                        LeftBehind.GROUPS,
+                        skipped.stream().map("The offsets of a group are not copied: %s."::formatted)));
+    }
+
+    private CompletableFuture<?> shareGroups(SourceConnection connection) {
+        var sync = new ShareOffsetSync(context);
+        return sync.sync(topics, false).thenCompose(skipped -> {
+            findings.add(
+                    LeftBehind.GROUPS,
+                    true,
+                    skipped.stream().map("The offsets of a share group are not copied: %s"::formatted));
+            return groupConfigs(connection, sync.groups());
+        });
+    }
+
+    private CompletableFuture<?> groupConfigs(SourceConnection connection, Collection<String> groups) {
+        return new FollowedConfigs(context)
+                .ofGroupsMissingHere(connection, groups)
+                .thenAccept(missing -> findings.add(LeftBehind.SETTINGS, true, missing.stream()));
+    }
+
+    private CompletableFuture<?> topicConfigs() {
         return CompletableFuture.allOf(
                 TopicSync.configure(context, topics)
-                        .thenAccept(refused -> add(
+                        .thenAccept(refused -> findings.add(
                                 LeftBehind.SETTINGS,
                                 true,
                                 SyncContext.describe(refused).stream()
                                         .map("The configs of a topic were refused here: %s"::formatted))),
                 new FollowedConfigs(context)
                         .unknown(topics.keySet())
-                        .thenAccept(unknown -> add(LeftBehind.SETTINGS, true, unknown.stream())),
-                access.sync()
-                        .thenAccept(refused -> add(
-                                LeftBehind.SETTINGS,
-                                true,
-                                refused.stream().map("A quota was refused here: %s"::formatted))),
-                access.quotas(connection)
-                        .thenAccept(quotas -> add(
-                                LeftBehind.SETTINGS,
-                                false,
-                                Stream.of(
-                                                "Quotas are not copied. That needs Kafka 2.6, DescribeConfigs on the source cluster and mirror.version 2.")
-                                        .filter(_ -> quotas.isEmpty()
-                                                && context.settings().get(MirrorKeys.QUOTAS)))));
-    }
-
-    /** Only SCRAM users can be listed. Without a SASL listener here, clients have to change their logins in any case. */
-    private CompletableFuture<?> users(SourceConnection connection) {
-        if (connection.highest(ApiKey.DESCRIBE_USER_SCRAM_CREDENTIALS) < 0) {
-            return CompletableFuture.completedFuture(true);
-        }
-        var all = new DescribeUserScramCredentialsRequest(null);
-        return SourceClient.call(connection.ready(), all, 0, 0, DescribeUserScramCredentialsResponse.class)
-                .thenAcceptBoth(context.source().user(), (response, own) -> {
-                    ClusterImage image = context.host().image();
-                    var application = MovedApplications.of(
-                            new TreeSet<>(topics.keySet()),
-                            image.access().acls().values());
-                    boolean hasSasl = image.brokers().values().stream()
-                            .flatMap(broker -> broker.endpoints().stream())
-                            .anyMatch(endpoint -> endpoint.securityProtocol().startsWith("SASL"));
-                    add(
-                            LeftBehind.USERS,
-                            hasSasl,
-                            response.results().stream()
-                                    .map(DescribeUserScramCredentialsResponse.DescribeUserScramCredentialsResult::user)
-                                    .filter(user -> !user.equals(own)
-                                            && !image.access().hasUser(user)
-                                            && application.mayInclude("User:" + user))
-                                    .sorted()
-                                    .map("User '%s' has a SCRAM credential at the source, but none here."::formatted));
-                });
+                        .thenAccept(unknown -> findings.add(LeftBehind.SETTINGS, true, unknown.stream())));
     }
 
     private CompletableFuture<?> topics(SourceMetadata source, SourceConnection connection) {
         ClusterImage image = context.host().image();
         Set<String> known = context.topics(image, _ -> true).keySet();
-        add(
+        findings.add(
                 LeftBehind.TOPICS,
                 true,
                 source.topics().keySet().stream()
                         .filter(name -> chosen.test(name) && context.settings().follows(name) && !known.contains(name))
-                        .filter(image.topicIds()::containsKey)
+                        .filter(name -> image.topicIds().containsKey(name) && !name.equals(SchemasTopic.NAME))
                         .map("'%s' is not mirrored, because a topic of that name exists here."::formatted));
+        findings.add(
+                LeftBehind.TOPICS,
+                false,
+                context.topics(image, topic -> topic.phase() == MirrorPhase.DRAINING).keySet().stream()
+                        .filter(chosen.negate())
+                        .map("The switch of '%s' is waiting, and this one would end together with it."::formatted));
+        // A switch of all topics means those of the mirror, but one with a pattern may have expected these.
+        findings.add(
+                LeftBehind.TOPICS,
+                named,
+                source.topics().keySet().stream()
+                        .filter(name -> chosen.test(name) && !name.startsWith("__") && !name.equals(SchemasTopic.NAME))
+                        .filter(name -> !context.settings().follows(name) && !known.contains(name))
+                        .map("'%s' stays, because the mirror does not include it."::formatted));
         if (connection.highest(ApiKey.TAKE_CUT) < 0 || !context.settings().get(MirrorKeys.CUTS)) {
             return CompletableFuture.completedFuture(true);
         }
@@ -214,7 +241,7 @@ public final class SwitchCheck {
                         && (known.contains(name) || context.settings().follows(name)));
         // A cut of no topic has the history too.
         return SourceCut.take(context, connection, List.of(), SHARING_MS)
-                .thenAccept(taken -> add(
+                .thenAccept(taken -> findings.add(
                         LeftBehind.TOPICS,
                         true,
                         taken.cut().getHistory().getProducersList().stream()

@@ -11,6 +11,7 @@ import io.odradek.wire.api.LeftBehind;
 import io.odradek.wire.api.MirrorState;
 import io.odradek.wire.control.mirror.Claim;
 import io.odradek.wire.control.mirror.StopOptions;
+import io.odradek.wire.control.mirror.TopicRule;
 import io.odradek.wire.message.AlterMirrorsResponse;
 import java.util.List;
 import java.util.Map;
@@ -33,7 +34,7 @@ record SwitchGate(SyncContext context) {
     }
 
     static boolean acceptsClients(MirrorTopic topic) {
-        return SwitchCheck.accepts(topic.record().getStop(), LeftBehind.CLIENTS);
+        return Findings.accepts(topic.record().getStop(), LeftBehind.CLIENTS);
     }
 
     /** Whether the topic has yet to be claimed. */
@@ -67,11 +68,14 @@ record SwitchGate(SyncContext context) {
                 .toList();
         Predicate<String> chosen = name -> draining.containsKey(name)
                 || !context.settings().switchesOf(name).isEmpty();
+        boolean named = context.settings().record().getRulesList().stream()
+                .filter(TopicRule::getSwitching)
+                .noneMatch(rule -> rule.getRegex().equals(".*"));
         return Async.inChunks(
                 commands,
                 _ -> 1,
                 1,
-                options -> SwitchCheck.of(context, chosen, options.getFirst())
+                options -> SwitchCheck.of(context, chosen, named, options.getFirst())
                         .thenApply(findings -> findings.stream()
                                 .filter(AlterMirrorsResponse.Finding::blocks)
                                 .map(AlterMirrorsResponse.Finding::message)

@@ -143,7 +143,7 @@ final class SwitchSync {
             }
             return context.source()
                     .offsets(topics, SourceClient.LATEST, true)
-                    .thenCombine(context.source().offsets(topics, SourceClient.LATEST, false), (stable, ends) -> {
+                    .thenCombine(context.source().logEnds(topics), (stable, ends) -> {
                         Map<String, MirrorCheckpoint> sample = new TreeMap<>();
                         ends.forEach((name, end) -> {
                             MirrorTopic topic = Objects.requireNonNull(draining.get(name));
@@ -179,7 +179,8 @@ final class SwitchSync {
             return Optional.of("still receives records at the source");
         }
         if (!now.getStableOffsetsList().equals(now.getEndOffsetsList())) {
-            return Optional.of("has an open transaction at the source");
+            return Optional.of(
+                    "has an open transaction at the source, or records that its replicas there have yet to copy");
         }
         if (!before.equals(now)
                 || (offsets.isActive(topic) && !SwitchGate.acceptsClients(topic) && !SwitchGate.isFenced(topic))) {
@@ -193,12 +194,12 @@ final class SwitchSync {
                 : Optional.of("has more records than the source");
     }
 
-    /** The configs, ACLs and share groups get their last changes. One that is refused has been reported all along. */
+    /** The configs, ACLs and share groups get their last changes. The gate has reported any that is refused. */
     private CompletableFuture<SyncLoop.Round> finish(
             Map<String, MirrorTopic> draining, Collection<MirrorCheckpoint> sample) {
         var acls = context.settings().get(MirrorKeys.ACLS)
                 ? new AclSync(context).sync()
-                : CompletableFuture.completedFuture("");
+                : CompletableFuture.completedFuture(AclSync.Result.NONE);
         return TopicSync.configure(context, draining)
                 .thenCombine(acls, (_, _) -> true)
                 .thenCompose(_ -> new ShareOffsetSync(context).sync(draining, true))
@@ -225,7 +226,7 @@ final class SwitchSync {
 
     private void requireNoNewTopic(SourceMetadata source, ClusterImage image) {
         if (draining(image).values().stream()
-                .allMatch(topic -> SwitchCheck.accepts(topic.record().getStop(), LeftBehind.TOPICS))) {
+                .allMatch(topic -> Findings.accepts(topic.record().getStop(), LeftBehind.TOPICS))) {
             return;
         }
         MirrorSettings settings = context.settings();

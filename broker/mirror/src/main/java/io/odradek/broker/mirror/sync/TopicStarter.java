@@ -8,13 +8,16 @@ import io.odradek.broker.mirror.host.MirrorSettings;
 import io.odradek.broker.mirror.source.SourceClient;
 import io.odradek.broker.mirror.source.SourceMetadata;
 import io.odradek.broker.net.handler.RequestContext;
+import io.odradek.common.text.RegexList;
 import io.odradek.config.MirrorKeys;
 import io.odradek.config.TopicKeys;
 import io.odradek.controller.image.ClusterImage;
+import io.odradek.controller.image.ConfigResource;
 import io.odradek.controller.image.SchemasTopic;
 import io.odradek.controller.image.TopicImage;
 import io.odradek.controller.image.Uuids;
 import io.odradek.controller.image.mirror.MirrorTopic;
+import io.odradek.controller.image.owner.TopicOwners;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.control.mirror.AddTopics;
 import io.odradek.wire.control.mirror.MirrorCheckpoint;
@@ -25,6 +28,7 @@ import io.odradek.wire.control.mirror.Rejoin;
 import io.odradek.wire.control.mirror.StopOptions;
 import io.odradek.wire.control.mirror.TopicError;
 import io.odradek.wire.control.mirror.TopicRule;
+import io.odradek.wire.message.AlterMirrorsRequest;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -34,6 +38,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -48,7 +53,7 @@ public final class TopicStarter {
     private final @Nullable Order order;
 
     /** An administrator's request. Only that may take over a topic that exists here. */
-    private record Order(RequestContext client, String regex, boolean force) {}
+    private record Order(RequestContext client, boolean force) {}
 
     private TopicStarter(SyncContext context, @Nullable Order order) {
         this.context = context;
@@ -57,31 +62,49 @@ public final class TopicStarter {
 
     /** Completes with an entry for each chosen topic, whose error code is 0 if the mirror has it now. */
     public static CompletableFuture<List<TopicError>> start(
-            SyncContext context, RequestContext client, String regex, boolean force) {
-        Pattern pattern = MirrorSettings.compile(regex);
-        var starter = new TopicStarter(context, new Order(client, regex, force));
-        return context.source().metadata(null).thenCompose(source -> {
-            Set<String> running = context.topics(context.host().image(), topic -> topic.phase() != MirrorPhase.STOPPED)
-                    .keySet();
-            List<String> chosen = source.topics().keySet().stream()
-                    .filter(name -> context.settings().includes(pattern, name))
-                    .toList();
-            List<String> others = chosen.stream()
-                    .filter(name -> !running.contains(name) && !name.equals(SchemasTopic.NAME))
-                    .toList();
-            boolean schemas = chosen.contains(SchemasTopic.NAME);
-            return starter.plan(source, others).thenCompose(planned -> {
-                if (planned.isEmpty() && !others.isEmpty()) {
-                    return CompletableFuture.completedFuture(starter.results(others));
-                }
-                return (schemas
-                                ? new TopicStarter(context, starter.order)
-                                        .startSchemas(source, running.contains(SchemasTopic.NAME))
-                                : CompletableFuture.completedFuture(true))
-                        .thenCompose(_ -> starter.add(source, planned))
-                        .thenCompose(_ -> starter.submit(source, List.of(), regex))
-                        .thenApply(_ -> starter.results(chosen));
-            });
+            SyncContext context, RequestContext client, AlterMirrorsRequest request) {
+        Pattern pattern = MirrorSettings.compile(request.topics());
+        var starter = new TopicStarter(context, new Order(client, request.force()));
+        return context.source()
+                .metadata(null)
+                .thenCompose(source -> Lineage.read(context, source.clusterId(), List.of(SchemasTopic.NAME))
+                        .thenCompose(lineage -> {
+                            // After a switch of some topics, the schemas still go from here to the source.
+                            boolean ownsSchemas =
+                                    lineage.copiesFrom(context.host().image().clusterId(), SchemasTopic.NAME);
+                            List<String> matching = source.topics().keySet().stream()
+                                    .filter(name -> context.settings().includes(pattern, name))
+                                    .filter(name -> !ownsSchemas || !name.equals(SchemasTopic.NAME))
+                                    .toList();
+                            return starter.start(source, matching, request);
+                        }));
+    }
+
+    private CompletableFuture<List<TopicError>> start(
+            SourceMetadata source, List<String> matching, AlterMirrorsRequest request) {
+        Set<String> only = Set.copyOf(request.only());
+        Set<String> running = context.topics(context.host().image(), topic -> topic.phase() != MirrorPhase.STOPPED)
+                .keySet();
+        Predicate<String> wanted = name ->
+                only.isEmpty() || only.contains(name) || running.contains(name) || name.equals(SchemasTopic.NAME);
+        List<String> chosen = matching.stream().filter(wanted).toList();
+        List<String> others = chosen.stream()
+                .filter(name -> !running.contains(name) && !name.equals(SchemasTopic.NAME))
+                .toList();
+        AddTopics.Builder rules = AddTopics.newBuilder()
+                .setRule(TopicRule.newBuilder().setRegex(request.topics()).setInclude(true))
+                .addAllExceptions(RegexList.ofTopicNames(
+                        matching.stream().filter(wanted.negate()).toList()));
+        return plan(source, others).thenCompose(planned -> {
+            if (planned.isEmpty() && !others.isEmpty()) {
+                return CompletableFuture.completedFuture(results(others));
+            }
+            return (chosen.contains(SchemasTopic.NAME)
+                            ? new TopicStarter(context, order).startSchemas(source, running.contains(SchemasTopic.NAME))
+                            : CompletableFuture.completedFuture(true))
+                    .thenCompose(_ -> add(source, planned))
+                    .thenCompose(_ -> submit(source, rules))
+                    .thenApply(_ -> results(chosen));
         });
     }
 
@@ -151,19 +174,13 @@ public final class TopicStarter {
                 planned,
                 NewMirrorTopic::getSourceEndOffsetsCount,
                 PARTITIONS_PER_COMMAND,
-                chunk -> submit(source, chunk, null));
+                chunk -> submit(source, AddTopics.newBuilder().addAllTopics(chunk)));
     }
 
-    private CompletableFuture<List<TopicError>> submit(
-            SourceMetadata source, List<NewMirrorTopic> topics, @Nullable String rule) {
-        AddTopics.Builder add = AddTopics.newBuilder()
-                .setSourceClusterId(source.clusterId())
-                .addAllTopics(topics)
-                .setOrdered(order != null);
-        if (rule != null) {
-            add.setRule(TopicRule.newBuilder().setRegex(rule).setInclude(true));
-        }
-        add.addAllFollowedRules(context.settings().record().getRulesList());
+    private CompletableFuture<List<TopicError>> submit(SourceMetadata source, AddTopics.Builder add) {
+        add.setSourceClusterId(source.clusterId())
+                .setOrdered(order != null)
+                .addAllFollowedRules(context.settings().record().getRulesList());
         return context.host()
                 .submit(
                         order == null ? null : order.client,
@@ -281,8 +298,18 @@ public final class TopicStarter {
             @Nullable MirrorCheckpoint own,
             ClusterImage image) {
         @Nullable MirrorTopic mirrored = image.mirrors().readOnly(existing.id());
-        if (mirrored != null && order == null && mirrored.awaitsReplacement(existing)) {
-            topic.setReplaces(mirrored.ref());
+        if (mirrored != null && order == null && new TopicOwners(image).awaitsReplacement(mirrored)) {
+            var followed = new FollowedConfigs(context);
+            Map<String, String> configs = new TreeMap<>(image.configsOf(ConfigResource.topic(existing.name())));
+            configs.keySet().removeIf(followed::isFollowed);
+            configs.putAll(topic.getConfigsMap());
+            topic.setReplaces(mirrored.ref())
+                    .putAllConfigs(configs)
+                    .setReplicationFactor(existing.partitions()
+                                    .getFirst()
+                                    .replicas()
+                                    .size()
+                            - existing.partitions().getFirst().addingReplicas().size());
             return;
         }
         if (mirrored != null) {

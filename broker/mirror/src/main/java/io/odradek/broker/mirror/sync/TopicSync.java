@@ -9,6 +9,7 @@ import io.odradek.config.MirrorKeys;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.ConfigResource;
 import io.odradek.controller.image.mirror.MirrorTopic;
+import io.odradek.controller.image.owner.TopicOwners;
 import io.odradek.wire.control.mirror.ConfigureTopics;
 import io.odradek.wire.control.mirror.GrowTopics;
 import io.odradek.wire.control.mirror.MirrorCommand;
@@ -54,7 +55,7 @@ record TopicSync(SyncContext context) {
                     .filter(name -> !image.topicIds().containsKey(name))
                     .toList());
             copying.forEach((name, topic) -> {
-                if (topic.awaitsReplacement(image.topic(name).orElseThrow())) {
+                if (new TopicOwners(image).awaitsReplacement(topic)) {
                     added.add(name);
                 }
             });

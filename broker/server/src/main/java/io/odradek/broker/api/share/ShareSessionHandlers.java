@@ -14,6 +14,7 @@ import io.odradek.broker.share.rules.Acknowledgement;
 import io.odradek.controller.image.BrokerImage;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.PartitionImage;
+import io.odradek.controller.image.owner.TopicOwners;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.codec.Response;
 import io.odradek.wire.message.ShareAcknowledgeRequest;
@@ -97,7 +98,7 @@ record ShareSessionHandlers(SharePartitionManager sharePartitions, MetadataView 
     }
 
     private ShareFetchResponse fetchResponse(RequestContext context, String group, ShareCallResult result) {
-        LeaderHints leaders = new LeaderHints(metadata.current(), context.listener());
+        LeaderHints leaders = new LeaderHints(metadata.current(), context);
         Set<PartitionKey> keys = new LinkedHashSet<>(result.acknowledged().keySet());
         keys.addAll(result.acquired().keySet());
         Map<UUID, List<ShareFetchResponse.PartitionData>> topics = new LinkedHashMap<>();
@@ -185,7 +186,7 @@ record ShareSessionHandlers(SharePartitionManager sharePartitions, MetadataView 
     }
 
     private ShareAcknowledgeResponse acknowledgeResponse(RequestContext context, String group, ShareCallResult result) {
-        LeaderHints leaders = new LeaderHints(metadata.current(), context.listener());
+        LeaderHints leaders = new LeaderHints(metadata.current(), context);
         Map<UUID, List<ShareAcknowledgeResponse.PartitionData>> topics = new LinkedHashMap<>();
         result.acknowledged()
                 .forEach((key, error) -> topics.computeIfAbsent(key.topicId(), _ -> new ArrayList<>())
@@ -230,11 +231,13 @@ record ShareSessionHandlers(SharePartitionManager sharePartitions, MetadataView 
 
         private final ClusterImage image;
         private final String listener;
+        private final long wallMs;
         private final Set<Integer> hinted = new TreeSet<>();
 
-        LeaderHints(ClusterImage image, String listener) {
+        LeaderHints(ClusterImage image, RequestContext client) {
             this.image = image;
-            this.listener = listener;
+            this.listener = client.listener();
+            this.wallMs = client.shard().wallClockMs();
         }
 
         <L> L of(PartitionKey key, ErrorCode error, BiFunction<Integer, Integer, L> leader) {
@@ -242,7 +245,7 @@ record ShareSessionHandlers(SharePartitionManager sharePartitions, MetadataView 
             PartitionImage at = error == ErrorCode.NOT_LEADER_OR_FOLLOWER
                     ? image.partition(key.topicId(), key.partition()).orElse(null)
                     : null;
-            if (at == null || at.leader() < 0) {
+            if (at == null || at.leader() < 0 || new TopicOwners(image).redirects(key.topicId(), wallMs)) {
                 return leader.apply(-1, -1);
             }
             hinted.add(at.leader());

@@ -1,7 +1,5 @@
 package io.odradek.controller.image.mirror;
 
-import io.odradek.controller.image.PartitionImage;
-import io.odradek.controller.image.TopicImage;
 import io.odradek.wire.api.MirrorState;
 import io.odradek.wire.control.metadata.Uuid;
 import io.odradek.wire.control.mirror.MirrorCheckpoint;
@@ -82,14 +80,18 @@ public record MirrorTopic(
         return ends;
     }
 
-    /** Whether a failback has to copy it again, and every leader has quarantined what it can. */
-    public boolean awaitsReplacement(TopicImage hosted) {
+    /** Whether a failback has to copy it again, and every leader has compared its log. */
+    public boolean mustBeReplaced() {
         return partitions.values().stream().anyMatch(state -> state.getFailure().getCopyAgain())
-                && partitions.values().stream().noneMatch(state -> state.hasRejoin() && !state.hasFailure())
-                && hosted.partitions().stream().noneMatch(PartitionImage::recovering);
+                && partitions.values().stream().noneMatch(state -> state.hasRejoin() && !state.hasFailure());
     }
 
     public boolean failsOverToCut() {
         return record.getForced() && record.getEndsAtCheckpoint();
+    }
+
+    /** Whether this cluster had the topic before, and the source is its copy. */
+    public boolean isFailback() {
+        return record.getReplacedFromCount() > 0 || record.getCopiedAgain();
     }
 }

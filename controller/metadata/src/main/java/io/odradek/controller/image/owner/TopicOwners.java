@@ -2,6 +2,7 @@ package io.odradek.controller.image.owner;
 
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.GatedFeature;
+import io.odradek.controller.image.PartitionImage;
 import io.odradek.controller.image.mirror.MirrorTopic;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.control.mirror.MirrorPartitionRecord;
@@ -16,6 +17,8 @@ import org.jspecify.annotations.Nullable;
  * another cluster owns it and no mirror copies it. Pure.
  */
 public record TopicOwners(ClusterImage image) {
+    private static final int MIRROR_EPOCHS = 25_000;
+
     public boolean isEnabled() {
         return GatedFeature.TOPIC_OWNERS.isEnabled(image);
     }
@@ -40,6 +43,14 @@ public record TopicOwners(ClusterImage image) {
                 && image.mirrors().readOnly(topicId) == null;
     }
 
+    /** Whether a failback has to copy the topic again, and every leader has quarantined what it can. */
+    public boolean awaitsReplacement(MirrorTopic topic) {
+        return topic.mustBeReplaced()
+                && image.topic(topic.id())
+                        .filter(hosted -> hosted.partitions().stream().noneMatch(PartitionImage::recovering))
+                        .isPresent();
+    }
+
     /** Whether the topic's clients are told to resolve their bootstrap name again. */
     public boolean redirects(UUID topicId, long wallMs) {
         @Nullable TopicOwnership stored = stored(topicId);
@@ -61,24 +72,35 @@ public record TopicOwners(ClusterImage image) {
     }
 
     /**
+     * The leader epoch at which the mirrors of a move's new owner begin. It is above those of the former owner, and below the new
+     * owner's: librdkafka ignores a leader with a lower epoch than it has seen, even in another cluster.
+     */
+    public static int firstMirrorEpoch(Move move) {
+        return move.getLeaderEpoch() - MIRROR_EPOCHS;
+    }
+
+    /**
      * Where a consumer's leader epoch ends in this cluster, if another cluster may have stamped its records. A mirror stamps
-     * its own epochs, so the log's history cannot tell; but all epochs of one owner lie between those of two moves.
+     * its own epochs, so the log's history cannot tell; but all epochs of one owner and its mirrors lie between two moves.
      *
      * @return empty if the log's history applies
      */
     public OptionalLong epochEnd(UUID topicId, int partition, int leaderEpoch, long logEnd) {
         boolean hasMoved = false;
+        boolean ofMirror = false;
         for (Move move : of(topicId).getMovesList()) {
             if (partition < move.getOffsetsCount()) {
                 hasMoved = true;
-                if (leaderEpoch < move.getLeaderEpoch()) {
+                ofMirror = leaderEpoch < move.getLeaderEpoch();
+                if (leaderEpoch < firstMirrorEpoch(move)) {
                     return OptionalLong.of(Math.min(move.getOffsets(partition), logEnd));
                 }
             }
         }
         @Nullable MirrorTopic topic = image.mirrors().readOnly(topicId);
         if (topic == null || !isEnabled()) {
-            return OptionalLong.empty();
+            // A mirror of this owner has only committed records.
+            return ofMirror ? OptionalLong.of(logEnd) : OptionalLong.empty();
         }
         MirrorPartitionRecord state = topic.partition(partition);
         if (!hasMoved && topic.record().getReplacedFromCount() > 0 && leaderEpoch < state.getRewindEpoch()) {

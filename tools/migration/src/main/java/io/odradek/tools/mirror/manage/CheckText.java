@@ -1,5 +1,6 @@
 package io.odradek.tools.mirror.manage;
 
+import io.odradek.wire.api.LeftBehind;
 import io.odradek.wire.message.AlterMirrorsResponse.Finding;
 import io.odradek.wire.message.DescribeMirrorsResponse.DescribedPartition;
 import io.odradek.wire.message.DescribeMirrorsResponse.DescribedTopic;
@@ -46,7 +47,9 @@ record CheckText(MirrorText text) {
                         : "A planned switch would leave behind:");
         findings.forEach(this::finding);
         List<Finding> blocking = findings.stream().filter(Finding::blocks).toList();
-        if (!blocking.isEmpty()) {
+        if (hasObstacle(blocking)) {
+            text.line("It does not go ahead unless that changes.");
+        } else if (!blocking.isEmpty()) {
             text.line("It does not go ahead unless that changes, or it gets --accept %s.".formatted(kinds(blocking)));
         }
     }
@@ -55,8 +58,12 @@ record CheckText(MirrorText text) {
         text.line("  %s%s: %s"
                 .formatted(
                         finding.kind().toLowerCase(Locale.ROOT),
-                        finding.blocks() ? "" : " (does not hold up the switch)",
+                        finding.blocks() ? "" : " (only a note)",
                         finding.message()));
+    }
+
+    static boolean hasObstacle(List<Finding> findings) {
+        return findings.stream().anyMatch(finding -> finding.kind().equals(LeftBehind.OBSTACLE));
     }
 
     static String kinds(List<Finding> findings) {

@@ -334,6 +334,7 @@ public final class ClusterMirrorsCommand extends Tool {
         ofSource.put("bootstrap.servers", sourceServer != null ? sourceServer : MirrorText.servers(before));
         try (var source = new MirrorsClient(ofSource)) {
             var reversal = new Reversal(source, before, topicPattern(), text, new MirrorText(err()));
+            reversal.refuseIfFenced(client.describeAll("", false).fencedTopics());
             reversal.prepare(client.clusterId(), String.valueOf(own.get("bootstrap.servers")), configs());
             if (reversal.hasRunningTopics()) {
                 var _ = change(client, MirrorAction.STOP, text);

@@ -5,6 +5,7 @@ import io.odradek.client.ClientLibrary;
 import io.odradek.client.KafkaConnections;
 import io.odradek.common.text.TerminalText;
 import io.odradek.tools.cli.CommandException;
+import io.odradek.wire.api.ApiKey;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.codec.Request;
 import io.odradek.wire.codec.Response;
@@ -66,11 +67,28 @@ final class MirrorsClient implements AutoCloseable {
         boolean hasOptions = !request.accept().isEmpty()
                 || !request.fence().isEmpty()
                 || request.moveClients()
-                || request.keepAllRecords();
+                || request.keepAllRecords()
+                || !request.only().isEmpty();
+        if (hasOptions) {
+            requireOptions();
+        }
         AlterMirrorsResponse response =
                 call(broker(), request, hasOptions ? 1 : 0, AlterMirrorsResponse.class, ALTER_TIMEOUT);
         check(response.errorCode(), response.errorMessage(), "Alter");
         return response;
+    }
+
+    /** With an earlier version, the broker would skip them. */
+    void requireOptions() {
+        boolean lacksThem = call(broker(), ApiVersionsRequest.builder().build(), 0, ApiVersionsResponse.class, TIMEOUT)
+                .apiKeys()
+                .stream()
+                .anyMatch(api -> api.apiKey() == ApiKey.ALTER_MIRRORS.id() && api.maxVersion() < 1);
+        if (lacksThem) {
+            throw new CommandException(
+                    "The node at %s lacks --accept, --fence, --keep, --move-clients and --reverse: upgrade it."
+                            .formatted(address(broker())));
+        }
     }
 
     String clusterId() {
@@ -114,9 +132,7 @@ final class MirrorsClient implements AutoCloseable {
             return connections.call(node, request, version, type, timeout);
         } catch (UnsupportedVersionException e) {
             throw new CommandException(
-                    (version > 0
-                                    ? "The node at %s lacks these options: upgrade it."
-                                    : "The node at %s has no cluster mirrors: --bootstrap-server must name a broker of the Odradek cluster that receives the copy.")
+                    "The node at %s has no cluster mirrors: --bootstrap-server must name a broker of the Odradek cluster that receives the copy."
                             .formatted(address(node)),
                     e);
         } catch (RetriableException e) {

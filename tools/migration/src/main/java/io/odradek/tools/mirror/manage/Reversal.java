@@ -1,19 +1,23 @@
 package io.odradek.tools.mirror.manage;
 
 import com.google.re2j.Pattern;
+import io.odradek.common.text.RegexList;
 import io.odradek.common.text.TerminalText;
 import io.odradek.tools.cli.CommandException;
 import io.odradek.wire.api.MirrorAction;
 import io.odradek.wire.message.AlterMirrorsRequest;
 import io.odradek.wire.message.AlterMirrorsRequest.MirrorConfig;
+import io.odradek.wire.message.AlterMirrorsResponse.TopicResult;
 import io.odradek.wire.message.DescribeMirrorsResponse.DescribedMirror;
 import io.odradek.wire.message.DescribeMirrorsResponse.DescribedTopic;
+import io.odradek.wire.message.DescribeMirrorsResponse.FencedTopic;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Gatherers;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -23,9 +27,6 @@ import org.jspecify.annotations.Nullable;
  * @param forward the mirror before the command has changed anything
  */
 record Reversal(MirrorsClient source, DescribedMirror forward, Pattern pattern, MirrorText out, MirrorText err) {
-    /** Keeps a list of names within what a broker compiles. */
-    private static final int NAMES_PER_PATTERN = 50;
-
     /** These say how to reach a cluster, so they do not hold in the other direction. */
     private static final Pattern CONNECTION = Pattern.compile("bootstrap[.]servers|(security|ssl|sasl)[.].*");
 
@@ -40,6 +41,19 @@ record Reversal(MirrorsClient source, DescribedMirror forward, Pattern pattern, 
         return !chosen(forward).allMatch(MirrorText::isStopped);
     }
 
+    /** Otherwise the owner would become the copy, and give up what it has written since. */
+    void refuseIfFenced(List<FencedTopic> fenced) {
+        Set<String> names = chosen(forward).map(DescribedTopic::name).collect(Collectors.toSet());
+        fenced.stream()
+                .filter(topic -> names.contains(topic.name()))
+                .findFirst()
+                .ifPresent(topic -> {
+                    throw new CommandException(
+                            "Topic %s has since moved to cluster %s. Run --reverse there, to make this cluster its standby."
+                                    .formatted(topic.name(), TerminalText.printable(topic.owner())));
+                });
+    }
+
     /**
      * Creates the source's mirror, still without topics.
      *
@@ -49,6 +63,7 @@ record Reversal(MirrorsClient source, DescribedMirror forward, Pattern pattern, 
         if (chosen(forward).findAny().isEmpty()) {
             throw new CommandException("Mirror %s has no topic that matches.".formatted(forward.name()));
         }
+        source.requireOptions();
         String found = source.clusterId();
         if (!found.equals(forward.sourceClusterId())) {
             throw new CommandException("The source's address leads to cluster %s instead of %s: give --source-server."
@@ -95,22 +110,30 @@ record Reversal(MirrorsClient source, DescribedMirror forward, Pattern pattern, 
     /**
      * Returns whether every topic was started.
      *
-     * @param topics null to name each stopped topic, because this cluster may have others
+     * @param topics null for the stopped topics, and for those that are created later and match the mirror's former patterns
      */
     boolean start(DescribedMirror stopped, @Nullable String topics, boolean force) {
-        List<String> patterns = topics != null
-                ? List.of(topics)
-                : chosen(stopped)
-                        .map(topic -> topic.name().replace(".", "[.]"))
-                        .gather(Gatherers.windowFixed(NAMES_PER_PATTERN))
-                        .map(names -> String.join("|", names))
-                        .toList();
-        boolean all = true;
-        for (String regex : patterns) {
-            var results = source.alter(
-                    new AlterMirrorsRequest(forward.name(), MirrorAction.START.name(), regex, force, List.of()));
-            all &= out.results("The source now mirrors", results, err).size() == results.size();
+        AlterMirrorsRequest.Builder request = AlterMirrorsRequest.builder()
+                .mirror(forward.name())
+                .action(MirrorAction.START.name())
+                .force(force);
+        Map<String, TopicResult> results = new TreeMap<>();
+        Consumer<String> start = regex ->
+                source.alter(request.topics(regex).build()).forEach(result -> results.put(result.name(), result));
+        if (topics != null) {
+            start.accept(topics);
+        } else {
+            List<String> names = chosen(stopped).map(DescribedTopic::name).toList();
+            // This cluster may have topics of its own that match.
+            request.only(names);
+            stopped.endedPatterns().forEach(start);
+            RegexList.ofTopicNames(names.stream()
+                            .filter(name -> !results.containsKey(name))
+                            .toList())
+                    .forEach(start);
         }
-        return all;
+        return out.results("The source now mirrors", List.copyOf(results.values()), err)
+                        .size()
+                == results.size();
     }
 }

@@ -2,7 +2,6 @@ package io.odradek.tools.mirror.manage;
 
 import com.google.re2j.Pattern;
 import io.odradek.tools.cli.CommandException;
-import io.odradek.wire.api.LeftBehind;
 import io.odradek.wire.api.MirrorAction;
 import io.odradek.wire.api.MirrorState;
 import io.odradek.wire.message.AlterMirrorsRequest;
@@ -38,12 +37,15 @@ record TopicStop(
         var text = new CheckText(progress);
         findings.stream().filter(finding -> !finding.blocks()).forEach(text::finding);
         List<Finding> lasting = findings.stream()
-                .filter(finding -> finding.blocks() && !finding.kind().equals(LeftBehind.CLIENTS.name()))
+                .filter(finding -> finding.blocks() && !finding.mayEnd())
                 .toList();
         if (!lasting.isEmpty()) {
             lasting.forEach(text::finding);
-            throw new CommandException("Nothing was switched. Correct that, or leave it behind with --accept %s."
-                    .formatted(CheckText.kinds(lasting)));
+            throw new CommandException(
+                    CheckText.hasObstacle(lasting)
+                            ? "Nothing was switched."
+                            : "Nothing was switched. Correct that, or leave it behind with --accept %s."
+                                    .formatted(CheckText.kinds(lasting)));
         }
     }
 

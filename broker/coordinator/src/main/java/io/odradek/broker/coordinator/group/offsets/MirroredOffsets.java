@@ -21,8 +21,13 @@ import org.jspecify.annotations.Nullable;
  *
  * @param mirroredAt the metadata offset at which the mirror chose the new offsets
  * @param always whether to rewrite an unchanged offset, so that no earlier request can replace it
+ * @param dryRun whether only the obstacles are wanted
  */
-public record MirroredOffsets(long mirroredAt, boolean always) {
+public record MirroredOffsets(long mirroredAt, boolean always, boolean dryRun) {
+    public MirroredOffsets(long mirroredAt, boolean always) {
+        this(mirroredAt, always, false);
+    }
+
     /** An unchanged offset is rewritten at this age, so that it does not expire. */
     private static final long RENEWAL_MS = 3_600_000;
 
@@ -31,14 +36,16 @@ public record MirroredOffsets(long mirroredAt, boolean always) {
 
     public record Offset(Topic topic, int partition, long offset, String metadata) {}
 
-    /** Whether a client of this cluster has committed one of the offsets since its topic became a mirror topic. */
+    /** Whether a client of this cluster has committed another offset instead of one of these since its topic became a mirror topic. */
     public boolean isInUse(OffsetTable table, String group, List<Offset> offsets) {
-        return offsets.stream()
-                .anyMatch(offset -> isOwn(table.find(group, offset.topic.name, offset.partition), offset.topic));
+        return offsets.stream().anyMatch(offset -> {
+            @Nullable CommittedOffset stored = table.find(group, offset.topic.name, offset.partition);
+            return stored != null && stored.offset() != offset.offset && isOwn(stored, offset.topic);
+        });
     }
 
-    private static boolean isOwn(@Nullable CommittedOffset stored, Topic topic) {
-        return stored != null && stored.mirroredAt() < 0 && stored.commitTimestampMs() >= topic.startedMs;
+    private static boolean isOwn(CommittedOffset stored, Topic topic) {
+        return stored.mirroredAt() < 0 && stored.commitTimestampMs() >= topic.startedMs;
     }
 
     /** The offsets that have to be written. */
@@ -86,45 +93,35 @@ public record MirroredOffsets(long mirroredAt, boolean always) {
     }
 
     /**
-     * Lowers the clients' own offsets that point into records that a failover has discarded. They remain the clients' own.
+     * Lowers the offsets that point into records that a failback has replaced, or a failover has discarded. A client's own offset
+     * remains its own.
      *
-     * @param ends by partition, where the log ends after its rewind
-     */
-    public static void lowerOwn(
-            OffsetTable table, Topic topic, Map<Integer, Long> ends, StepTime now, CoordinatorEffects out) {
-        for (String group : new TreeSet<>(table.groupIds())) {
-            new TreeMap<>(table.of(group).getOrDefault(topic.name, Map.of())).forEach((partition, stored) -> {
-                long end = ends.getOrDefault(partition, Long.MAX_VALUE);
-                if (stored.mirroredAt() < 0 && stored.offset() > end) {
-                    var value = new CommittedOffset(end, -1, "", now.wallMs(), stored.expireTimestampMs(), topic.id);
-                    out.append(value.record(new OffsetCommitKey(group, topic.name, partition)));
-                }
-            });
-        }
-    }
-
-    /**
-     * Lowers the offsets that point into records that a failback has replaced.
-     *
+     * @param rewoundEnds by partition, where the log ends after a failover's rewind
      * @param kept by group and partition, which of the mirror's own offsets stay
      */
     public void lower(
             OffsetTable table,
             Topic topic,
             List<Long> replacedFrom,
+            Map<Integer, Long> rewoundEnds,
             BiPredicate<String, Integer> kept,
             StepTime now,
             CoordinatorEffects out) {
         for (String group : new TreeSet<>(table.groupIds())) {
             List<Offset> lowered = new ArrayList<>();
             new TreeMap<>(table.of(group).getOrDefault(topic.name, Map.of())).forEach((partition, stored) -> {
+                var key = new OffsetCommitKey(group, topic.name, partition);
+                long end = rewoundEnds.getOrDefault(partition, Long.MAX_VALUE);
                 if (stored.mirroredAt() >= topic.generation && !kept.test(group, partition)) {
-                    out.append(CoordinatorRecord.tombstone(new OffsetCommitKey(group, topic.name, partition)));
+                    out.append(CoordinatorRecord.tombstone(key));
                 } else if (partition < replacedFrom.size()
                         && stored.offset() > replacedFrom.get(partition)
                         && stored.commitTimestampMs() < topic.startedMs
                         && stored.mirroredAt() < topic.generation) {
                     lowered.add(new Offset(topic, partition, replacedFrom.get(partition), ""));
+                } else if (stored.mirroredAt() < 0 && stored.offset() > end) {
+                    out.append(new CommittedOffset(end, -1, "", now.wallMs(), stored.expireTimestampMs(), topic.id)
+                            .record(key));
                 }
             });
             write(group, lowered, now, out);
