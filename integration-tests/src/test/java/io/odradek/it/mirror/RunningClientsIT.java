@@ -47,8 +47,8 @@ import org.junit.jupiter.api.io.TempDir;
 @ExtendWith(LogTails.class)
 final class RunningClientsIT {
     private static final Duration DEADLINE = Duration.ofSeconds(90);
-    private static final Path LIBRDKAFKA =
-            Path.of("client-matrix/clients/node-rdkafka").toAbsolutePath();
+    private static final Path MATRIX = Path.of("client-matrix").toAbsolutePath();
+    private static final Path LIBRDKAFKA = MATRIX.resolve("clients/node-rdkafka");
     private static final String JAVA = "java.orders";
     private static final String NATIVE = "librdkafka.orders";
     private static final String PATTERN = ".*[.]orders";
@@ -67,7 +67,8 @@ final class RunningClientsIT {
 
     @Test
     void applicationsRunThroughASwitchAndBack() throws Exception {
-        Command.of(LIBRDKAFKA.resolve("install").toString())
+        // The matrix shares this build, whose codecs depend on the Debian packages that the matrix installs first.
+        Command.of(MATRIX.resolve("run").toString(), "--no-build", "--install-only", "--only", "node-rdkafka")
                 .within(Duration.ofMinutes(10))
                 .run()
                 .ok();
