@@ -30,6 +30,9 @@ final class LogAppender {
     private final BatchValidator validator = new BatchValidator();
     private final RecordBatchView view = new RecordBatchView();
 
+    /** No producer reset lies at or above this offset. Only this appender's own appends are known. */
+    private long resetFreeOffset = Long.MAX_VALUE;
+
     LogAppender(LogState parts, SegmentRoller roll, LogTrimmer trim) {
         this.parts = parts;
         this.segments = parts.segments;
@@ -298,11 +301,11 @@ final class LogAppender {
         for (int at = bytes.position(); at < bytes.limit(); at += view.sizeInBytes()) {
             view.wrap(bytes, at);
             active.index(view);
-            if (parts.resetFreeOffset == Long.MAX_VALUE) {
-                parts.resetFreeOffset = view.baseOffset();
+            if (resetFreeOffset == Long.MAX_VALUE) {
+                resetFreeOffset = view.baseOffset();
             }
             if (ProducerReset.is(view)) {
-                parts.resetFreeOffset = Math.max(parts.resetFreeOffset, view.nextOffset());
+                resetFreeOffset = Math.max(resetFreeOffset, view.nextOffset());
             }
             parts.epochs.assign(view.leaderEpoch(), view.baseOffset());
             AbortedTransaction aborted = known == null
@@ -312,6 +315,11 @@ final class LogAppender {
                 active.aborted(aborted);
             }
         }
+    }
+
+    /** See {@link PartitionLog#mayHaveProducerResetFrom}. */
+    boolean mayHaveProducerResetFrom(long offset) {
+        return offset < resetFreeOffset;
     }
 
     private long logAppendTime(long maxTimestamp) {

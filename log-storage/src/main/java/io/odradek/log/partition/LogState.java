@@ -36,9 +36,6 @@ final class LogState {
     /** Replaced by {@link PartitionLog#reconfigure}. */
     LogConfig config;
 
-    /** No producer reset lies at or above this offset. Only appends since the log was opened are known. */
-    long resetFreeOffset = Long.MAX_VALUE;
-
     /** The segment swap in progress, if any. */
     @Nullable
     SegmentSwap swap;

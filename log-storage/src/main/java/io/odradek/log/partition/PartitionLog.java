@@ -51,7 +51,7 @@ public final class PartitionLog {
 
     private @Nullable Helpers helpers;
 
-    /** The parts without state of their own, which an idle log does not keep. */
+    /** The parts whose state may be lost, which an idle log does not keep. */
     private record Helpers(LogReader reader, TimeLookup times, LogAppender appender) {}
 
     private PartitionLog(LogState parts, long nowMs) throws IOException {
@@ -345,9 +345,9 @@ public final class PartitionLog {
         return helpers().reader.readRecords(offset, maxBytes, limitOffset, atLeastOneBatch);
     }
 
-    /** Whether a read from {@code offset} may meet a {@link ProducerReset}. Always true for what was written before the log was opened. */
+    /** Whether a read from {@code offset} may meet a {@link ProducerReset}. Always true for what was written before the log was last idle. */
     public boolean mayHaveProducerResetFrom(long offset) {
-        return offset < parts.resetFreeOffset;
+        return helpers().appender.mayHaveProducerResetFrom(offset);
     }
 
     /**
