@@ -170,6 +170,7 @@ final class MirrorSimulation {
         resumeFaults();
         clients.addProducers(b);
         clients.write();
+        MirrorWorkload.fillInput(b);
         var second = new MirrorWorkload(b, random.split(), 1);
         second.run(random.nextInt(2_000), this::nowMs);
         links.separate(false);

@@ -125,6 +125,11 @@ final class MirrorWorkload {
                 Map.of("cleanup.policy", "compact", "segment.ms", "500", "min.cleanable.dirty.ratio", "0.01"));
         site.createTopic(PURGED, 1, Map.of());
         site.createTopic(MovingClients.PARTITION.topic(), 1, Map.of());
+        fillInput(site);
+    }
+
+    /** Also due after a failover, which may have lost these records. */
+    static void fillInput(MirrorSite site) {
         var _ = site.produce(INPUT, 0, site.batch(2_000, null, null).compression(Compression.GZIP));
     }
 
