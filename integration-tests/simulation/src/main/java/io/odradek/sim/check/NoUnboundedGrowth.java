@@ -3,6 +3,7 @@ package io.odradek.sim.check;
 import io.odradek.broker.app.BrokerCore;
 import io.odradek.common.objectstore.ObjectStore;
 import io.odradek.controller.ControllerCore;
+import io.odradek.controller.image.ClusterImage;
 import io.odradek.sim.client.RecordId;
 import io.odradek.sim.client.ShareEvent;
 import io.odradek.sim.client.ShareGroupPlan;
@@ -102,6 +103,9 @@ public final class NoUnboundedGrowth implements ClusterChecker {
 
     private int lastPartitions;
 
+    /** The offset of the latest metadata that a check has seen. */
+    private long lastOffset;
+
     @Override
     public void acknowledged(SimPartition at, RecordId first, int count, long offset) {
         if (at.topic().equals(ShareGroupPlan.TOPIC)) {
@@ -163,8 +167,13 @@ public final class NoUnboundedGrowth implements ClusterChecker {
                         image.deletedTopics().allRetained().stream()
                                 .mapToInt(topic -> topic.partitions().size())
                                 .sum()));
-        // Without an active controller, and before its logs are open, a host counts no partition but has their files.
-        lastPartitions = counts.partitions() > 0 ? counts.partitions() : lastPartitions;
+        // Controllers that have just restarted know older metadata or none, but a host has the files of all its
+        // partitions.
+        long offset =
+                ReplicaInspector.committed(hosts).map(ClusterImage::offset).orElse(-1L);
+        boolean countsAll = offset >= lastOffset && counts.partitions() > 0;
+        lastOffset = Math.max(lastOffset, offset);
+        lastPartitions = countsAll ? counts.partitions() : Math.max(lastPartitions, counts.partitions());
         long files = BASE_LIMIT + 6L * counts.segments() + 8L * (lastPartitions + retainedPartitions);
         if (lastPartitions > 0) {
             requireAtMost(host, "files", counts.files(), files, counts);
