@@ -81,7 +81,7 @@ public final class CleanWork {
     }
 
     public void scan(SourceFile file) {
-        source = new CompactionSourceReader(file.path(), file.file(), file.bytes());
+        source = new CompactionSourceReader(file);
     }
 
     /** Scans one chunk of the source, and returns the number of bytes read. */
@@ -121,7 +121,7 @@ public final class CleanWork {
         }
         List<CompactionSourceReader> readers = new ArrayList<>();
         for (SourceFile file : sources) {
-            readers.add(new CompactionSourceReader(file.path(), file.file(), file.bytes()));
+            readers.add(new CompactionSourceReader(file));
         }
         group = new SegmentGroupCopy(
                 readers, cleaning, () -> new SegmentCopy(disk, directory, baseOffset, indexIntervalBytes, aborts));

@@ -11,7 +11,7 @@ import java.nio.file.Path;
 
 /**
  * Reads a sealed segment batch by batch and verifies every checksum, so that compaction never gives corrupt data a new,
- * valid one. Confined to the thread that runs the current compaction step.
+ * valid one. A checksum does not cover the base offset, so the offsets must also ascend within the segment's range. Confined to the thread that runs the current compaction step.
  */
 final class CompactionSourceReader {
 
@@ -20,18 +20,22 @@ final class CompactionSourceReader {
     private final Path path;
     private final SharedFile file;
     private final int size;
+    private final long endOffset;
     private final BatchValidator validator = new BatchValidator();
     private final RecordBatchView view = new RecordBatchView();
     private ByteBuffer chunk = ByteBuffer.allocate(0);
     private int chunkAt;
     private int position;
+    private long nextOffset;
     private boolean closed;
 
-    /** Takes over one reference to {@code file}. */
-    CompactionSourceReader(Path path, SharedFile file, int size) {
-        this.path = path;
-        this.file = file;
-        this.size = size;
+    /** Takes over one reference to the source's file. */
+    CompactionSourceReader(SourceFile source) {
+        this.path = source.path();
+        this.file = source.file();
+        this.size = source.bytes();
+        this.nextOffset = source.baseOffset();
+        this.endOffset = source.endOffset();
     }
 
     /**
@@ -59,9 +63,12 @@ final class CompactionSourceReader {
         }
         require(bytes);
         view.wrap(chunk, position - chunkAt);
-        if (validator.checkReplicated(view, bytes) != null) {
+        if (validator.checkReplicated(view, bytes) != null
+                || view.baseOffset() < nextOffset
+                || view.baseOffset() >= endOffset - view.lastOffsetDelta()) {
             throw new CorruptSegmentException(path, position);
         }
+        nextOffset = view.nextOffset();
         position += bytes;
         return view;
     }

@@ -53,7 +53,7 @@ public final class DeliveryScan {
 
     private void readChunk(int size) {
         try (DiskFile file = openWritten(size)) {
-            var reader = new CompactionSourceReader(path, new SharedFile(file), size);
+            var reader = new CompactionSourceReader(new SourceFile(path, new SharedFile(file), size));
             reader.skipTo(position);
             while (!reader.atEnd() && reader.position() - position < CleanWork.PIECE_BYTES) {
                 scanBatch(reader.next());

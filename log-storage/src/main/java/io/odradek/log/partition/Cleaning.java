@@ -264,7 +264,12 @@ public final class Cleaning {
 
     private SourceFile source(int i) throws IOException {
         Segment segment = parts.segments.get(i, interval());
-        return new SourceFile(segment.path(), segment.sharedFile().retain(), segment.sizeInBytes());
+        return new SourceFile(
+                segment.path(),
+                segment.sharedFile().retain(),
+                segment.sizeInBytes(),
+                parts.segments.baseOffset(i),
+                parts.segments.endOffset(i));
     }
 
     // ------------------------------------------------------------------ the swap

@@ -10,6 +10,7 @@ import io.odradek.log.batch.BatchBuilder;
 import io.odradek.log.batch.BatchFormat;
 import io.odradek.log.batch.BatchRules;
 import io.odradek.log.batch.Compression;
+import io.odradek.log.batch.RecordBatchView;
 import io.odradek.log.clean.CleanPlan;
 import io.odradek.log.clean.CleanRules;
 import io.odradek.log.clean.CompactionLimits;
@@ -17,12 +18,16 @@ import io.odradek.log.clean.DeliveryRules;
 import io.odradek.log.clean.OffsetMap;
 import io.odradek.log.clean.ProducerTail;
 import io.odradek.log.clean.RangeCleaner;
+import io.odradek.log.io.Disk;
+import io.odradek.log.io.DiskFile;
 import io.odradek.log.io.SimDisk;
+import io.odradek.log.segment.CorruptSegmentException;
 import io.odradek.testing.Seeds;
 import io.odradek.testing.VirtualTime;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -471,6 +476,34 @@ final class CleaningTest {
         for (Path file : disk.files()) {
             assertFalse(file.toString().endsWith(".cleaned"), file::toString);
         }
+    }
+
+    /** A batch's checksum does not cover its base offset. */
+    @Test
+    void aCorruptBaseOffsetIsFound() throws IOException {
+        write(60);
+        log.flush(true);
+        Path segment = log.directory().resolve("00000000000000000000.log");
+        List<Long> positions = new ArrayList<>();
+        try (DiskFile file = disk.open(segment, Disk.Mode.READ)) {
+            var bytes = ByteBuffer.allocate((int) file.size());
+            assertEquals(file.size(), file.read(bytes, 0));
+            var batch = new RecordBatchView();
+            for (int at = 0; at < bytes.limit(); at += batch.wrap(bytes, at).sizeInBytes()) {
+                positions.add((long) at);
+            }
+        }
+        assertTrue(positions.size() > 2, positions::toString);
+        for (long position : positions) {
+            for (int bit = 0; bit < Long.SIZE; bit++) {
+                disk.flipBit(segment, 8 * position + bit);
+                Cleaning cleaning = Objects.requireNonNull(log.clean(CompactedLogModel.RULES, 100));
+                assertInstanceOf(CorruptSegmentException.class, cleaning.failure(), "bit " + bit + " at " + position);
+                disk.flipBit(segment, 8 * position + bit);
+            }
+        }
+        log.cleanAll();
+        log.check();
     }
 
     @Test
