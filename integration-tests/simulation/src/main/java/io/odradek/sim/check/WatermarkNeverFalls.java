@@ -25,7 +25,8 @@ import java.util.function.Predicate;
 public final class WatermarkNeverFalls implements ClusterChecker {
     private record Copy(int host, PartitionKey partition) {}
 
-    private record Seen(PartitionLog log, long watermark, Opening opening, boolean missedRecall, boolean empty) {}
+    private record Seen(
+            PartitionLog log, long watermark, Opening opening, boolean missedRecall, boolean empty, long end) {}
 
     /** A log as it was first seen: its end, and where the leader epochs of its records above the high watermark begin. */
     private record Opening(long watermark, long end, NavigableMap<Long, Integer> tailEpochs) {
@@ -89,14 +90,17 @@ public final class WatermarkNeverFalls implements ClusterChecker {
             Copy copy = new Copy(host.id(), replica.key());
             Seen before = seen.get(copy);
             if (before == null || !before.log.equals(replica.log())) {
-                before = new Seen(replica.log(), now, Opening.of(replica.log(), now), false, false);
+                before = new Seen(replica.log(), now, Opening.of(replica.log(), now), false, false, 0);
             }
             boolean missedRecall = before.log.isMarkedTiered() && before.log.logStartOffset() > uploadedEnd(replica);
             boolean empty = before.log.logStartOffset() == before.log.logEndOffset();
-            seen.put(copy, new Seen(before.log, now, before.opening, missedRecall, empty));
+            seen.put(copy, new Seen(before.log, now, before.opening, missedRecall, empty, before.log.logEndOffset()));
+            // A follower may also have restarted at the end of the remote log, which has all its records, since the
+            // last poll.
+            boolean wasEmpty = before.empty || (empty && before.end <= uploadedEnd(replica));
             if (now < before.watermark
                     && !before.missedRecall
-                    && !(before.empty && replica.replica().mayHaveDiverged())
+                    && !(wasEmpty && replica.replica().mayHaveDiverged())
                     && !missedCompaction(hosts, replica, before)
                     && !mayLose.test(replica.topic())) {
                 throw new Violation(
