@@ -44,6 +44,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -166,15 +167,18 @@ final class MirrorOwnershipTest {
     }
 
     private long epochEnd(MirrorSite site, int leaderEpoch) {
+        return epochEnd(site, () -> site.leader(ORDERS, 0), leaderEpoch).endOffset();
+    }
+
+    private OffsetForLeaderEpochResponse.EpochEndOffset epochEnd(MirrorSite site, IntSupplier broker, int leaderEpoch) {
         var partition = new OffsetForLeaderEpochRequest.OffsetForLeaderPartition(0, -1, leaderEpoch);
         var request = new OffsetForLeaderEpochRequest(
                 -1, List.of(new OffsetForLeaderEpochRequest.OffsetForLeaderTopic(ORDERS, List.of(partition))));
-        return site.call(() -> site.leader(ORDERS, 0), request, 4, OffsetForLeaderEpochResponse.class, _ -> "")
+        return site.call(broker, request, 4, OffsetForLeaderEpochResponse.class, _ -> "")
                 .topics()
                 .getFirst()
                 .partitions()
-                .getFirst()
-                .endOffset();
+                .getFirst();
     }
 
     private static int leaderEpoch(MirrorSite site) {
@@ -213,6 +217,26 @@ final class MirrorOwnershipTest {
                         .map(epoch -> epochEnd(source, epoch))
                         .toList());
         assertTrue(leaderEpoch(source) > leaderEpoch(copy) + 40_000);
+    }
+
+    /** The standby's leader epochs are below the owner's, so its consumer cannot tell that the leader is outdated. */
+    @Test
+    void aDeposedLeaderDoesNotSendAConsumerOfTheStandbyBack() {
+        write(source);
+        pair.start();
+        pair.stop(options -> options);
+        source.createMirror(copy, Map.of());
+        source.alter(MirrorAction.START, ORDERS, false);
+        source.awaitCopy(copy, ORDERS);
+        copy.awaitInSync();
+        SimHost deposed = copy.leaderHost(ORDERS);
+        pair.faults.isolate(copy, deposed);
+        copy.await(() -> copy.leader(ORDERS, 0) == deposed.id() ? "the leader is not replaced" : "");
+        write(copy);
+        int ofStandby = leaderEpoch(source);
+        assertEquals(20, epochEnd(copy, ofStandby));
+        var stale = epochEnd(copy, deposed::id, ofStandby);
+        assertEquals(ErrorCode.NOT_LEADER_OR_FOLLOWER.code(), stale.errorCode(), stale::toString);
     }
 
     @Test

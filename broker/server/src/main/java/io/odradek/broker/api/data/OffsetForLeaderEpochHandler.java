@@ -80,6 +80,10 @@ record OffsetForLeaderEpochHandler(ReplicaManager replicas, MetadataView metadat
                         requested.leaderEpoch(),
                         access.log().logEndOffset());
         if (moved.isPresent()) {
+            // A mirror may have copied further from a newer leader, whose epoch the mirror's consumer does not know.
+            if (moved.getAsLong() >= access.log().logEndOffset() && !replica.isConfirmedLeader()) {
+                return completedFuture(failed(requested.partition(), ErrorCode.NOT_LEADER_OR_FOLLOWER));
+            }
             return completedFuture(new EpochEndOffset(
                     ErrorCode.NONE.code(), requested.partition(), requested.leaderEpoch(), moved.getAsLong()));
         }
