@@ -323,9 +323,23 @@ final class MirrorSite {
 
     ProduceResponse.PartitionProduceResponse produce(
             IntSupplier broker, String topic, int partition, BatchBuilder batch, ErrorCode... expected) {
+        return produce(broker, null, (short) -1, topic, partition, batch, expected);
+    }
+
+    ProduceResponse.PartitionProduceResponse produce(
+            IntSupplier broker,
+            @Nullable String transactionalId,
+            short acks,
+            String topic,
+            int partition,
+            BatchBuilder batch,
+            ErrorCode... expected) {
         var data = new ProduceRequest.PartitionProduceData(partition, new ByteRecords(batch.build()));
         var request = new ProduceRequest(
-                null, (short) -1, 1500, List.of(new ProduceRequest.TopicProduceData(topic, Uuids.ZERO, List.of(data))));
+                transactionalId,
+                acks,
+                1500,
+                List.of(new ProduceRequest.TopicProduceData(topic, Uuids.ZERO, List.of(data))));
         Function<ProduceResponse, ProduceResponse.PartitionProduceResponse> result =
                 response -> response.responses().getFirst().partitionResponses().getFirst();
         return result.apply(call(

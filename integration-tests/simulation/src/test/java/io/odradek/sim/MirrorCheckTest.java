@@ -10,14 +10,12 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.odradek.controller.image.AccessImage;
 import io.odradek.controller.image.ConfigResource;
-import io.odradek.controller.image.Uuids;
 import io.odradek.sim.node.BugHooks;
 import io.odradek.sim.node.SimHost;
 import io.odradek.testing.VirtualTime;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.api.MirrorAction;
 import io.odradek.wire.api.MirrorState;
-import io.odradek.wire.codec.ByteRecords;
 import io.odradek.wire.message.AlterClientQuotasRequest;
 import io.odradek.wire.message.AlterClientQuotasResponse;
 import io.odradek.wire.message.AlterMirrorsResponse;
@@ -35,8 +33,6 @@ import io.odradek.wire.message.DeleteGroupsRequest;
 import io.odradek.wire.message.DeleteGroupsResponse;
 import io.odradek.wire.message.DescribeShareGroupOffsetsRequest;
 import io.odradek.wire.message.DescribeShareGroupOffsetsResponse;
-import io.odradek.wire.message.ProduceRequest;
-import io.odradek.wire.message.ProduceResponse;
 import io.odradek.wire.message.ShareGroupHeartbeatRequest;
 import io.odradek.wire.message.ShareGroupHeartbeatResponse;
 import java.nio.ByteBuffer;
@@ -457,22 +453,8 @@ final class MirrorCheckTest {
         down.kill();
         down.holdForMaintenance(true);
         source.run(5_000);
-        var data = new ProduceRequest.PartitionProduceData(
-                0, new ByteRecords(source.batch(3, null, "acknowledged").build()));
-        var _ = source.call(
-                () -> source.leader("audit", 0),
-                new ProduceRequest(
-                        null,
-                        (short) 1,
-                        1500,
-                        List.of(new ProduceRequest.TopicProduceData("audit", Uuids.ZERO, List.of(data)))),
-                11,
-                ProduceResponse.class,
-                response -> MirrorSite.unless(response.responses()
-                        .getFirst()
-                        .partitionResponses()
-                        .getFirst()
-                        .errorCode()));
+        var _ = source.produce(
+                () -> source.leader("audit", 0), null, (short) 1, "audit", 0, source.batch(3, null, "acknowledged"));
         copy.stop("audit", options -> options.fence("NONE"));
         pair.awaitProblem("records that its replicas there have yet to copy");
         down.holdForMaintenance(false);

@@ -3,12 +3,10 @@ package io.odradek.sim;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.odradek.controller.image.Uuids;
 import io.odradek.sim.node.BugHooks;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.api.MirrorAction;
 import io.odradek.wire.api.MirrorState;
-import io.odradek.wire.codec.ByteRecords;
 import io.odradek.wire.message.AddPartitionsToTxnRequest;
 import io.odradek.wire.message.AddPartitionsToTxnResponse;
 import io.odradek.wire.message.AlterMirrorsRequest;
@@ -18,7 +16,6 @@ import io.odradek.wire.message.FindCoordinatorRequest;
 import io.odradek.wire.message.FindCoordinatorResponse;
 import io.odradek.wire.message.InitProducerIdRequest;
 import io.odradek.wire.message.InitProducerIdResponse;
-import io.odradek.wire.message.ProduceRequest;
 import io.odradek.wire.message.ProduceResponse;
 import java.util.List;
 import java.util.Map;
@@ -127,21 +124,7 @@ final class MirroredPair {
             var batch = site.batch(1, null, id)
                     .producer(producer.producerId(), producer.producerEpoch(), 0)
                     .transactional();
-            var data = new ProduceRequest.PartitionProduceData(0, new ByteRecords(batch.build()));
-            var _ = site.call(
-                    () -> site.leader(topic, 0),
-                    new ProduceRequest(
-                            id,
-                            (short) -1,
-                            1500,
-                            List.of(new ProduceRequest.TopicProduceData(topic, Uuids.ZERO, List.of(data)))),
-                    11,
-                    ProduceResponse.class,
-                    response -> MirrorSite.unless(response.responses()
-                            .getFirst()
-                            .partitionResponses()
-                            .getFirst()
-                            .errorCode()));
+            var _ = site.produce(() -> site.leader(topic, 0), id, (short) -1, topic, 0, batch);
         }
         return producer;
     }
