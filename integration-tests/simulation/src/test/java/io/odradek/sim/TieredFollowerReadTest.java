@@ -3,7 +3,11 @@ package io.odradek.sim;
 import static io.odradek.sim.ScriptedPartition.valueAt;
 import static io.odradek.sim.TieredRestartTest.KEEP_LOCAL;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.odradek.controller.image.PartitionImage;
+import io.odradek.log.io.SimObjectStore.Fault;
+import io.odradek.sim.check.WatermarkNeverFalls;
 import io.odradek.sim.mixed.model.FetchedRecords;
 import io.odradek.testing.VirtualTime;
 import io.odradek.wire.api.ErrorCode;
@@ -12,6 +16,7 @@ import io.odradek.wire.message.FetchResponse;
 import io.odradek.wire.message.FetchResponse.PartitionData;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 
 /** Consumers with {@code client.rack}, which read a tiered partition from a follower where they can. */
@@ -146,5 +151,68 @@ final class TieredFollowerReadTest {
         script.cluster.world.streams().heal();
         script.cluster.awaitInSync();
         assertServes(valueAt(7), events, 4, 7);
+    }
+
+    /** The state in which {@link WatermarkNeverFalls} lets the high watermark of an emptied replica fall. */
+    @Test
+    void aFollowerThatIsEmptiedAfterAnUncleanElectionServesNothingAndIsNotElected() {
+        ScriptedPartition events = createOn(KEEP_LOCAL, 5, 3, 4);
+        events.fill(5);
+        script.run(1_000);
+        var checker = new WatermarkNeverFalls(_ -> false);
+        checker.poll(List.of(script.host(4)));
+        assertEquals(
+                List.of(0L, 5L),
+                List.of(events.localStart(4), events.replica(4).replica().highWatermark()));
+
+        script.host(4).pause();
+        script.await("broker 4 is out of sync", () -> !events.state().isr().contains(4));
+        events.fill(15);
+        events.configure(Map.of("local.retention.ms", "0"));
+        script.await(
+                "the leader has only remote records", () -> events.localStart(5) == 20 && events.localStart(3) == 20);
+        events.configure(Map.of("remote.copy.max.age.ms", "3600000", "segment.ms", "3600000"));
+        script.host(4).resume();
+        stepUntil(() -> events.findReplica(4)
+                .filter(follower -> follower.log().logStartOffset() == 20)
+                .isPresent());
+        script.host(4).pause();
+        script.kill(3);
+        events.produce(null, "other branch");
+        script.kill(5);
+        script.start(3);
+        script.run(10_000);
+        events.elect(true);
+        script.cluster.world.streams().cut(4, 3);
+        script.store.outage(4, Fault.STALL);
+        script.host(4).resume();
+        script.run(5_000);
+        assertEquals(0, events.replica(4).replica().highWatermark());
+        checker.poll(List.of(script.host(4)));
+
+        for (long offset : new long[] {0, 4, 5, 20}) {
+            PartitionData data = fetch(events, 4, offset);
+            assertEquals(ErrorCode.NONE.code(), data.errorCode());
+            assertEquals(3, data.preferredReadReplica());
+        }
+        assertServes(valueAt(4), events, 3, 4);
+        script.kill(3);
+        script.run(10_000);
+        assertEquals(PartitionImage.NO_LEADER, events.state().leader());
+
+        script.cluster.world.streams().heal();
+        script.store.heal();
+        script.start(3);
+        script.run(5_000);
+        for (int offset = 0; offset < 20; offset++) {
+            assertServes(valueAt(offset), events, 3, offset);
+        }
+    }
+
+    private void stepUntil(BooleanSupplier reached) {
+        for (int ms = 0; !reached.getAsBoolean(); ms++) {
+            assertTrue(ms < 10_000, "the follower has not passed through that state");
+            script.run(1);
+        }
     }
 }

@@ -3,7 +3,6 @@ package io.odradek.sim.check;
 import io.odradek.broker.remote.PartitionTier;
 import io.odradek.broker.replica.partition.PartitionAccess;
 import io.odradek.broker.replica.rules.PartitionKey;
-import io.odradek.common.schemas.validation.Violation;
 import io.odradek.controller.image.tiering.RemoteLogHead;
 import io.odradek.log.partition.PartitionLog;
 import io.odradek.sim.node.SimHost;
