@@ -63,6 +63,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
     private final ConnectionMemory.Account memory;
     private final ResponseQueue responses;
     private final RequestOrder order = new RequestOrder();
+    private final RepeatCounter lookups = new RepeatCounter();
     private final RequestAdmission admission;
     private final RequestDispatcher dispatcher;
     private final EventLoopAffinity affinity;
@@ -112,6 +113,10 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
 
     void onApiVersions(ApiVersionsRequest request) {
         software = new ClientSoftware(request.clientSoftwareName(), request.clientSoftwareVersion(), peer.port());
+    }
+
+    RepeatCounter coordinatorLookups() {
+        return lookups;
     }
 
     EventLoopShard shard() {
@@ -362,6 +367,14 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
                         resumeReading();
                     },
                     TimeUnit.MILLISECONDS.toNanos(milliseconds));
+        }
+    }
+
+    void disconnectAfter(int milliseconds) {
+        ChannelHandlerContext context = ctx;
+        if (!closed && context != null) {
+            muteCount++;
+            schedule(() -> close(context), TimeUnit.MILLISECONDS.toNanos(milliseconds));
         }
     }
 

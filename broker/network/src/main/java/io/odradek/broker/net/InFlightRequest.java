@@ -36,6 +36,7 @@ final class InFlightRequest implements Responder {
     private @Nullable Response response;
     private boolean complete;
     private boolean fromFollower;
+    private int repeats;
     private long handledNanos;
     private long completedNanos;
 
@@ -92,6 +93,20 @@ final class InFlightRequest implements Responder {
         if (milliseconds > 0) {
             connection.onLoop(() -> connection.mute(milliseconds));
         }
+    }
+
+    @Override
+    public void disconnectAfter(int milliseconds) {
+        connection.onLoop(() -> connection.disconnectAfter(milliseconds));
+    }
+
+    void markRepeated(int times) {
+        repeats = times;
+    }
+
+    @Override
+    public int repeats() {
+        return repeats;
     }
 
     @Override

@@ -109,6 +109,8 @@ final class RequestDispatcher {
             inFlightRequest.markFromFollower();
         } else if (body instanceof ApiVersionsRequest apiVersions) {
             connection.onApiVersions(apiVersions);
+        } else if (handler.key() == ApiKey.FIND_COORDINATOR) {
+            inFlightRequest.markRepeated(connection.coordinatorLookups().count(body, System.nanoTime()));
         }
         if (authenticator.handles(handler.key())) {
             handleSaslRequest(connection, body, inFlightRequest);

@@ -121,6 +121,20 @@ final class SocketServerTest {
     }
 
     @Test
+    void aConnectionThatIsToBeClosedGetsItsResponseAndNoOther() throws Exception {
+        int port = open(GENEROUS_LIMITS, new Heartbeats((_, q, r) -> {
+            r.disconnectAfter(100);
+            r.reply(response(q));
+        }));
+        try (RawKafkaClient client = new RawKafkaClient(port)) {
+            client.send(heartbeat(1), 3);
+            client.send(heartbeat(2), 3);
+            assertEquals(1, ((HeartbeatResponse) client.receive()).throttleTimeMs());
+            assertTrue(client.isClosedByPeer());
+        }
+    }
+
+    @Test
     void pipelinedResponsesKeepRequestOrderWhateverTheCompletionOrder() throws Exception {
         var random = new Random(Seeds.first());
         int port = open(GENEROUS_LIMITS, new Heartbeats((context, q, r) -> {

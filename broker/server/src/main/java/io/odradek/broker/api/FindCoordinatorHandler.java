@@ -66,6 +66,11 @@ public final class FindCoordinatorHandler implements ApiHandler<FindCoordinatorR
 
     @Override
     public void handle(RequestContext context, FindCoordinatorRequest request, Responder responder) {
+        if (Rebootstrap.mayKeepFormerCoordinator(context, metadata.current(), responder.repeats())) {
+            failure(context, request, ErrorCode.COORDINATOR_NOT_AVAILABLE, "The coordinator may have a new address.")
+                    .ifPresent(responder::reply);
+            return;
+        }
         InternalTopicCreator.@Nullable TopicSpec spec = specs.get(request.keyType());
         boolean failedBefore = spec != null
                 && !topics.lastFailure(spec).isEmpty()

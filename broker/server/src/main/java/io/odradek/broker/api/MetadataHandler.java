@@ -55,13 +55,13 @@ public final class MetadataHandler implements ApiHandler<MetadataRequest> {
     public void handle(RequestContext context, MetadataRequest request, Responder responder) {
         Set<String> missing = missing(request, metadata.current());
         if (missing.isEmpty()) {
-            responder.reply(response(context, request, Map.of()));
+            respond(context, request, Map.of(), responder);
         } else {
             autoTopicCreator.create(
                     context,
                     missing,
                     metadata.current().brokers().size(),
-                    failures -> responder.reply(response(context, request, failures)));
+                    failures -> respond(context, request, failures, responder));
         }
     }
 
@@ -87,8 +87,8 @@ public final class MetadataHandler implements ApiHandler<MetadataRequest> {
         return missing;
     }
 
-    private MetadataResponse response(
-            RequestContext context, MetadataRequest request, Map<String, ErrorCode> failures) {
+    private void respond(
+            RequestContext context, MetadataRequest request, Map<String, ErrorCode> failures, Responder responder) {
         ListenerClusterView view = new ListenerClusterView(metadata.current(), context.listener());
         short version = context.apiVersion();
         List<MetadataResponseTopic> topics = new ArrayList<>();
@@ -121,7 +121,7 @@ public final class MetadataHandler implements ApiHandler<MetadataRequest> {
                                 ? AuthorizedOperations.CLUSTER
                                 : AuthorizedOperations.OMITTED)
                 .build();
-        return Rebootstrap.ifMoved(context, view.image(), response, all);
+        Rebootstrap.reply(context, view.image(), response, all, nodeId, responder);
     }
 
     private static MetadataResponseBroker broker(ListenerClusterView.Node node) {

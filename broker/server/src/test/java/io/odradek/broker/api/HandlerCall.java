@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 public final class HandlerCall implements Responder {
     public final List<Response> replies = new ArrayList<>();
     final ManualShard connection = new ManualShard();
+    int disconnectMs;
 
     static RequestContext context(int version) {
         return context(version, new ManualShard());
@@ -56,6 +57,11 @@ public final class HandlerCall implements Responder {
     @Override
     public void reply(@Nullable Response response) {
         replies.add(java.util.Objects.requireNonNull(response));
+    }
+
+    @Override
+    public void disconnectAfter(int milliseconds) {
+        disconnectMs = milliseconds;
     }
 
     @Override

@@ -16,6 +16,11 @@ public record ClientSoftware(String name, String version, int port) {
         version = normalize(version);
     }
 
+    /** Whether it is librdkafka, or a binding of it that reports its own name. */
+    public boolean isLibrdkafka() {
+        return name.contains("rdkafka") || name.startsWith("confluent-kafka") || version.contains("rdkafka");
+    }
+
     private static String normalize(String reported) {
         return reported.isEmpty() ? "unknown" : reported.substring(0, Math.min(reported.length(), MAX_LENGTH));
     }

@@ -29,6 +29,16 @@ public interface DelegatingResponder extends Responder {
     }
 
     @Override
+    default void disconnectAfter(int milliseconds) {
+        delegate().disconnectAfter(milliseconds);
+    }
+
+    @Override
+    default int repeats() {
+        return delegate().repeats();
+    }
+
+    @Override
     default void close(String reason) {
         delegate().close(reason);
     }

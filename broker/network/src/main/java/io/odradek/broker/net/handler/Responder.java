@@ -36,6 +36,17 @@ public interface Responder {
      */
     default void pause(int milliseconds) {}
 
+    /**
+     * Reads no further request, and closes the connection after this long without logging it. Must be called before the
+     * response is sent.
+     */
+    default void disconnectAfter(int milliseconds) {}
+
+    /** For FindCoordinator: how often in a row the connection has recently sent the same request before. */
+    default int repeats() {
+        return 0;
+    }
+
     void reply(Response response);
 
     /** Completes the request without a response, as for acks=0. */
