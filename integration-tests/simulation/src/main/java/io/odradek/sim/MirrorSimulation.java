@@ -42,11 +42,16 @@ final class MirrorSimulation {
     private final MirrorSite b;
     private final MirrorFaults links;
 
+    /** What a failover skips. */
+    private final int unusedOffsets;
+
     /** What a run came across. */
     enum Outcome {
         PLANNED_SWITCH,
         SWITCH_UNDER_LOAD,
         SWITCH_CANCELLED,
+        SWITCH_ACCEPTING_GROUPS,
+        SWITCH_ACCEPTING_NOTHING,
         FAILOVER_AT_CUT,
         FAILOVER_WITHOUT_CUT,
         FAILOVER_REWOUND,
@@ -66,6 +71,7 @@ final class MirrorSimulation {
         this.a = sites.getFirst().site;
         this.b = sites.getLast().site;
         this.links = new MirrorFaults(world, random.split(), a, b);
+        this.unusedOffsets = random.nextInt(3) == 0 ? random.nextInt(1_000_000, Integer.MAX_VALUE) : 0;
     }
 
     private void note(String event) {
@@ -141,6 +147,9 @@ final class MirrorSimulation {
 
         MirrorWorkload.createTopics(a);
         var clients = new MovingClients(a, random.split());
+        if (planned || unusedOffsets > 0) {
+            clients.addOldConsumer();
+        }
         clients.addProducers(a);
         clients.write();
         if (random.nextBoolean()) {
@@ -177,6 +186,7 @@ final class MirrorSimulation {
         if (random.nextBoolean()) {
             MirrorChecker.formerOwnerIsFenced(a);
         }
+        clients.onFormerOwnerBecomingStandby();
         a.createMirror(b, settings);
         a.alter(MirrorAction.START, MIRRORED, !planned);
         second.run(1_000 + random.nextInt(3_000), this::nowMs);
@@ -211,14 +221,20 @@ final class MirrorSimulation {
         if (underLoad && random.nextInt(3) == 0) {
             cancelSwitch(to);
         }
-        // A consumer that has moved early, or is late with the last move, has offsets of its own there.
-        to.stop(ALL, options -> options.moveClients(underLoad).accept(List.of(LeftBehind.GROUPS.name())));
         boolean early = random.nextInt(3) == 0;
+        // A consumer that moves early, or is late with the last move, has offsets of its own there.
+        boolean acceptsGroups = early || clients.mayHaveUsedStandby();
+        outcomes.add(acceptsGroups ? Outcome.SWITCH_ACCEPTING_GROUPS : Outcome.SWITCH_ACCEPTING_NOTHING);
+        to.stop(
+                ALL,
+                options -> options.moveClients(underLoad)
+                        .accept(acceptsGroups ? List.of(LeftBehind.GROUPS.name()) : List.of()));
         if (early) {
             clients.moveTo(to, true);
         }
         to.awaitState(ALL, MirrorState.STOPPED);
         clients.moveTo(to, early);
+        clients.moveOldConsumer();
         clients.windDown();
         workload.kill();
         MirrorChecker.leaderEpochsRose(from, to);
@@ -277,12 +293,18 @@ final class MirrorSimulation {
         workload.expectFence();
         boolean keepsAll = mayKeepAll && random.nextInt(6) == 0;
         boolean redirects = random.nextBoolean();
-        b.stop(ALL, options -> options.force(true).keepAllRecords(keepsAll).moveClients(redirects));
+        b.stop(
+                ALL,
+                options -> options.force(true)
+                        .keepAllRecords(keepsAll)
+                        .moveClients(redirects)
+                        .skipOffsets(unusedOffsets));
         clients.moveTo(b, true);
         afterwards.run();
         a.run(random.nextInt(1_000));
         workload.kill();
         b.awaitState(ALL, MirrorState.STOPPED);
+        clients.moveOldConsumer();
         clients.windDown();
         clients.excuse(
                 a,

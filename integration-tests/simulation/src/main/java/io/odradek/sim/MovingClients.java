@@ -2,6 +2,7 @@ package io.odradek.sim;
 
 import io.odradek.sim.check.ClusterChecker;
 import io.odradek.sim.client.MovingConsumer;
+import io.odradek.sim.client.MovingConsumer.Kind;
 import io.odradek.sim.client.MovingProducer;
 import io.odradek.sim.client.RecordId;
 import io.odradek.sim.client.SimClient;
@@ -37,13 +38,36 @@ final class MovingClients {
     /** Whether a consumer may have been ahead of the cluster that it moved to. */
     private boolean movedEarly;
 
+    private int movesDue;
+    private boolean mayHaveUsedStandby;
+
     MovingClients(MirrorSite first, SplittableRandom random) {
         this.random = random;
         this.name = first;
         for (int i = 0; i < 4; i++) {
-            consumers.add(new MovingConsumer(first.client(), PARTITION, i % 2 == 0));
+            consumers.add(new MovingConsumer(first.client(), PARTITION, i % 2 == 0 ? Kind.IN_GROUP : Kind.ASSIGNED));
             following.add(consumers.getLast().client());
         }
+    }
+
+    /** It is safe only in a planned switch, or in a failover that leaves offsets unused. */
+    void addOldConsumer() {
+        consumers.add(new MovingConsumer(name.client(), PARTITION, Kind.WITHOUT_EPOCHS));
+    }
+
+    /** Called once the new owner accepts writes. */
+    void moveOldConsumer() {
+        consumers.stream()
+                .filter(consumer -> consumer.kind() == Kind.WITHOUT_EPOCHS)
+                .forEach(consumer -> consumer.client().rebootstrap(name.ids));
+    }
+
+    void onFormerOwnerBecomingStandby() {
+        mayHaveUsedStandby = movesDue > 0;
+    }
+
+    boolean mayHaveUsedStandby() {
+        return mayHaveUsedStandby;
     }
 
     /** They get their ids from that cluster at once, and write from the next {@link #write} on. */
@@ -80,9 +104,11 @@ final class MovingClients {
         movedEarly |= early;
         name = site;
         for (SimClient client : following) {
-            client.after(
-                    random.nextLong(random.nextInt(4) == 0 ? MOVE_MS_MAX : 2_000) * MS,
-                    () -> client.rebootstrap(name.ids));
+            movesDue++;
+            client.after(random.nextLong(random.nextInt(4) == 0 ? MOVE_MS_MAX : 2_000) * MS, () -> {
+                movesDue--;
+                client.rebootstrap(name.ids);
+            });
         }
     }
 
@@ -147,7 +173,7 @@ final class MovingClients {
             require(
                     !planned
                             || movedEarly
-                            || consumer.hasGroup()
+                            || consumer.kind() == Kind.IN_GROUP
                             || seen.size() == consumer.delivered().size(),
                     "consumer %d has read records twice"
                             .formatted(consumer.client().host()));

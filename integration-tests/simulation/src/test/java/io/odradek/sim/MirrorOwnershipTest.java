@@ -219,6 +219,48 @@ final class MirrorOwnershipTest {
         assertTrue(leaderEpoch(source) > leaderEpoch(copy) + 40_000);
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {1_000, Integer.MAX_VALUE})
+    void aFailoverLeavesOffsetsUnusedAndAFailbackCopiesTheGap(int unused) {
+        long moved = newProducer(source, null).producerId();
+        assertEquals(0, send(source, moved, 0, record("copied")).baseOffset());
+        pair.start();
+        pair.faults.separate(true);
+        write(source);
+        pair.stop(options -> options.force(true).skipOffsets(unused));
+        assertEquals(0, send(copy, moved, 0, record("copied")).baseOffset());
+        assertEquals(1L + unused, write(copy).baseOffset());
+        assertEquals(1, epochEnd(copy, 0));
+        assertContains(
+                "begin %d offsets after".formatted(unused),
+                copy.describe(ORDERS).notes());
+
+        pair.faults.separate(false);
+        source.createMirror(copy, Map.of());
+        source.alter(MirrorAction.START, ORDERS, true);
+        source.awaitCopy(copy, ORDERS);
+        source.stop(".*", options -> options);
+        source.awaitState(".*", MirrorState.STOPPED);
+        assertEquals(11, committedRecords(source, ORDERS));
+        assertEquals(11L + unused, write(source).baseOffset());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, 10, Only a failover", "true, -1, must not be negative"})
+    void onlyAFailoverSkipsOffsetsAndOnlyForwards(boolean force, int unused, String refusal) {
+        pair.start();
+        var request = AlterMirrorsRequest.builder()
+                .mirror(MirrorSite.MIRROR)
+                .action(MirrorAction.STOP.name())
+                .topics(".*")
+                .force(force)
+                .skipOffsets(unused);
+        assertContains(
+                refusal,
+                copy.call(request.build(), 1, AlterMirrorsResponse.class, _ -> "")
+                        .errorMessage());
+    }
+
     /** The standby's leader epochs are below the owner's, so its consumer cannot tell that the leader is outdated. */
     @Test
     void aDeposedLeaderDoesNotSendAConsumerOfTheStandbyBack() {

@@ -20,13 +20,15 @@ import java.util.concurrent.ExecutionException;
 
 /**
  * A topic as a stopped mirror can leave it, with a {@link ProducerReset} at the start, in the middle or at the end of a
- * partition. No client can write one, so the segments are put where the brokers adopt them when they create the topic.
+ * partition, and with the offsets that a failover can skip. No client can write one, so the segments are put where the brokers adopt them when they create the topic.
  */
 final class SwitchedTopic {
     static final String NAME = "cross-switched";
 
-    /** The batches of each partition: R is a reset, and d has one record. */
-    private static final List<String> LAYOUTS = List.of("Rdd", "ddRRd", "ddR");
+    /** The batches of each partition: R is a reset, G ends unused offsets, and d has one record. */
+    private static final List<String> LAYOUTS = List.of("RddG", "ddRRdGd", "ddR");
+
+    private static final int UNUSED_OFFSETS = 1_000_000_000;
 
     private SwitchedTopic() {}
 
@@ -38,9 +40,16 @@ final class SwitchedTopic {
             String layout = LAYOUTS.get(partition);
             List<ByteBuffer> batches = new ArrayList<>();
             values.add(new ArrayList<>());
-            for (int offset = 0; offset < layout.length(); offset++) {
-                if (layout.charAt(offset) == 'R') {
+            long offset = 0;
+            for (int i = 0; i < layout.length(); i++, offset++) {
+                if (layout.charAt(i) == 'R') {
                     batches.add(ProducerReset.batch(offset, nowMs));
+                } else if (layout.charAt(i) == 'G') {
+                    offset += UNUSED_OFFSETS;
+                    batches.add(new BatchBuilder()
+                            .baseOffset(offset)
+                            .appendTime(nowMs)
+                            .build());
                 } else {
                     String value = "switched/" + partition + "/" + offset;
                     values.getLast().add(value);

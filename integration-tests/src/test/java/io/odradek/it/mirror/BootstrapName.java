@@ -28,13 +28,21 @@ final class BootstrapName implements AutoCloseable {
     private void accept() {
         try {
             while (true) {
-                Socket client = listener.accept();
-                var server = new Socket(InetAddress.getLoopbackAddress(), targetPort);
-                Thread.startVirtualThread(() -> forward(client, server));
-                Thread.startVirtualThread(() -> forward(server, client));
+                connect(listener.accept());
             }
         } catch (IOException _) {
             // It was closed.
+        }
+    }
+
+    private void connect(Socket client) throws IOException {
+        try {
+            var server = new Socket(InetAddress.getLoopbackAddress(), targetPort);
+            Thread.startVirtualThread(() -> forward(client, server));
+            Thread.startVirtualThread(() -> forward(server, client));
+        } catch (IOException _) {
+            // The cluster is down.
+            client.close();
         }
     }
 

@@ -20,6 +20,8 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -31,8 +33,11 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.ConsumerGroupDescription;
+import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -51,6 +56,7 @@ final class RunningClientsIT {
     private static final Path LIBRDKAFKA = MATRIX.resolve("clients/node-rdkafka");
     private static final String JAVA = "java.orders";
     private static final String NATIVE = "librdkafka.orders";
+    private static final String OFFSETS = "__consumer_offsets";
     private static final String PATTERN = ".*[.]orders";
     private static final int PARTITIONS = 3;
 
@@ -66,7 +72,7 @@ final class RunningClientsIT {
     }
 
     @Test
-    void applicationsRunThroughASwitchAndBack() throws Exception {
+    void applicationsRunThroughASwitchAndBackAndAFailover() throws Exception {
         // The matrix shares this build, whose codecs depend on the Debian packages that the matrix installs first.
         Command.of(MATRIX.resolve("run").toString(), "--no-build", "--install-only", "--only", "node-rdkafka")
                 .within(Duration.ofMinutes(10))
@@ -89,6 +95,7 @@ final class RunningClientsIT {
                             BackgroundProcess.start(line, directory, Map.of(), directory.resolve("librdkafka.out"))) {
                 try {
                     move(first, second, name, threads, librdkafka);
+                    failOver(first, second, name, librdkafka);
                 } finally {
                     writing.set(false);
                     reading.set(false);
@@ -152,6 +159,52 @@ final class RunningClientsIT {
         for (Future<Boolean> reader : readers) {
             assertTrue(reader.get());
         }
+    }
+
+    /**
+     * The consumer has nothing to commit, so no failed request makes it forget its coordinator. With equal node ids, it then
+     * takes the new one for the same.
+     */
+    private static void failOver(
+            ProcessCluster lost, ProcessCluster standby, BootstrapName name, BackgroundProcess librdkafka)
+            throws Exception {
+        int coordinator = group(lost).coordinator().id();
+        var onlyThere = Optional.of(new NewPartitionReassignment(List.of(coordinator)));
+        standby.admin()
+                .alterPartitionReassignments(standby.leaders(OFFSETS).keySet().stream()
+                        .collect(Collectors.toMap(index -> new TopicPartition(OFFSETS, index), _ -> onlyThere)))
+                .all()
+                .get();
+        Await.until(
+                "the standby has the same coordinator, and no former member",
+                DEADLINE,
+                () -> group(standby).coordinator().id() == coordinator
+                        && group(standby).members().isEmpty());
+        lost.killAll();
+        ClusterMirrorIT.mirrors(standby, "--stop", "--force", "--skip-offsets=1000000")
+                .ok();
+        name.pointAt(standby);
+        Await.until(
+                "librdkafka has joined its group",
+                DEADLINE,
+                () -> !group(standby).members().isEmpty());
+        try (var producer =
+                new KafkaProducer<>(standby.client(Map.of()), new StringSerializer(), new StringSerializer())) {
+            long offset = producer.send(new ProducerRecord<>(NATIVE, Integer.toString(Integer.MAX_VALUE)))
+                    .get()
+                    .offset();
+            assertTrue(offset > 1_000_000, "the offset is " + offset);
+        }
+        Await.until(
+                "librdkafka reads on",
+                DEADLINE,
+                () -> printed(librdkafka, "read").contains(Integer.MAX_VALUE));
+    }
+
+    private static ConsumerGroupDescription group(ProcessCluster cluster) {
+        var groups = cluster.admin().describeConsumerGroups(List.of(NATIVE)).all();
+        return Objects.requireNonNull(
+                groups.toCompletionStage().toCompletableFuture().join().get(NATIVE));
     }
 
     /** Until each application has written and read records that are newer than this call. */

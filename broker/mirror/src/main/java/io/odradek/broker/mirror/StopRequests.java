@@ -17,7 +17,8 @@ final class StopRequests {
 
     /** @throws MirrorException if an option is unknown, or does not apply to the request */
     static StopOptions options(AlterMirrorsRequest request, MirrorAction action) {
-        StopOptions.Builder options = StopOptions.newBuilder().setMoveClients(request.moveClients());
+        StopOptions.Builder options =
+                StopOptions.newBuilder().setMoveClients(request.moveClients()).setSkipOffsets(request.skipOffsets());
         if (!request.fence().isEmpty()) {
             options.setFence(parse(
                     request.fence(), List.of(StopOptions.Fence.OWNER, StopOptions.Fence.ACL, StopOptions.Fence.NONE)));
@@ -33,6 +34,10 @@ final class StopRequests {
         require(
                 !request.keepAllRecords() || (action == MirrorAction.STOP && request.force()),
                 "Only a failover has a choice of what it keeps.");
+        require(
+                request.skipOffsets() == 0 || (action == MirrorAction.STOP && request.force()),
+                "Only a failover can skip offsets.");
+        require(request.skipOffsets() >= 0, "The number of offsets to skip must not be negative.");
         require(
                 !options.getMoveClients() || options.getFence() != StopOptions.Fence.NONE,
                 "Clients can be moved only from a source that is fenced.");

@@ -29,10 +29,18 @@ public final class MovingConsumer {
 
     public record Delivery(long offset, RecordId record) {}
 
+    public enum Kind {
+        ASSIGNED,
+        IN_GROUP,
+        /** Like librdkafka before 2.1, it never checks its position. */
+        WITHOUT_EPOCHS
+    }
+
     private record Leader(int broker, int epoch) {}
 
     private final SimClient client;
     private final SimPartition at;
+    private final Kind kind;
     private final @Nullable MovingGroup group;
     private final List<Delivery> delivered = new ArrayList<>();
     private Leader validatedBy = new Leader(-1, -1);
@@ -41,10 +49,11 @@ public final class MovingConsumer {
     /** That of the last batch. */
     private int epoch = -1;
 
-    public MovingConsumer(SimClient client, SimPartition at, boolean hasGroup) {
+    public MovingConsumer(SimClient client, SimPartition at, Kind kind) {
         this.client = client;
         this.at = at;
-        this.group = hasGroup ? new MovingGroup(client, at) : null;
+        this.kind = kind;
+        this.group = kind == Kind.IN_GROUP ? new MovingGroup(client, at) : null;
         later();
     }
 
@@ -52,8 +61,8 @@ public final class MovingConsumer {
         return client;
     }
 
-    public boolean hasGroup() {
-        return group != null;
+    public Kind kind() {
+        return kind;
     }
 
     public List<Delivery> delivered() {
@@ -95,7 +104,7 @@ public final class MovingConsumer {
         var leader = new Leader(client.leader(at).orElse(-1), client.leaderEpoch(at));
         if (leader.broker < 0) {
             retry();
-        } else if (leader.equals(validatedBy) || epoch < 0) {
+        } else if (leader.equals(validatedBy) || epoch < 0 || kind == Kind.WITHOUT_EPOCHS) {
             fetch(leader);
         } else {
             validate(leader);

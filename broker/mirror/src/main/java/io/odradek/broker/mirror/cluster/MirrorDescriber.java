@@ -200,7 +200,12 @@ public record MirrorDescriber(ClusterImage image, DescribeMirrorsRequest request
         String replaced = topic.record().getCopiedAgain()
                 ? "A failback could not rewind the former topic, and has replaced it. Its own records are in quarantine, or if they were uploaded, in a deleted topic for 7 days."
                 : "";
-        return Stream.of(fence, replaced).filter(note -> !note.isEmpty()).toList();
+        int unused = topic.record().getStop().getSkipOffsets();
+        String skipped =
+                unused == 0 ? "" : "New records begin %d offsets after the first one not copied.".formatted(unused);
+        return Stream.of(fence, replaced, skipped)
+                .filter(note -> !note.isEmpty())
+                .toList();
     }
 
     private DescribedPartition partition(

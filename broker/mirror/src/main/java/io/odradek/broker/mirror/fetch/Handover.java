@@ -81,6 +81,8 @@ final class Handover {
                 // Without producer ids of its own, this cluster may give out those in the log.
                 log.forgetProducers();
             }
+            log.leaveUnused(
+                    state.getParting().getOffset() + topic.record().getStop().getSkipOffsets());
             sealed = true;
         }
         if (!log.isCommitted()) {

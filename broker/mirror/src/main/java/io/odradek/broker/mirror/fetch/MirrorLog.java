@@ -7,6 +7,7 @@ import io.odradek.broker.replica.partition.ShardIoScheduler;
 import io.odradek.broker.replica.request.DeleteRecordsSink;
 import io.odradek.controller.image.event.Cause;
 import io.odradek.controller.image.event.CauseCode;
+import io.odradek.log.batch.BatchBuilder;
 import io.odradek.log.batch.BatchCursor;
 import io.odradek.log.batch.BatchIdentity;
 import io.odradek.log.batch.ProducerReset;
@@ -236,6 +237,16 @@ final class MirrorLog {
         return end() >= offset;
     }
 
+    /** Makes the next record get at least {@code offset}, with an empty batch such as compaction leaves. Producers stay known. */
+    void leaveUnused(long offset) {
+        if (end() < offset) {
+            writeOwn(new BatchBuilder()
+                    .baseOffset(offset - 1)
+                    .appendTime(hosted.context().wallClockMs())
+                    .build());
+        }
+    }
+
     void abortOpenTransactions() {
         long nowMs = hosted.context().wallClockMs();
         for (ProducerState producer : openTransactions()) {
@@ -268,7 +279,7 @@ final class MirrorLog {
 
     private void writeOwn(ByteBuffer batch) {
         append(batch).ifPresent(rejected -> {
-            throw new IllegalStateException("The log rejected a control batch: " + rejected.message());
+            throw new IllegalStateException("The log rejected a batch of the mirror: " + rejected.message());
         });
     }
 

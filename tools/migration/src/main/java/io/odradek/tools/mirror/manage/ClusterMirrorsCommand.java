@@ -206,6 +206,7 @@ public final class ClusterMirrorsCommand extends Tool {
         Stream.of("accept", "fence", "move-clients")
                 .forEach(option -> requireOnlyWith(option, "stop", "check", "reverse"));
         Stream.of("source-server", "source-command-config").forEach(option -> requireOnlyWith(option, "reverse"));
+        require(!isGiven("skip-offsets") || (stop && force), "--skip-offsets applies only to --stop --force");
         require(!isGiven("keep") || (stop && force), "--keep applies only to --stop --force");
         require(
                 !isGiven("accept") || !(stop && force),

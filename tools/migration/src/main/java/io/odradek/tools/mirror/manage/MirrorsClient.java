@@ -68,6 +68,7 @@ final class MirrorsClient implements AutoCloseable {
                 || !request.fence().isEmpty()
                 || request.moveClients()
                 || request.keepAllRecords()
+                || request.skipOffsets() != 0
                 || !request.only().isEmpty();
         if (hasOptions) {
             requireOptions();

@@ -38,7 +38,17 @@ final class StopArguments {
                     "What a failover keeps: transactions (default; goes back to the cut), or records (all that were copied).")
     private String keep = "transactions";
 
+    @Option(
+            names = "--skip-offsets",
+            paramLabel = "<count>",
+            description =
+                    "A failover leaves this many offsets of each partition unused, so that a consumer whose position is in the lost records misses no new ones.")
+    private int skippedOffsets;
+
     AlterMirrorsRequest.Builder addTo(AlterMirrorsRequest.Builder request) {
+        if (skippedOffsets < 0) {
+            throw new CommandException("--skip-offsets is %d, but must not be negative.".formatted(skippedOffsets));
+        }
         List<String> kinds = Stream.of(LeftBehind.values()).map(Enum::name).toList();
         List<String> choices = Stream.concat(kinds.stream(), Stream.of("ALL")).toList();
         List<String> chosen =
@@ -47,6 +57,7 @@ final class StopArguments {
         return request.accept(chosen.contains("ALL") ? kinds : chosen)
                 .fence(how.equals("OWNER") ? "" : how)
                 .moveClients(moveClients)
+                .skipOffsets(skippedOffsets)
                 .keepAllRecords(choose("--keep", keep, List.of("TRANSACTIONS", "RECORDS"))
                         .equals("RECORDS"));
     }

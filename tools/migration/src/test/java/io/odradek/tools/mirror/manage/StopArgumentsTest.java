@@ -35,10 +35,11 @@ final class StopArgumentsTest {
                 request("--accept=all").accept());
         assertEquals("ACL", request("--fence=Acl").fence());
         assertTrue(request("--keep=records").keepAllRecords());
+        assertEquals(1_000_000, request("--skip-offsets=1000000").skipOffsets());
     }
 
     @ParameterizedTest
-    @CsvSource({"--accept=user, users", "--fence=yes, owner", "--keep=all, records"})
+    @CsvSource({"--accept=user, users", "--fence=yes, owner", "--keep=all, records", "--skip-offsets=-1, negative"})
     void anUnknownValueNamesTheChoices(String argument, String choice) {
         String message = String.valueOf(
                 assertThrows(RuntimeException.class, () -> request(argument)).getMessage());
