@@ -45,7 +45,7 @@ final class MirrorChecker {
     }
 
     /**
-     * Below the offset at which it was stopped, the copy has the source's batches. Nothing but control records follows.
+     * Below the offset at which it was stopped, the copy has the source's batches. No data record follows.
      *
      * @param complete whether it must have all of them
      */
@@ -57,7 +57,10 @@ final class MirrorChecker {
             List<MirrorSite.Batch> copied = copy.read(topic, partition);
             require(
                     topic.equals(MovingClients.PARTITION.topic())
-                            || copied.stream().allMatch(batch -> batch.baseOffset() < end || batch.control()),
+                            || copied.stream()
+                                    .allMatch(batch -> batch.baseOffset() < end
+                                            || batch.control()
+                                            || batch.records().isEmpty()),
                     "%s-%d has records after its end %d",
                     topic,
                     partition,

@@ -18,6 +18,7 @@ import io.odradek.controller.image.SchemasTopic;
 import io.odradek.controller.image.Uuids;
 import io.odradek.log.batch.BatchBuilder;
 import io.odradek.log.partition.CheckpointFile;
+import io.odradek.sim.check.ReplicaInspector;
 import io.odradek.sim.node.SimHost;
 import io.odradek.testing.VirtualTime;
 import io.odradek.wire.api.ErrorCode;
@@ -243,6 +244,41 @@ final class MirrorOwnershipTest {
         source.awaitState(".*", MirrorState.STOPPED);
         assertEquals(11, committedRecords(source, ORDERS));
         assertEquals(11L + unused, write(source).baseOffset());
+    }
+
+    /** Compaction has removed the new owner's records at the offsets that the former owner gives up. */
+    @Test
+    void aFollowerThatMissesAFailbackDropsItsRecordsWhereTheOwnerHasAGap() {
+        write(source);
+        pair.start();
+        pair.faults.separate(true);
+        write(source);
+        pair.stop(options -> options.force(true));
+        Map.of("cleanup.policy", "compact", "segment.ms", "500", "min.cleanable.dirty.ratio", "0.01")
+                .forEach((key, value) -> copy.configure(ORDERS, key, value));
+        copy.await(() -> {
+            var _ = write(copy);
+            copy.run(1_000);
+            return copy.read(ORDERS, 0).getFirst().baseOffset() >= 20 ? "" : "the topic is not compacted";
+        });
+        SimHost follower = source.hosts.stream()
+                .filter(host -> host.id() != source.leader(ORDERS, 0))
+                .findFirst()
+                .orElseThrow();
+        follower.kill();
+        pair.faults.separate(false);
+        source.createMirror(copy, Map.of());
+        source.alter(MirrorAction.START, ORDERS, true);
+        source.awaitCopy(copy, ORDERS);
+        follower.start();
+        source.awaitInSync();
+        List<Long> ends = new ArrayList<>();
+        ReplicaInspector.each(source.hosts, (_, replica) -> {
+            if (replica.topic().equals(ORDERS)) {
+                ends.add(replica.log().endOffsetForEpoch(0).endOffset());
+            }
+        });
+        assertEquals(List.of(10L, 10L, 10L), ends);
     }
 
     @ParameterizedTest

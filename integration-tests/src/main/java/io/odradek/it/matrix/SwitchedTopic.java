@@ -25,7 +25,7 @@ import java.util.concurrent.ExecutionException;
 final class SwitchedTopic {
     static final String NAME = "cross-switched";
 
-    /** The batches of each partition: R is a reset, G ends unused offsets, and d has one record. */
+    /** The batches of each partition: R is a reset, G has unused offsets, and d has one record. */
     private static final List<String> LAYOUTS = List.of("RddG", "ddRRdGd", "ddR");
 
     private static final int UNUSED_OFFSETS = 1_000_000_000;
@@ -45,11 +45,8 @@ final class SwitchedTopic {
                 if (layout.charAt(i) == 'R') {
                     batches.add(ProducerReset.batch(offset, nowMs));
                 } else if (layout.charAt(i) == 'G') {
-                    offset += UNUSED_OFFSETS;
-                    batches.add(new BatchBuilder()
-                            .baseOffset(offset)
-                            .appendTime(nowMs)
-                            .build());
+                    batches.add(BatchBuilder.empty(offset, UNUSED_OFFSETS));
+                    offset += UNUSED_OFFSETS - 1;
                 } else {
                     String value = "switched/" + partition + "/" + offset;
                     values.getLast().add(value);

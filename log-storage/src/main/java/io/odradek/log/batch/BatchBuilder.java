@@ -30,6 +30,13 @@ public final class BatchBuilder {
     private long baseTimestamp = BatchFormat.NO_TIMESTAMP;
     private long maxTimestamp = BatchFormat.NO_TIMESTAMP;
 
+    /** A batch without records or timestamp that occupies {@code offsets} offsets, as compaction can leave one. */
+    public static ByteBuffer empty(long baseOffset, int offsets) {
+        var builder = new BatchBuilder().baseOffset(baseOffset);
+        builder.lastOffsetDelta = offsets - 1;
+        return builder.build();
+    }
+
     public BatchBuilder baseOffset(long offset) {
         baseOffset = offset;
         return this;

@@ -237,13 +237,20 @@ final class MirrorLog {
         return end() >= offset;
     }
 
-    /** Makes the next record get at least {@code offset}, with an empty batch such as compaction leaves. Producers stay known. */
+    /** Moves the log end to {@code offset}, or as far towards it as one empty batch can. Producers stay known. */
     void leaveUnused(long offset) {
         if (end() < offset) {
-            writeOwn(new BatchBuilder()
-                    .baseOffset(offset - 1)
-                    .appendTime(hosted.context().wallClockMs())
-                    .build());
+            writeOwn(BatchBuilder.empty(end(), (int) Math.min(offset - end(), SPAN_MAX)));
+        }
+    }
+
+    /**
+     * Call before appending at {@code offset}. A leader epoch must begin at the log end: a follower would take a gap before it
+     * for part of the former epoch, and keep the records that it has there.
+     */
+    void beginEpochBefore(long offset) {
+        if (log.latestEpoch() < hosted.replica().leaderEpoch()) {
+            leaveUnused(offset);
         }
     }
 

@@ -378,7 +378,8 @@ final class MirroredPartition {
     }
 
     private void append(MirrorLog open, ByteBuffer batches, long sourceEnd) {
-        if (new RecordBatchView().wrap(batches, 0).baseOffset() - open.end() > OFFSET_MAX) {
+        long first = new RecordBatchView().wrap(batches, 0).baseOffset();
+        if (first - open.end() > OFFSET_MAX) {
             throw corrupt(open, "its offsets jump too far");
         }
         if (mayHaveMissedTombstones(open, batches)) {
@@ -389,6 +390,7 @@ final class MirroredPartition {
                                     .formatted(open.end() - 1)));
             return;
         }
+        open.beginEpochBefore(first);
         open.append(batches).ifPresent(rejected -> {
             if (rejected.reason() != RejectReason.UNEXPECTED_OFFSET) {
                 throw corrupt(open, rejected.message());
