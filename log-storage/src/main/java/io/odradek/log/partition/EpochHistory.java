@@ -191,6 +191,13 @@ final class EpochHistory {
         }
     }
 
+    /** For a log without batches. If the checkpoint predates their deletion, they may have had epochs that it lacks. */
+    void forgetUnlessSavedAt(long endOffset) {
+        if (!entries.isEmpty() && entries.getLast().startOffset < endOffset) {
+            clear();
+        }
+    }
+
     void clear() {
         if (!entries.isEmpty()) {
             entries.clear();

@@ -148,6 +148,9 @@ final class LogRecovery {
         long end = parts.segments.active().nextOffset();
         parts.offsets.opened(Math.min(end, Math.max(logStart(), parts.segments.baseOffset(0))), info.recoveryPoint());
         parts.epochs.clampTo(end);
+        if (parts.segments.baseOffset(0) == end) {
+            parts.epochs.forgetUnlessSavedAt(end);
+        }
         parts.epochs.startAt(parts.offsets.logStart());
         parts.cleaned.open(info.cleanedTo(), parts.offsets.logStart(), end);
         parts.clampFacts(end);

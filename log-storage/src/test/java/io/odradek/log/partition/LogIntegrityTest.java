@@ -104,6 +104,20 @@ final class LogIntegrityTest {
         assertEquals(reads, disk.operations(SimDisk.Operation.READ));
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anEmptiedLogReportsNoEpochThatWasNotItsLast(boolean flushed) throws IOException {
+        PartitionLog log = LogConformance.fill(open(CLEAN), 1, 4);
+        long end = log.logEndOffset();
+        log.advanceLogStart(end, 0).run();
+        if (flushed) {
+            LogConformance.flush(log);
+        }
+        PartitionLog recovered = open(new OpenInfo(false, END, 0));
+        assertEquals(end, recovered.logEndOffset());
+        assertEquals(flushed ? 4 : -1, recovered.latestEpoch());
+    }
+
     @Test
     void retentionIsNotMistakenForLossIfACrashLosesItsCheckpoint() throws IOException {
         long start = bases().get(2) + 2;
