@@ -105,8 +105,10 @@ final class MirrorChecker {
         });
     }
 
+    /** Without empty batches, which a consumer is not sent at the beginning of a response. */
     private static List<String> identities(List<MirrorSite.Batch> batches, long start, long end) {
         return batches.stream()
+                .filter(batch -> !batch.records().isEmpty())
                 .filter(batch -> batch.lastOffset() >= start && batch.baseOffset() < end)
                 .map(MirrorSite.Batch::identity)
                 .toList();
