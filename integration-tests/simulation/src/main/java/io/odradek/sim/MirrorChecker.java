@@ -105,10 +105,10 @@ final class MirrorChecker {
         });
     }
 
-    /** Without empty batches, which a consumer is not sent at the beginning of a response. */
+    /** Without what only covers a gap: a consumer is not sent every empty batch, and only a copy has producer resets. */
     private static List<String> identities(List<MirrorSite.Batch> batches, long start, long end) {
         return batches.stream()
-                .filter(batch -> !batch.records().isEmpty())
+                .filter(batch -> !batch.records().isEmpty() && !(batch.control() && batch.producerId() < 0))
                 .filter(batch -> batch.lastOffset() >= start && batch.baseOffset() < end)
                 .map(MirrorSite.Batch::identity)
                 .toList();
