@@ -125,6 +125,32 @@ final class ComparisonOptions {
     Path tieredStoreDir = Path.of(System.getProperty("it.work", "target/clusters"));
 
     @Option(
+            names = "--volume-mb-per-second",
+            paramLabel = "N",
+            description = "Bandwidth of each node's disk in the volume workload; default ${DEFAULT-VALUE}.")
+    int volumeMegabytesPerSecond = 10;
+
+    @Option(
+            names = "--volume-iops",
+            paramLabel = "N",
+            description = "Operations per second of each node's disk in the volume workload; default ${DEFAULT-VALUE}.")
+    int volumeIops = 240;
+
+    @Option(
+            names = "--volume-loads",
+            split = ",",
+            paramLabel = "LOAD",
+            description = "Loads of the volume workload: ${COMPLETION-CANDIDATES}; by default all.")
+    Set<VolumeBenchmark.Load> volumeLoads = EnumSet.allOf(VolumeBenchmark.Load.class);
+
+    @Option(
+            names = "--volume-seconds",
+            paramLabel = "N",
+            description =
+                    "Seconds for which each load of the volume workload fills the page cache, and is then measured; default ${DEFAULT-VALUE}.")
+    int volumeSeconds = 25;
+
+    @Option(
             names = "--idle-partitions",
             paramLabel = "N",
             description = "Apache Kafka's partition count in the idle workload (Odradek always has 10000);"
@@ -182,6 +208,9 @@ final class ComparisonOptions {
         requirePositive("--rounds", rounds);
         requirePositive("--seconds", seconds);
         requirePositive("--recovery-partitions", recoveryPartitions);
+        requirePositive("--volume-mb-per-second", volumeMegabytesPerSecond);
+        requirePositive("--volume-iops", volumeIops);
+        requirePositive("--volume-seconds", volumeSeconds);
         requirePositive("--fanout-rate", fanOutRate);
         requirePositive("--waiting-consumers", waitingConsumers);
         requirePositive("--settling-seconds", settlingSeconds);

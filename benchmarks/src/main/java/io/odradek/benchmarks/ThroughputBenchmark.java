@@ -4,12 +4,14 @@ import io.odradek.benchmarks.load.ApacheTools;
 import io.odradek.benchmarks.load.ApacheTools.Produced;
 import io.odradek.benchmarks.load.ApacheTools.ProducerLoad;
 import io.odradek.benchmarks.load.CpuTime;
+import io.odradek.benchmarks.load.DeviceWrites;
 import io.odradek.benchmarks.load.ProducerFleet;
 import io.odradek.benchmarks.report.Unit;
 import io.odradek.it.cluster.ProcessCluster;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Measures maximum produce throughput with Apache Kafka's ProducerPerformance. Every contender gets the same records.
@@ -69,9 +71,16 @@ record ThroughputBenchmark(int seconds, boolean brief) implements SteadyBenchmar
     @Override
     public void measure(Trial trial, ProcessCluster cluster) {
         for (Load load : loads()) {
+            Optional<DeviceWrites> writtenBefore = DeviceWrites.of(cluster);
             CpuTime before = CpuTime.of(cluster);
             Produced produced = new ApacheTools(cluster).produce(load.load, (long) load.perSecond * seconds);
             add(trial, load, produced, CpuTime.of(cluster).since(before));
+            double stored = (double) produced.records()
+                    * load.load.recordBytes()
+                    * cluster.nodes().size();
+            writtenBefore
+                    .flatMap(earlier -> DeviceWrites.of(cluster).map(written -> written.since(earlier)))
+                    .ifPresent(written -> trial.add(load.name, written, stored));
         }
     }
 

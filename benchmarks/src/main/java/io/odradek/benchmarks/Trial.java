@@ -1,5 +1,6 @@
 package io.odradek.benchmarks;
 
+import io.odradek.benchmarks.load.DeviceWrites;
 import io.odradek.benchmarks.report.Sample;
 import io.odradek.benchmarks.report.Samples;
 import io.odradek.benchmarks.report.Unit;
@@ -43,6 +44,12 @@ record Trial(Workload workload, Contender contender, int round, WarmClusters clu
 
     void add(String label, Unit unit, double value) {
         samples.add(new Sample(workload.measure(label, unit), contender.title(), round, value));
+    }
+
+    /** @param storedBytes those of all replicas */
+    void add(String label, DeviceWrites written, double storedBytes) {
+        add(label, Unit.DEVICE_BYTES, written.bytes() / storedBytes);
+        add(label, Unit.DEVICE_WRITES, written.writes() / (storedBytes / 1e6));
     }
 
     /** Records the milliseconds elapsed since {@code startNanos}. */

@@ -16,6 +16,7 @@ enum Workload {
     LOOPS,
     ZONES,
     REGIONS,
+    VOLUME,
     CONSUME,
     SHARE,
     TAILS,
@@ -46,6 +47,12 @@ enum Workload {
             case LOOPS -> new EventLoopsBenchmark(options.loops, options.seconds);
             case ZONES -> new DistanceBenchmark(1, options.seconds);
             case REGIONS -> new DistanceBenchmark(40, options.seconds);
+            case VOLUME ->
+                new VolumeBenchmark(
+                        options.volumeMegabytesPerSecond,
+                        options.volumeIops,
+                        options.volumeLoads,
+                        options.volumeSeconds);
             case CONSUME -> new ConsumeBenchmark(options.seconds);
             case SHARE -> new ShareBenchmark(options.seconds);
             case TAILS -> new TailLatencyBenchmark(options.tailMinutes, options.tailRate);

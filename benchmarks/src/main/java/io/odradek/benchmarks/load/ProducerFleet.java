@@ -53,6 +53,12 @@ public record ProducerFleet(ProducerLoad load, int partitions, int producers, Se
 
     /** Fails if any record is not acknowledged. */
     public Report run(ProcessCluster cluster, int seconds) throws InterruptedException, ExecutionException {
+        return run(cluster, RAMP_UP, seconds);
+    }
+
+    /** @param rampUp how long the producers run before the measurement */
+    public Report run(ProcessCluster cluster, Duration rampUp, int seconds)
+            throws InterruptedException, ExecutionException {
         var run = new Run(this, cluster);
         var senders = new ArrayList<Future<?>>();
         Report report;
@@ -62,7 +68,7 @@ public record ProducerFleet(ProducerLoad load, int partitions, int producers, Se
                     int number = i;
                     senders.add(threads.submit(() -> run.produce(number)));
                 }
-                report = run.measure(seconds);
+                report = run.measure(rampUp, seconds);
             } finally {
                 run.stopping = true;
             }
@@ -94,12 +100,12 @@ public record ProducerFleet(ProducerLoad load, int partitions, int producers, Se
             }
         }
 
-        Report measure(int seconds) throws InterruptedException, ExecutionException {
+        Report measure(Duration rampUp, int seconds) throws InterruptedException, ExecutionException {
             Await.until(
                     "every producer has a response",
                     Duration.ofMinutes(2),
                     () -> connected.get() == fleet.producers || failure.get() != null);
-            Thread.sleep(RAMP_UP);
+            Thread.sleep(rampUp);
             CpuTime before = CpuTime.of(cluster);
             latencies.reset();
             long start = System.nanoTime();

@@ -13,6 +13,8 @@ public enum Unit {
     CPU_SECONDS("CPU s", false),
     CPU_SECONDS_PER_GB("CPU s per GB", false),
     CPU_SECONDS_PER_MILLION("CPU s per million records", false),
+    DEVICE_BYTES("device bytes per stored byte", false),
+    DEVICE_WRITES("device writes per stored MB", false),
     PERCENT_OF_A_CORE("% of a core", false),
     PERCENT("%", true),
     RECORDS_PER_SECOND("records/s", true),
