@@ -46,6 +46,7 @@ public final class Journal {
     private final Lock lock = new ReentrantLock();
     private final JournalAppenders appenders;
     private final JournalOverlap overlap = new JournalOverlap();
+    private final JournalLimit limit = new JournalLimit();
 
     /** Receives replayed bytes that belong at {@code position} of a segment. */
     public interface Sink {
@@ -176,6 +177,11 @@ public final class Journal {
     public boolean takes(int length) {
         JournalMaintenance activeUpkeep = upkeep;
         return activeUpkeep != null && length <= Math.min(JournalEntry.LENGTH_MAX, activeUpkeep.partBytes() / 2);
+    }
+
+    /** Tells logs which of the ranges that it {@link #takes} are cheaper here than in their segments. */
+    public JournalLimit limit() {
+        return limit;
     }
 
     /** Tells callers of {@link #write} whether their writes should overlap. */

@@ -2,6 +2,7 @@ package io.odradek.log.partition;
 
 import io.odradek.log.io.SharedFile;
 import io.odradek.log.journal.Journal;
+import io.odradek.log.journal.JournalLimit;
 import io.odradek.log.journal.Piece;
 import io.odradek.log.segment.Segment;
 import java.io.IOException;
@@ -36,10 +37,12 @@ public final class FlushTask {
     /**
      * The state of the log when the flush began.
      *
+     * @param newBytes of the active segment, which no earlier flush covers
      * @param truncations the number of truncations so far
      * @param checkpoint whether this end offset becomes the recovery point
      */
-    record LogPosition(long endOffset, JournalTicket.SegmentPosition end, long truncations, boolean checkpoint) {}
+    record LogPosition(
+            long endOffset, JournalTicket.SegmentPosition end, int newBytes, long truncations, boolean checkpoint) {}
 
     /**
      * What the flush writes in addition to the segment data.
@@ -147,6 +150,21 @@ public final class FlushTask {
             }
             done.accept(durable);
         });
+    }
+
+    /** Tells their log directory's {@link JournalLimit} how long these tasks took, which have run alone or together. */
+    public static void reportDuration(List<FlushTask> tasks, long startNanos, long endNanos) {
+        @Nullable Journal journal = tasks.isEmpty() ? null : tasks.getFirst().journal;
+        if (journal != null) {
+            long bytes = 0;
+            long affected = 0;
+            for (FlushTask task : tasks) {
+                int flushed = task.ran ? Math.max(0, task.position.newBytes) : 0;
+                bytes += flushed;
+                affected += JournalLimit.affected(flushed);
+            }
+            journal.limit().onFlushed(bytes, affected, startNanos, endNanos);
+        }
     }
 
     private static List<Piece> pieces(List<FlushTask> tasks) {

@@ -125,7 +125,12 @@ public final class JournalTicket {
 
     /** The bytes of the segment that no completed flush covers. */
     int unflushedBytes(Segment active) {
-        return active.sizeInBytes() - durable.position;
+        return active.sizeInBytes() - (durable.baseOffset == active.baseOffset() ? durable.position : 0);
+    }
+
+    /** Whether an fsync of the segment is expected to cost less than a second copy of its unflushed bytes. */
+    boolean exceedsLimit(Segment active) {
+        return journal != null && unflushedBytes(active) > journal.limit().bytes();
     }
 
     /**

@@ -21,6 +21,9 @@ final class LogFlusher {
     /** The end offset of the newest flush in flight. */
     private long flushingTo;
 
+    /** The size of the active segment when that flush began. */
+    private int flushingBytes;
+
     /** Whether the flush in flight fsyncs the log's own files. No other may overlap it. */
     private boolean exclusive;
 
@@ -115,10 +118,16 @@ final class LogFlusher {
                 inFlight == 0 || (!checkpoint && mayOverlapFlush()), "a flush of this log is already in flight");
         Segment active = parts.segments.active();
         var position = new FlushTask.LogPosition(
-                end(), JournalTicket.SegmentPosition.endOf(active), parts.truncation.count(), checkpoint);
+                end(),
+                JournalTicket.SegmentPosition.endOf(active),
+                inFlight == 0 ? parts.ticket.unflushedBytes(active) : active.sizeInBytes() - flushingBytes,
+                parts.truncation.count(),
+                checkpoint);
         try {
             parts.writes.requireProgress();
-            boolean ownFiles = checkpoint || needsOwnFsync() || (inFlight == 0 && !parts.writes.holdsSpace());
+            boolean ownFiles = checkpoint
+                    || needsOwnFsync()
+                    || (inFlight == 0 && (!parts.writes.holdsSpace() || parts.ticket.exceedsLimit(active)));
             Piece piece = ownFiles ? null : parts.ticket.unflushedRange(active);
             FlushTask task = piece == null
                     ? ownFilesTask(active, position, staysOpen)
@@ -132,6 +141,7 @@ final class LogFlusher {
             overlapped = inFlight++ > 0;
             exclusive = piece == null;
             flushingTo = position.endOffset();
+            flushingBytes = active.sizeInBytes();
             return task;
         } catch (IOException e) {
             if (parts.marks != null) {

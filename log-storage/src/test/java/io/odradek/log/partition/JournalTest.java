@@ -129,6 +129,18 @@ final class JournalTest {
     }
 
     @Test
+    void aLoweredLimitSendsMediumFlushesToTheirSegments() throws IOException {
+        startWritten(2, LARGE);
+        assertEquals(2, appendToAll(50_000));
+        int before = journal.limit().bytes();
+        journal.limit().onFlushed(LARGE, LARGE, 0, 1_000_000_000);
+        assertTrue(journal.limit().bytes() < before);
+        assertEquals(0, appendToAll(50_000));
+        assertEquals(2, appendToAll(10));
+        assertAllSurvivesAPowerCut();
+    }
+
+    @Test
     void closingWhileTheFileGrowsIsNoDiskFailure() throws IOException {
         boolean[] closing = {false};
         disk = new WrappedDisk(sim) {

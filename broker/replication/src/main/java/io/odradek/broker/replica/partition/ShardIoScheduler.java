@@ -167,9 +167,10 @@ public final class ShardIoScheduler {
 
     private void flushDirectly(Flush flush) {
         io.of(flush.task.directory()).execute(() -> {
-            long startNanos = startTimer();
+            long startNanos = shard.nanoTime();
             try {
                 flush.task.run();
+                FlushTask.reportDuration(List.of(flush.task), startNanos, shard.nanoTime());
             } finally {
                 recordFlushTime(startNanos);
                 shard.execute(() -> flush.onDone.accept(flush.task));

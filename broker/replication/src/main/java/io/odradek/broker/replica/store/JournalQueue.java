@@ -73,7 +73,7 @@ final class JournalQueue {
                 io.execute(() -> write(round, clock, startNanos));
                 return;
             }
-            @Nullable Round following = finish(round, clock.getAsLong() - startNanos);
+            @Nullable Round following = finish(round, startNanos, clock.getAsLong());
             if (following != null) {
                 dispatch(following, clock);
             }
@@ -86,9 +86,10 @@ final class JournalQueue {
     }
 
     /** Returns the next round, if the caller must write one. */
-    private @Nullable Round finish(Round round, long nanos) {
+    private @Nullable Round finish(Round round, long startNanos, long endNanos) {
         if (!round.tasks.isEmpty() && round.tasks.getFirst().hasRun()) {
-            journal.overlap().onWritten(nanos, round.concurrent);
+            journal.overlap().onWritten(endNanos - startNanos, round.concurrent);
+            FlushTask.reportDuration(round.tasks, startNanos, endNanos);
         }
         round.done.forEach(Runnable::run);
         synchronized (this) {
@@ -113,7 +114,7 @@ final class JournalQueue {
         for (@Nullable Round round = first; round != null; ) {
             FlushTask.runTogether(journal, round.tasks);
             long endNanos = clock.getAsLong();
-            round = finish(round, endNanos - startNanos);
+            round = finish(round, startNanos, endNanos);
             startNanos = endNanos;
             if (round != null && endNanos - firstNanos >= MAX_CONSECUTIVE_NANOS) {
                 dispatch(round, clock);
