@@ -256,9 +256,8 @@ public final class RecordDeleter implements IdleReplicaSweeper.Part {
         });
         maintenance.checkpoints().queue(host);
         if (log.needsFlush() && Math.max(log.recoveryPoint(), reached) >= log.logEndOffset()) {
-            // No checkpoint will flush an idle log, and until it is flushed it cannot close its files. An emptied log
-            // has
-            // its epoch only in memory.
+            // No checkpoint will flush an idle log, and until it is flushed it cannot close its files.
+            // An emptied log has its epoch only in memory.
             context.iteration().queueFlush(host);
         }
         watches.wakeConsumers();

@@ -9,6 +9,7 @@ import java.util.EnumMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Compares the batches of two logs byte by byte, except for the leader epoch, which each cluster assigns itself. */
@@ -62,6 +63,9 @@ public final class BatchComparison {
             return null;
         }
         if (original == null || copy == null) {
+            if (view(Objects.requireNonNull(original == null ? copy : original)).recordCount() == 0) {
+                return null;
+            }
             return compacted ? FindingKind.COMPACTED : FindingKind.BATCHES;
         }
         if (afterEpoch(original).equals(afterEpoch(copy))) {

@@ -45,6 +45,14 @@ final class BatchComparisonTest {
     }
 
     @Test
+    void anEmptyBatchOnOneSideIsNoDifference() {
+        var plain = List.of(batch(0), batch(4));
+        var covered = List.of(batch(0), BatchBuilder.empty(1, 3).slice(), batch(4));
+        assertEquals(List.of(), compare(plain, covered, false));
+        assertEquals(List.of(), compare(covered, plain, false));
+    }
+
+    @Test
     void compactionExplainsAMissingBatchButNoOtherCompression() {
         var source = List.of(batch(0), batch(1), batch(2), batch(4));
         var target = List.of(
