@@ -1,9 +1,8 @@
 package io.odradek.benchmarks;
 
+import io.odradek.benchmarks.load.DeviceWrites;
 import io.odradek.it.cluster.ClusterSpec;
-import io.odradek.it.cluster.Command;
 import io.odradek.it.cluster.ProcessCluster;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -88,16 +87,9 @@ final class WarmClusters implements AutoCloseable {
             }
             started.put(name, warm);
         }
-        writeBack(warm.cluster());
+        // Otherwise one contender's fsyncs would wait for what the previous one left in the page cache.
+        DeviceWrites.writeBack(warm.cluster());
         return warm.cluster();
-    }
-
-    /** Flushes the page cache, so that one contender's fsyncs do not wait for what the previous one left there. */
-    private static void writeBack(ProcessCluster cluster) {
-        Command.of("sync", "-f", cluster.node(1).config().dir().toString())
-                .within(Duration.ofMinutes(5))
-                .run()
-                .ok();
     }
 
     @Override

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** What the block devices under a cluster's log directories have written, including the file system's own writes. */
 public record DeviceWrites(long bytes, long writes) {
@@ -19,16 +20,8 @@ public record DeviceWrites(long bytes, long writes) {
 
     /** Writes the page cache back first. Empty if a log directory is not on a block device of its own file system. */
     public static Optional<DeviceWrites> of(ProcessCluster cluster) {
-        List<String> directories = cluster.nodes().stream()
-                .map(NodeProcess::config)
-                .map(config -> config.dataDir().toString())
-                .toList();
-        directories.parallelStream()
-                .forEach(directory -> Command.of("sync", "-f", directory)
-                        .within(Duration.ofMinutes(5))
-                        .run()
-                        .ok());
-        List<Path> counters = directories.stream()
+        writeBack(cluster);
+        List<Path> counters = directories(cluster)
                 .map(directory -> Command.of("stat", "--format=%Hd:%Ld", directory)
                         .run()
                         .ok()
@@ -39,6 +32,22 @@ public record DeviceWrites(long bytes, long writes) {
         return counters.stream().allMatch(Files::exists)
                 ? counters.stream().map(DeviceWrites::read).reduce(DeviceWrites::plus)
                 : Optional.empty();
+    }
+
+    /** Flushes the page cache of the file systems that hold the cluster's log directories. */
+    public static void writeBack(ProcessCluster cluster) {
+        directories(cluster)
+                .parallel()
+                .forEach(directory -> Command.of("sync", "-f", directory)
+                        .within(Duration.ofMinutes(5))
+                        .run()
+                        .ok());
+    }
+
+    private static Stream<String> directories(ProcessCluster cluster) {
+        return cluster.nodes().stream()
+                .map(NodeProcess::config)
+                .map(config -> config.dataDir().toString());
     }
 
     private static DeviceWrites read(Path counters) {
