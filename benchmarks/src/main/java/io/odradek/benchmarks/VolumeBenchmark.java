@@ -27,7 +27,7 @@ record VolumeBenchmark(int megabytesPerSecond, int iops, Set<Load> loads, int se
     /** For the file system, the journal, and what the producers still have buffered when a load ends. */
     private static final int SPARE_MEGABYTES = 4_000;
 
-    /** Each producer has the default settings, and at most 5 batches of 16 KiB in flight for a partition. */
+    /** Each producer has at most 5 batches of 16 KiB in flight for a partition. */
     enum Load {
         ONE(1, 16, Routing.DEFAULT),
         SIX(6, 16, Routing.ROUND_ROBIN),
