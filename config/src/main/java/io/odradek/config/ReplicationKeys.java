@@ -83,9 +83,9 @@ public final class ReplicationKeys {
                     "num.replica.fetchers",
                     1,
                     1,
-                    "each event loop has one replica fetcher per leader, regardless of the number of partitions.")
-            .dynamic()
-            .withoutEffect();
+                    "The connections over which a follower fetches from each leader, at most one per event loop. Raise it"
+                            + " if one connection or one core cannot carry the replication between two brokers.")
+            .dynamic();
     public static final ConfigKey<Integer> SOCKET_TIMEOUT_MS = ofInt(
             "replica.socket.timeout.ms",
             30_000,

@@ -108,7 +108,7 @@ final class ScriptedCluster {
                             own,
                             0,
                             MS,
-                            1,
+                            Integer.parseInt(own.getOrDefault("num.network.threads", "1")),
                             logDirs),
                     random.split()));
         }

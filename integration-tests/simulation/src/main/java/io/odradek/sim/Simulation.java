@@ -79,6 +79,7 @@ public final class Simulation implements SimEnvironment {
     private static final long SETUP_NANOS = 40_000 * MS;
     private static final long CONVERGE_NANOS = 60_000 * MS;
     private static final String CLUSTER_ID = "c2ltdWxhdGVkLWNsdXN0ZQ";
+    private static final long SLOW_LINK_BYTES_PER_SECOND = 20_000_000;
     private static final int FIRST_CLIENT = 100;
     private static final int PRODUCE_TIMEOUT_MS = 1_500;
 
@@ -167,6 +168,9 @@ public final class Simulation implements SimEnvironment {
         }
         raftNetwork.quality(swarm.raftNetwork());
         streams.delay(50_000, swarm.delayNanosMax());
+        if (plan.has(Stress.SLOW_LINKS)) {
+            streams.bandwidth(SLOW_LINK_BYTES_PER_SECOND);
+        }
         buildHosts();
         this.faultInjector = new FaultInjector(
                 this,
@@ -211,7 +215,10 @@ public final class Simulation implements SimEnvironment {
     }
 
     private void buildHosts() {
+        RandomGenerator loops = Stress.MANY_LOOPS.random(seed);
         for (int id : layout.nodes()) {
+            Map<String, String> properties = properties(id, random);
+            properties.put("num.replica.fetchers", String.valueOf(1 + loops.nextInt(3)));
             hosts.add(new SimHost(
                     this,
                     new HostPlan(
@@ -220,10 +227,10 @@ public final class Simulation implements SimEnvironment {
                             brokers.contains(id),
                             layout.controllers().contains(id),
                             layout.controllers(),
-                            properties(id, random),
+                            properties,
                             swarm.clockDrift(),
                             swarm.ioNanosMax(),
-                            swarm.shards(),
+                            plan.has(Stress.MANY_LOOPS) ? 1 + loops.nextInt(6) : swarm.shards(),
                             swarm.disks().logDirs()),
                     random.split()));
             hosts.getLast().varyIdleSettings(seed);

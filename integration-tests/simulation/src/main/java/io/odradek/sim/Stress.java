@@ -24,6 +24,12 @@ enum Stress {
     /** See {@link BitRot}. Only in runs with a {@link FaultyDiskInjector}. */
     BIT_ROT(1),
 
+    /** Each broker has its own number of event loops, up to 6. */
+    MANY_LOOPS(4),
+
+    /** Connections carry 20 MB/s, so that large records queue on them. */
+    SLOW_LINKS(3),
+
     /** A cluster of several brokers gets a {@link ZoneLayout} of up to 12 instead, and {@link ZoneFault}s. */
     ZONES(8);
 

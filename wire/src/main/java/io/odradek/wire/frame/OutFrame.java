@@ -50,9 +50,16 @@ public final class OutFrame {
     }
 
     public static OutFrame request(Identity identity, int correlationId, Request body, short version) {
+        return request(identity, correlationId, body, version, false);
+    }
+
+    /** @param overtakable whether the responses to later requests may precede this one's */
+    public static OutFrame request(
+            Identity identity, int correlationId, Request body, short version, boolean overtakable) {
         ApiKey key = body.apiKey();
         return new OutFrame(
-                new RequestHeader(key.id(), version, correlationId, identity.clientId, identity.brokerToken),
+                new RequestHeader(
+                        key.id(), version, correlationId, identity.clientId, identity.brokerToken, overtakable),
                 key.requestHeaderVersion(version),
                 body,
                 version);

@@ -7,7 +7,7 @@ import io.odradek.broker.coordinator.share.ShareCoordinator.Outcome;
 import io.odradek.broker.coordinator.share.SharePartitionKey;
 import io.odradek.broker.coordinator.share.ShareState;
 import io.odradek.broker.metadata.MetadataView;
-import io.odradek.broker.net.peer.InterBrokerRequestSender;
+import io.odradek.broker.net.peer.BrokerCaller;
 import io.odradek.controller.image.CoordinatorTopics;
 import io.odradek.controller.image.PartitionImage;
 import io.odradek.wire.api.ErrorCode;
@@ -33,11 +33,11 @@ import org.jspecify.annotations.Nullable;
  * retry; a lost response is reported as COORDINATOR_NOT_AVAILABLE. Confined to its event loop.
  */
 public final class ShareStateClient {
-    private final InterBrokerRequestSender calls;
+    private final BrokerCaller calls;
     private final MetadataView metadata;
     private final ShareTopicCreation topics;
 
-    ShareStateClient(InterBrokerRequestSender calls, MetadataView metadata, ShareTopicCreation topics) {
+    ShareStateClient(BrokerCaller calls, MetadataView metadata, ShareTopicCreation topics) {
         this.calls = calls;
         this.metadata = metadata;
         this.topics = topics;

@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
  * about twice the connections of the source, so that a hot partition does not draw all network I/O onto one thread.
  * For the same reason clients with TLS stay where they are: encryption costs much more than the change of threads.
  *
- * <p>A follower's connection always migrates. There is only one per broker and event loop, and every acknowledgement
- * waits for it.
+ * <p>A follower's connection always migrates. There are only a few per broker, and every acknowledgement waits for
+ * them.
  */
 final class EventLoopAffinity {
     /** Migrate after this many consecutive requests ran entirely on the same other event loop. */

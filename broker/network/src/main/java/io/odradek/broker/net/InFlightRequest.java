@@ -36,6 +36,7 @@ final class InFlightRequest implements Responder {
     private @Nullable Response response;
     private boolean complete;
     private boolean fromFollower;
+    private boolean overtakable;
     private int repeats;
     private long handledNanos;
     private long completedNanos;
@@ -142,6 +143,15 @@ final class InFlightRequest implements Responder {
     /** Marks this as a Fetch request from a follower. */
     void markFromFollower() {
         fromFollower = true;
+    }
+
+    /** Lets the responses to later requests precede this one's. */
+    void markOvertakable() {
+        overtakable = true;
+    }
+
+    boolean isOvertakable() {
+        return overtakable;
     }
 
     boolean isWaitingConsumerFetch() {

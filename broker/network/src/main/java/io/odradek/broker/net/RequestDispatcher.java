@@ -104,6 +104,10 @@ final class RequestDispatcher {
                 version,
                 header.correlationId(),
                 now);
+        // The fetches that may wait on one connection are limited by their place in the order.
+        if (header.overtakable() && handler.key() != ApiKey.FETCH) {
+            inFlightRequest.markOvertakable();
+        }
         connection.begin(inFlightRequest);
         if (body instanceof FetchRequest fetch && OverflowConnection.isFromBroker(fetch)) {
             inFlightRequest.markFromFollower();

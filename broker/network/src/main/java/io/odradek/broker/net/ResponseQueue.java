@@ -6,12 +6,14 @@ import io.netty.channel.ChannelOutboundBuffer;
 import io.odradek.wire.codec.Response;
 import java.io.IOException;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The in-flight requests of one connection, whose responses are written in request order. Confined to the connection's
- * event loop.
+ * The in-flight requests of one connection, whose responses are written in request order. Another broker can exempt a
+ * request, which then takes its place in the order only when it completes. Confined to the connection's event loop.
  *
  * <p>A response is serialized, and takes buffer memory, only when it is written. While the client has not read earlier
  * responses, it waits here as an object.
@@ -26,6 +28,7 @@ final class ResponseQueue {
     private final SocketServerContext port;
     private final ResponseWriter writer;
     private final ArrayDeque<InFlightRequest> inFlight = new ArrayDeque<>(1);
+    private final List<InFlightRequest> overtakable = new ArrayList<>(0);
     private final ConnectionMemory.Account memory;
     private final IntPredicate reserveMemory;
     private final ClientConnection connection;
@@ -68,7 +71,7 @@ final class ResponseQueue {
 
     /** Whether the socket has taken every response. */
     boolean isDrained(ChannelHandlerContext context) {
-        return inFlight.isEmpty() && writer.isEmpty() && unsentBytes(context) == 0;
+        return size() == 0 && writer.isEmpty() && unsentBytes(context) == 0;
     }
 
     /** Whether the socket has yet to take something that is written. */
@@ -98,21 +101,25 @@ final class ResponseQueue {
     /** Called when a request has its response. */
     void completed(InFlightRequest inFlightRequest) {
         queuedRecordBytes += ResponseEncoder.heldBytes(inFlightRequest.response());
+        if (inFlightRequest.isOvertakable() && overtakable.remove(inFlightRequest)) {
+            inFlight.add(inFlightRequest);
+        }
     }
 
     int size() {
-        return inFlight.size();
+        return inFlight.size() + overtakable.size();
     }
 
     /** Whether no further request may be read. */
     boolean isFull() {
         return size() >= port.settings().inFlightMax()
-                || (size() > BEHIND_CONSUMER_FETCH_MAX && inFlight.element().isWaitingConsumerFetch());
+                || (inFlight.size() > BEHIND_CONSUMER_FETCH_MAX
+                        && inFlight.element().isWaitingConsumerFetch());
     }
 
     /** Appends a request to the queue. */
     void add(InFlightRequest inFlightRequest) {
-        inFlight.add(inFlightRequest);
+        (inFlightRequest.isOvertakable() ? overtakable : inFlight).add(inFlightRequest);
         port.metrics().times(inFlightRequest.key).addInFlight(closed ? 0 : 1);
     }
 
@@ -224,6 +231,8 @@ final class ResponseQueue {
     void close() {
         closed = true;
         writer.close();
+        inFlight.addAll(overtakable);
+        overtakable.clear();
         for (InFlightRequest inFlightRequest : inFlight) {
             port.metrics().times(inFlightRequest.key).addInFlight(-1);
             if (inFlightRequest.isComplete()) {

@@ -9,6 +9,8 @@ import io.odradek.broker.net.handler.ApiHandler;
 import io.odradek.broker.net.handler.HandlerRegistry;
 import io.odradek.broker.net.handler.RequestContext;
 import io.odradek.broker.net.handler.Responder;
+import io.odradek.broker.net.peer.InterBrokerRequestSender;
+import io.odradek.broker.net.peer.PeerClient;
 import io.odradek.log.shard.Shard;
 import io.odradek.testing.Seeds;
 import io.odradek.wire.api.ApiKey;
@@ -21,6 +23,8 @@ import io.odradek.wire.message.HeartbeatRequest;
 import io.odradek.wire.message.HeartbeatResponse;
 import io.odradek.wire.message.MetadataRequest;
 import io.odradek.wire.message.MetadataResponse;
+import io.odradek.wire.message.WriteTxnMarkersRequest;
+import io.odradek.wire.message.WriteTxnMarkersResponse;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -34,6 +38,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -152,6 +157,43 @@ final class SocketServerTest {
                 assertEquals(i, ((HeartbeatResponse) client.receive()).throttleTimeMs());
             }
         }
+    }
+
+    @Test
+    void aBrokersUnansweredRequestTimesOutAloneAndHoldsUpNoOther() throws Exception {
+        var waiting = new LinkedBlockingQueue<Responder>();
+        var reply =
+                new WriteTxnMarkersResponse(List.of(new WriteTxnMarkersResponse.WritableTxnMarkerResult(7, List.of())));
+        int port = open(
+                GENEROUS_LIMITS,
+                new TestHandler<WriteTxnMarkersRequest>(ApiKey.WRITE_TXN_MARKERS, (_, r) -> waiting.add(r)));
+        Shard loop = shards.shard(0);
+        var address = Optional.of(new InterBrokerRequestSender.Address("127.0.0.1", port));
+        var sender = new InterBrokerRequestSender(loop, new PeerClient(shards, "broker"), _ -> address);
+        Supplier<CompletableFuture<Optional<Response>>> call = () -> {
+            var result = new CompletableFuture<Optional<Response>>();
+            loop.execute(() -> sender.call(
+                    1,
+                    new WriteTxnMarkersRequest(List.of()),
+                    (short) 1,
+                    response -> result.complete(Optional.ofNullable(response))));
+            return result;
+        };
+
+        var first = call.get();
+        Responder late = waiting.take();
+        var second = call.get();
+        waiting.take().reply(reply);
+        assertEquals(Optional.of(reply), second.get());
+        assertFalse(first.isDone());
+
+        assertEquals(Optional.empty(), first.get());
+        var third = call.get();
+        Responder next = waiting.take();
+        assertTrue(late.isAwaited(), "the connection was closed");
+        late.reply(reply);
+        next.reply(reply);
+        assertEquals(Optional.of(reply), third.get());
     }
 
     @Test

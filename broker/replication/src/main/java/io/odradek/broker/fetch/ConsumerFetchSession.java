@@ -60,13 +60,28 @@ final class ConsumerFetchSession extends FetchSession {
                 && (acls == null || acls == sessions.image().access().acls());
     }
 
-    /** Only for a request that can wait: the notification of a record that is already committed may be on its way. */
     @Override
-    void skipReads(PendingFetch head, List<FetchSessionPartition> round) {
+    boolean hasOtherReads() {
+        return false;
+    }
+
+    /** Reads are saved only if the request can wait: the notification of a record that is already committed may be on its way. */
+    @Override
+    List<FetchSessionPartition> takeRound(PendingFetch head) {
+        List<FetchSessionPartition> round = ready.takeAll();
         if (head.bytesMin() == 1 && !head.expired) {
             round.removeIf(FetchSessionPartition::tryWaitAtEnd);
         }
+        return round;
     }
+
+    @Override
+    int loopBytesMax() {
+        return Integer.MAX_VALUE;
+    }
+
+    @Override
+    void beforeReply(FetchResponseBuilder response) {}
 
     @Override
     void onRead(FetchSessionPartition partition, PartitionReadResult read) {

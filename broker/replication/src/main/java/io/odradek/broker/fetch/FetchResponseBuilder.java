@@ -47,6 +47,8 @@ final class FetchResponseBuilder {
     private final SequencedMap<FetchSessionPartition, PartitionData> entries = new LinkedHashMap<>();
     private final List<ColdRecords> coldRecords = new ArrayList<>(0);
     private final Map<Integer, FetchResponse.NodeEndpoint> endpoints = new LinkedHashMap<>();
+    private int recordBytes;
+    private boolean receiptRequested;
 
     FetchResponseBuilder(PendingFetch call, FetchSessionCache sessions) {
         this.call = call;
@@ -60,6 +62,7 @@ final class FetchResponseBuilder {
                 && !call.request().probe()) {
             sessions.trace().onRecords(call.context(), partition, slice.firstOffset());
         }
+        recordBytes += slice.sizeInBytes();
         SliceRecords records = new SliceRecords(slice);
         if (read.cold() || call.request().probe()) {
             coldRecords.add(new ColdRecords(partition, records));
@@ -71,6 +74,15 @@ final class FetchResponseBuilder {
                     .toList());
         }
         add(partition, data);
+    }
+
+    int recordBytes() {
+        return recordBytes;
+    }
+
+    /** Asks the follower to confirm this response at once. */
+    void requestReceipt() {
+        receiptRequested = true;
     }
 
     /** Adds a partition with only its log start offset, last stable offset and high watermark. */
@@ -255,6 +267,7 @@ final class FetchResponseBuilder {
             adjacent.add(entry.getValue());
             previous = next;
         }
-        return new FetchResponse(0, (short) 0, call.sessionId(), responses, List.copyOf(endpoints.values()));
+        return new FetchResponse(
+                0, (short) 0, call.sessionId(), responses, List.copyOf(endpoints.values()), receiptRequested);
     }
 }

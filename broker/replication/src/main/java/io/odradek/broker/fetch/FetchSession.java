@@ -80,8 +80,17 @@ abstract sealed class FetchSession implements FetchWatch.Subscriber permits Cons
     /** Called before partitions are read for the oldest request. Returns false to complete it without records. */
     abstract boolean prepare(PendingFetch head);
 
-    /** Removes the partitions that need no read in this round. */
-    abstract void skipReads(PendingFetch head, List<FetchSessionPartition> round);
+    /** Whether {@link #takeRound} has partitions besides those in the ready queue. */
+    abstract boolean hasOtherReads();
+
+    /** Removes and returns the partitions to read for the oldest request. */
+    abstract List<FetchSessionPartition> takeRound(PendingFetch head);
+
+    /** How much one event loop may read for a response. */
+    abstract int loopBytesMax();
+
+    /** Called for each response, after {@link #onSent}. */
+    abstract void beforeReply(FetchResponseBuilder response);
 
     abstract void onRead(FetchSessionPartition partition, PartitionReadResult read);
 
@@ -225,7 +234,7 @@ abstract sealed class FetchSession implements FetchWatch.Subscriber permits Cons
             if (head.expired) {
                 ready.recall();
             }
-            if (ready.isEmpty()) {
+            if (ready.isEmpty() && !hasOtherReads()) {
                 if (!head.expired && !offsetsDue) {
                     return;
                 }
@@ -238,10 +247,10 @@ abstract sealed class FetchSession implements FetchWatch.Subscriber permits Cons
 
     /** Reads every partition with new data. Returns false if there is nothing more to do for now. */
     private boolean readReadyPartitions(PendingFetch head) {
-        boolean someSkipped = ready.hasSkipped();
-        List<FetchSessionPartition> all = ready.takeAll();
+        // A follower's skipped partitions get a response of their own.
+        boolean someSkipped = ready.hasSkipped() && !isFollower();
+        List<FetchSessionPartition> all = takeRound(head);
         changedSinceRead = false;
-        skipReads(head, all);
         FetchRound round = new FetchRound(all);
         boolean keepWatching = head.bytesMin() > 1;
         // The event loop of the first partition in the queue reads first, because the others may use up the byte
@@ -277,7 +286,7 @@ abstract sealed class FetchSession implements FetchWatch.Subscriber permits Cons
     }
 
     private void read(FetchRound round, PendingFetch head, int index, ShardFetchRead part) {
-        int budget = head.bytesMax() - round.bytes();
+        int budget = Math.min(head.bytesMax() - round.bytes(), loopBytesMax());
         boolean responseEmpty = round.bytes() == 0;
         if (!sessions.isLocal(index)) {
             readOnOwningShard(round, index, part, budget, responseEmpty);
@@ -374,6 +383,7 @@ abstract sealed class FetchSession implements FetchWatch.Subscriber permits Cons
                 }
             }
         }
+        skipped.forEach(partition -> partition.hasBacklog = true);
         ready.requeueSkipped(skipped);
         // As in Apache Kafka, the error of an unknown partition waits with the known ones.
         respondNow |= unknown > 0 && unknown == partitions.size();
@@ -394,7 +404,12 @@ abstract sealed class FetchSession implements FetchWatch.Subscriber permits Cons
             head.awaitRemote(shard(), waitNanos, this::completePending);
         }
         putBack(round);
-        return changedSinceRead || !arrived.isEmpty();
+        // Reading the skipped partitions again at once would give the same result.
+        return changedSinceRead || !arrived.isEmpty() || (isFollower() && skipped.isEmpty() && hasMoreRounds());
+    }
+
+    private boolean hasMoreRounds() {
+        return hasOtherReads() || ready.hasAny(partition -> !partition.hasBacklog);
     }
 
     /** Discards a round's results, and has a later round read those again that the client must get. */
@@ -453,6 +468,7 @@ abstract sealed class FetchSession implements FetchWatch.Subscriber permits Cons
         if (call.full()) {
             partitions.all().forEach(response::listNext);
         }
+        beforeReply(response);
         response.reply();
         if (id == 0) {
             close();

@@ -203,8 +203,8 @@ public final class FetchSessionCache {
     /**
      * The event loop that owns the request's session.
      *
-     * <p>A follower's new session goes to the loop of its first partition. A follower has one session for each of its own
-     * loops, which divide partitions as this broker's do, so its records never change threads.
+     * <p>A follower names the loop for its new session. One of an earlier release has a session for each of its own loops,
+     * which divide partitions as this broker's do, so that goes to the loop of its first partition.
      *
      * <p>So does a consumer's, if that loop has all its partitions. Otherwise it stays here, with its connection: it needs
      * other loops anyway, and the groups that read one topic should not all crowd onto the loop of the same partition.
@@ -215,6 +215,9 @@ public final class FetchSessionCache {
         }
         if (shards.count() == 1) {
             return index;
+        }
+        if (follower && request.sessionLoop() >= 0) {
+            return request.sessionLoop() % shards.count();
         }
         int owner = -1;
         for (FetchRequest.FetchTopic topic : request.topics()) {
@@ -269,7 +272,7 @@ public final class FetchSessionCache {
         }
     }
 
-    /** Follower sessions are always cached: there is only one per peer and event loop. */
+    /** Follower sessions are always cached: there are only a few per peer. */
     private boolean admits(FetchRequest request, boolean follower) {
         evictIdle();
         if (follower || (limits.hasRoomFor(countListed(request)) && limits.tryTakeSlot())) {

@@ -38,6 +38,9 @@ final class FetchSessionPartition {
     /** Whether it is in the session's list of partitions whose offsets changed. */
     boolean changed;
 
+    /** Whether it has records that did not fit into the last response for which it was read. */
+    boolean hasBacklog;
+
     /** Removed from the session; it may still be in the session's lists. */
     boolean removed;
 
@@ -130,6 +133,7 @@ final class FetchSessionPartition {
         lastFetchedEpoch = newLastFetchedEpoch;
         flushed = newFlushed;
         bytesMax = newBytesMax;
+        hasBacklog = false;
         if (newKind == FetchWatch.ReadRequest.Kind.FOLLOWER_START) {
             // The follower may have ignored offsets that were sent before this restart.
             sentHighWatermark = Long.MIN_VALUE;
@@ -175,6 +179,15 @@ final class FetchSessionPartition {
     void setReadAhead(@Nullable PartitionReadResult read) {
         dropReadAhead();
         readAhead = read;
+    }
+
+    int readAheadBytes() {
+        return readAhead == null ? 0 : readAhead.sizeInBytes();
+    }
+
+    /** For a follower that was sent the last records: whether the next ones will be notified, without another read. */
+    boolean tryFollowEnd() {
+        return watch != null && watch.acceptOffer(position, leaderEpoch, bytesMax);
     }
 
     /** Takes the read-ahead result, if it matches what a read would return now. */

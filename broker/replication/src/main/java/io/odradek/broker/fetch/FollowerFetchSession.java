@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
  * records. A partition that it lists without a byte limit only reports its progress.
  */
 final class FollowerFetchSession extends FetchSession {
-    private final FollowerFetchPacer pacer = new FollowerFetchPacer(ready, lastUsedNanos());
+    private final TransitWindow window = new TransitWindow();
+    private final FollowerFetchPacer pacer = new FollowerFetchPacer(ready, window, lastUsedNanos());
 
     FollowerFetchSession(int id, FetchSessionCache sessions, PendingFetch first) {
         super(id, sessions, first);
@@ -48,6 +49,7 @@ final class FollowerFetchSession extends FetchSession {
 
     @Override
     void update(PendingFetch call) {
+        window.onReceived(call.request().receivedResponses(), lastUsedNanos());
         Map<Integer, List<Runnable>> progress = new HashMap<>();
         for (FetchRequest.FetchTopic topic : call.request().topics()) {
             for (FetchRequest.FetchPartition fetched : topic.partitions()) {
@@ -70,9 +72,6 @@ final class FollowerFetchSession extends FetchSession {
             FetchRequest.FetchPartition fetched,
             Map<Integer, List<Runnable>> byShard) {
         boolean starts = setsPosition(fetched);
-        if (!starts) {
-            pacer.onProgress(partition, fetched.fetchOffset(), lastUsedNanos());
-        }
         @Nullable FetchWatch watch = partition.watch();
         if (watch == null) {
             return;
@@ -108,19 +107,45 @@ final class FollowerFetchSession extends FetchSession {
     }
 
     @Override
-    void skipReads(PendingFetch head, List<FetchSessionPartition> round) {}
+    boolean hasOtherReads() {
+        return pacer.maySendBacklog();
+    }
+
+    @Override
+    List<FetchSessionPartition> takeRound(PendingFetch head) {
+        return pacer.takeRound(Math.min(head.bytesMax(), loopBytesMax()));
+    }
+
+    @Override
+    int loopBytesMax() {
+        return window.responseBytes();
+    }
+
+    @Override
+    void beforeReply(FetchResponseBuilder response) {
+        boolean hasBacklog = pacer.hasBacklog() || ready.hasAny(partition -> partition.hasBacklog);
+        if (window.onSent(response.recordBytes(), hasBacklog, shard().nanoTime())) {
+            response.requestReceipt();
+        }
+    }
 
     @Override
     void onRead(FetchSessionPartition partition, PartitionReadResult read) {
         partition.updateCompactedOffset(read.leaderEpoch(), read.forFollower().compactedOffset());
         markIfOffsetsChanged(partition);
+        partition.hasBacklog = read.more();
         pacer.onOffsetsRead(partition);
     }
 
     @Override
     void onSent(FetchSessionPartition partition, PartitionReadResult read) {
-        if (!read.requiresImmediateResponse()) {
-            pacer.onSent(partition, read, shard().nanoTime());
+        if (read.requiresImmediateResponse()) {
+            return;
+        }
+        read.countAsSent();
+        pacer.onOffsetsRead(partition);
+        if (read.more() || !partition.tryFollowEnd()) {
+            ready.add(partition);
         }
     }
 

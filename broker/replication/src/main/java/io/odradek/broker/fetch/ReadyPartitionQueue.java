@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +25,15 @@ final class ReadyPartitionQueue {
 
     boolean isEmpty() {
         return queue.isEmpty();
+    }
+
+    boolean hasAny(Predicate<FetchSessionPartition> filter) {
+        for (FetchSessionPartition partition : queue) {
+            if (filter.test(partition)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Appends the partition, unless it is already queued. */

@@ -1,6 +1,6 @@
 package io.odradek.broker.replica;
 
-import io.odradek.broker.net.peer.InterBrokerRequestSender;
+import io.odradek.broker.net.peer.BrokerCaller;
 import io.odradek.broker.replica.partition.ShardBrokerView;
 import io.odradek.broker.replica.producer.TransactionVerifier;
 import io.odradek.broker.replica.producer.TransactionalClient;
@@ -29,10 +29,10 @@ final class AddPartitionsToTxnVerifier implements TransactionVerifier {
     private static final short VERSION = 5;
 
     private final ShardBrokerView brokers;
-    private final InterBrokerRequestSender calls;
+    private final BrokerCaller calls;
     private final TopicConfigs configs;
 
-    AddPartitionsToTxnVerifier(ShardBrokerView brokers, InterBrokerRequestSender calls, TopicConfigs configs) {
+    AddPartitionsToTxnVerifier(ShardBrokerView brokers, BrokerCaller calls, TopicConfigs configs) {
         this.configs = configs;
         this.brokers = brokers;
         this.calls = calls;

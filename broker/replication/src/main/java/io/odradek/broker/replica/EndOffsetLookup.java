@@ -1,6 +1,6 @@
 package io.odradek.broker.replica;
 
-import io.odradek.broker.net.peer.InterBrokerRequestSender;
+import io.odradek.broker.net.peer.BrokerCaller;
 import io.odradek.broker.replica.partition.PartitionAccess;
 import io.odradek.broker.replica.rules.PartitionKey;
 import io.odradek.common.runtime.Futures;
@@ -113,7 +113,7 @@ public final class EndOffsetLookup {
                 .build();
         CompletableFuture<List<PartitionEnd>> ends = new CompletableFuture<>();
         replicas.shards().shard(0).execute(() -> {
-            InterBrokerRequestSender calls = replicas.replicas(0).calls();
+            BrokerCaller calls = replicas.replicas(0).calls();
             calls.call(leader, request, VERSION, response -> ends.complete(ends(response)));
         });
         return ends;

@@ -109,6 +109,7 @@ public final class ReplicaManager implements MetadataListener {
     private final LogDirAssignmentReporter reports;
     private final ReplicaReportQueue replicaReports = new ReplicaReportQueue();
     private final IntegrityStats integrityStats = new IntegrityStats();
+    private final BrokerCalls calls;
     private final LogCleaner cleaner;
     private final DeletedTopicReportSender deletedTopicReports;
     private final RetainedLogPurger purger;
@@ -171,6 +172,8 @@ public final class ReplicaManager implements MetadataListener {
         var recoveryBudgets =
                 new ByLogDir<>(paths, _ -> new RecoveryBudget(recoveryBytes, shards.count(), found.size()));
         var producers = new ProducerEvictor(settings.producerBudget(), control, this::gatherProducers);
+        this.calls =
+                new BrokerCalls(shards, context.peers(), settings.fetching().listener());
         for (Shard shard : shards.shards()) {
             replicas.add(new ShardReplicas(
                     shard,
@@ -185,7 +188,9 @@ public final class ReplicaManager implements MetadataListener {
                     integrityStats,
                     producers,
                     recoveryBudgets,
-                    spaces));
+                    spaces,
+                    calls,
+                    replicas::get));
         }
         this.cleaner = new LogCleaner(
                 CleanerSettings.of(topics.configs(), ClusterImage.EMPTY).fit(settings.heapBytes()),
@@ -464,6 +469,8 @@ public final class ReplicaManager implements MetadataListener {
     /** Applies dynamic broker configs. */
     private void configure(ClusterImage image) {
         throttles.configure(topics.configs(), image);
+        int fetchers = topics.configs().ofThisBroker(image, ReplicationKeys.FETCHERS);
+        onEachShard(shardReplicas -> shardReplicas.setFetcherCount(fetchers));
         long previousBackoff = cleaner.backoffNanos();
         cleaner.configure(CleanerSettings.of(topics.configs(), image).fit(settings.heapBytes()));
         if (cleaner.backoffNanos() != previousBackoff) {
@@ -477,6 +484,7 @@ public final class ReplicaManager implements MetadataListener {
      */
     private void applyDelta(ClusterImage newImage, ImageDelta delta, boolean incremental) {
         store.formats().onMetadata(newImage);
+        calls.setImage(newImage);
         int self = settings.rules().brokerId();
         if (PartitionUpdateCollector.changesBrokerConfigs(delta, self)) {
             configure(newImage);

@@ -2,12 +2,13 @@ package io.odradek.broker.replica;
 
 import io.odradek.broker.convert.ConversionExecutor;
 import io.odradek.broker.metadata.ReplicaReportQueue;
-import io.odradek.broker.net.peer.InterBrokerRequestSender;
+import io.odradek.broker.net.peer.BrokerCaller;
 import io.odradek.broker.net.peer.PeerTransport;
 import io.odradek.broker.remote.PartitionTier;
 import io.odradek.broker.remote.read.RemoteWaiter;
 import io.odradek.broker.replica.disk.ByLogDir;
 import io.odradek.broker.replica.disk.LogDirSpace;
+import io.odradek.broker.replica.follow.FetcherLoops;
 import io.odradek.broker.replica.follow.ReplicaFetcherManager;
 import io.odradek.broker.replica.integrity.IntegrityStats;
 import io.odradek.broker.replica.partition.AlterPartitionManager;
@@ -64,7 +65,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
@@ -91,8 +91,8 @@ public final class ShardReplicas {
     private final ByLogDir<RetentionCheck> retention;
     private final LogDirMoveQueue moves;
     private final LogScrubber scrubber;
-    private final InterBrokerRequestSender verificationCalls;
-    private final InterBrokerRequestSender calls;
+    private final int index;
+    private final BrokerCalls calls;
 
     ShardReplicas(
             Shard loop,
@@ -107,7 +107,11 @@ public final class ShardReplicas {
             IntegrityStats stats,
             ProducerEvictor producers,
             ByLogDir<RecoveryBudget> recoveryBudgets,
-            ByLogDir<LogDirSpace> spaces) {
+            ByLogDir<LogDirSpace> spaces,
+            BrokerCalls calls,
+            IntFunction<ShardReplicas> siblings) {
+        this.index = ground.shards().indexOf(loop);
+        this.calls = calls;
         PeerTransport peers = ground.peers();
         var disk = new ShardIoScheduler(loop, ground.io(), store.directories(), store.journals());
         this.context = new ShardContext(
@@ -127,14 +131,13 @@ public final class ShardReplicas {
                 new OpenLogCache(loop, settings.openLogsMax()),
                 new IdleReplicaSweeper(loop, settings.idle()),
                 new ShardCompactionCandidates(loop));
-        // Responses on a connection arrive in order, so calls that wait for replication get their own connections and
-        // do not block the others.
-        IntFunction<Optional<InterBrokerRequestSender.Address>> addresses =
-                broker -> address(broker, settings.fetching().listener());
-        this.verificationCalls = new InterBrokerRequestSender(loop, peers, addresses);
-        this.calls = new InterBrokerRequestSender(loop, peers, addresses);
+        var loops = new FetcherLoops(
+                index,
+                ground.shards().count(),
+                key -> ground.shards().indexOf(key.topicId(), key.partition()),
+                other -> siblings.apply(other).fetchers);
         this.fetchers = new ReplicaFetcherManager(
-                context, settings.fetching(), throttles.follower().newShardThrottle(loop), peers);
+                context, loops, settings.fetching(), throttles.follower().newShardThrottle(loop), peers);
         var integrity = new ReplicaIntegrityMonitor(context, ground.control(), reports, stats, this::assigned);
         this.repairs = new SegmentRepairer(context, settings.fetching().listener(), peers, integrity, stats);
         var shared = new ReplicaServices(
@@ -145,7 +148,7 @@ public final class ShardReplicas {
                 traffic,
                 leadershipListeners,
                 isr,
-                new AddPartitionsToTxnVerifier(context.brokers(), verificationCalls, configs),
+                new AddPartitionsToTxnVerifier(context.brokers(), calls.verificationsFrom(index), configs),
                 fetchers::progress,
                 new TruncationGuard(context, ground.disk(), stats),
                 store.suspendedLogs(),
@@ -161,12 +164,6 @@ public final class ShardReplicas {
         this.scrubber =
                 new LogScrubber(context, settings.scrubSettings(), partitions::keys, partitions::access, repairs);
         loop.execute(scrubber::start);
-    }
-
-    private Optional<InterBrokerRequestSender.Address> address(int broker, String listener) {
-        return Optional.ofNullable(context.brokers().image().brokers().get(broker))
-                .flatMap(image -> image.endpoint(listener))
-                .map(found -> new InterBrokerRequestSender.Address(found.host(), found.port()));
     }
 
     private @Nullable AssignedPartition assigned(PartitionKey key) {
@@ -203,8 +200,8 @@ public final class ShardReplicas {
     }
 
     /** The client for single requests to other brokers from this event loop. */
-    public InterBrokerRequestSender calls() {
-        return calls;
+    public BrokerCaller calls() {
+        return calls.from(index);
     }
 
     // ------------------------------------------------------------------ requests
@@ -422,6 +419,11 @@ public final class ShardReplicas {
         partitions.apply(List.of(), true);
     }
 
+    /** Applies {@code num.replica.fetchers}. */
+    void setFetcherCount(int count) {
+        fetchers.setFetcherCount(count);
+    }
+
     /** The leaders from which fetches fail or are overdue. */
     public List<Integer> stalledLeaders() {
         return fetchers.stalledLeaders();
@@ -476,8 +478,7 @@ public final class ShardReplicas {
     /** Shuts down, and returns the open logs, which the caller must close. */
     List<LogDirShutdown.HostedLog> close() {
         scrubber.close();
-        verificationCalls.close();
-        calls.close();
+        calls.close(index);
         fetchers.close();
         List<LogDirShutdown.HostedLog> open = new ArrayList<>();
         for (HostedPartition partition : partitions.close()) {

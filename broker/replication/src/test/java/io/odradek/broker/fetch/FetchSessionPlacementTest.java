@@ -40,6 +40,13 @@ final class FetchSessionPlacementTest {
         assertEquals(1, loopOf(true, remote));
     }
 
+    @Test
+    void followerSessionGoesToTheLoopThatItNames() {
+        var request = FetchRequest.builder().topics(List.of());
+        assertEquals(1, broker.sessions().shardIndexOf(request.sessionLoop(31).build(), true));
+        assertEquals(0, broker.sessions().shardIndexOf(request.sessionLoop(31).build(), false));
+    }
+
     private int loopOf(boolean follower, int... partitions) {
         List<FetchRequest.FetchPartition> fetched = Arrays.stream(partitions)
                 .mapToObj(index ->

@@ -1110,7 +1110,9 @@ final class FetchSessionTest {
         broker.append(TOPIC, a);
 
         assertEquals(
-                Map.of(a, List.of(0L, 1L)), new FetchBuilder().follower().send().batches());
+                Map.of(a, List.of(0L)), new FetchBuilder().follower().send().batches());
+        assertEquals(
+                Map.of(a, List.of(1L)), new FetchBuilder().follower().send().batches());
     }
 
     /**

@@ -5,10 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.broker.replica.request.FetchWatch;
-import io.odradek.broker.replica.request.PartitionReadResult;
 import io.odradek.wire.api.ErrorCode;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 final class FollowerFetchPacerTest {
@@ -16,105 +17,83 @@ final class FollowerFetchPacerTest {
     private static final long WATERMARK = 100;
 
     private final ReadyPartitionQueue ready = new ReadyPartitionQueue();
-    private final FollowerFetchPacer stream = new FollowerFetchPacer(ready, 0);
-    private final FetchSessionPartition old = partition(0);
-    private final FetchSessionPartition live = partition(1);
+    private final TransitWindow window = new TransitWindow();
+    private final FollowerFetchPacer pacer = new FollowerFetchPacer(ready, window, 0);
+    private final FetchSessionPartition quiet = partition(0, WATERMARK, false);
+    private final FetchSessionPartition busy = partition(0, WATERMARK, true);
+    private final FetchSessionPartition old = partition(0, 10, true);
 
-    private static FetchSessionPartition partition(int index) {
-        return new FetchSessionPartition(
-                new FetchSessionPartitions.ClientKey("spool", new UUID(1, 1), index), null, 0, ErrorCode.NONE);
+    private static FetchSessionPartition partition(int loop, long position, boolean hasBacklog) {
+        var partition = new FetchSessionPartition(
+                new FetchSessionPartitions.ClientKey("spool", new UUID(1, 1), 0), null, loop, ErrorCode.NONE);
+        partition.start(FetchWatch.ReadRequest.Kind.FOLLOWER_STREAM, position, 0, -1, -1, 1);
+        partition.updateOffsets(1, WATERMARK, 0);
+        partition.hasBacklog = hasBacklog;
+        return partition;
     }
 
-    private List<FetchSessionPartition> send(FetchSessionPartition partition, long until, boolean more, long nowNanos) {
-        partition.start(FetchWatch.ReadRequest.Kind.FOLLOWER_STREAM, until, 0, -1, -1, 1);
-        var read = new PartitionReadResult(
-                ErrorCode.NONE,
-                WATERMARK,
-                0,
-                null,
-                null,
-                until,
-                more,
-                false,
-                1,
-                0,
-                PartitionReadResult.ForFollower.UNKNOWN,
-                0);
-        stream.onSent(partition, read, nowNanos);
-        return ready.takeAll();
+    private List<FetchSessionPartition> round(FetchSessionPartition... withRecords) {
+        List.of(withRecords).forEach(ready::add);
+        return pacer.takeRound(window.responseBytes());
     }
 
     @Test
-    void chunksAreSentBackToBackWhileNoProducerWaits() {
-        assertEquals(List.of(old), send(old, 10, true, 0));
-        send(live, WATERMARK + 1, false, 0);
-        assertEquals(List.of(old), send(old, 20, true, 2 * SECOND));
+    void theThreeKindsOfPartitionsTakeTurns() {
+        List<FetchSessionPartition> served = new ArrayList<>();
+        for (int i = 0; i < 8; i++) {
+            served.addAll(round(old, busy, quiet));
+        }
+        assertEquals(List.of(quiet, busy, quiet, old, quiet, busy, quiet, old), served);
     }
 
     @Test
-    void whileProducersWaitTheNextChunkFollowsReceiptOfThePrevious() {
-        send(live, WATERMARK + 1, false, 0);
-        assertEquals(List.of(), send(old, 10, true, 1));
-        stream.onProgress(old, 9, 2);
-        assertEquals(List.of(), ready.takeAll());
-        stream.onProgress(old, 10, 3);
-        assertEquals(List.of(old), ready.takeAll());
+    void onlyABacklogWaitsForTheWindow() {
+        window.onReceived(0, 0);
+        assertTrue(window.onSent(TransitWindow.MIN_BYTES, true, 0));
+
+        assertEquals(List.of(quiet), round(old, quiet));
+        assertEquals(List.of(quiet), round(quiet));
+        assertFalse(pacer.maySendBacklog());
+        assertEquals(List.of(), round());
+
+        window.onReceived(1, 1);
+        assertTrue(pacer.maySendBacklog());
+        assertEquals(List.of(old), round());
     }
 
     @Test
-    void onALongLinkMoreChunksAreInTransitUntilTheyQueue() {
-        long roundTrip = SECOND / 25;
-        send(live, WATERMARK + 1, false, 0);
-        assertEquals(List.of(), send(old, 10, true, 0));
-        stream.onProgress(old, 10, roundTrip);
-        assertEquals(List.of(old), ready.takeAll());
-        assertEquals(List.of(old), send(old, 20, true, roundTrip));
-        assertEquals(List.of(), send(old, 30, true, roundTrip));
+    void aTurnHasABoundedNumberOfPartitionsOfOneEventLoop() {
+        List<FetchSessionPartition> many = IntStream.rangeClosed(0, BacklogQueue.MAX_TURN_PARTITIONS)
+                .mapToObj(_ -> partition(1, 10, true))
+                .toList();
+        many.forEach(ready::add);
 
-        stream.onProgress(old, 20, 3 * roundTrip);
-        assertEquals(List.of(), ready.takeAll());
-        stream.onProgress(old, 30, 3 * roundTrip);
-        assertEquals(List.of(old), ready.takeAll());
-        assertEquals(List.of(), send(old, 40, true, 3 * roundTrip));
+        assertEquals(many.subList(0, BacklogQueue.MAX_TURN_PARTITIONS), round(old));
+        assertEquals(List.of(old), round());
+        assertEquals(List.of(many.getLast()), round());
+        assertFalse(pacer.hasBacklog());
     }
 
     @Test
     void partitionIsRecheckedUntilTheHighWatermarkCoversAllSentRecords() {
-        assertEquals(10 * SECOND, stream.maxWaitNanos(10 * SECOND));
-        live.updateOffsets(1, WATERMARK, 0);
-        send(live, WATERMARK + 1, false, 0);
-        assertEquals(SECOND / 2, stream.maxWaitNanos(10 * SECOND));
-        assertFalse(stream.isRecheckDue(SECOND / 2));
-        assertTrue(stream.isRecheckDue(SECOND));
+        assertEquals(10 * SECOND, pacer.maxWaitNanos(10 * SECOND));
+        FetchSessionPartition live = partition(0, WATERMARK + 1, false);
+        pacer.onOffsetsRead(live);
+        assertEquals(SECOND / 2, pacer.maxWaitNanos(10 * SECOND));
+        assertFalse(pacer.isRecheckDue(SECOND / 2));
+        assertTrue(pacer.isRecheckDue(SECOND));
 
-        stream.recheck(SECOND);
+        pacer.recheck(SECOND);
         assertEquals(List.of(live), ready.takeAll());
-        assertFalse(stream.isRecheckDue(SECOND + 1));
-        stream.onOffsetsRead(live);
-        stream.recheck(2 * SECOND);
+        assertFalse(pacer.isRecheckDue(SECOND + 1));
+        pacer.onOffsetsRead(live);
+        pacer.recheck(2 * SECOND);
         assertEquals(List.of(live), ready.takeAll());
 
-        stream.onOffsetsRead(live);
+        pacer.onOffsetsRead(live);
         live.updateOffsets(1, WATERMARK + 1, 0);
-        stream.recheck(3 * SECOND);
+        pacer.recheck(3 * SECOND);
         assertEquals(List.of(), ready.takeAll());
-        assertEquals(10 * SECOND, stream.maxWaitNanos(10 * SECOND));
-    }
-
-    @Test
-    void laggingPartitionIsRecheckedEvenWithoutAProgressReport() {
-        old.updateOffsets(1, WATERMARK, 0);
-        send(live, WATERMARK + 1, false, 0);
-        live.updateOffsets(1, WATERMARK + 1, 0);
-        assertEquals(List.of(), send(old, 10, true, 1));
-        stream.recheck(SECOND);
-        assertEquals(List.of(old), ready.takeAll());
-    }
-
-    @Test
-    void aReplicaThatMayBeInSyncNeverWaits() {
-        send(live, WATERMARK + 1, false, 0);
-        assertEquals(List.of(live), send(live, WATERMARK + 2, true, 1));
-        assertEquals(List.of(old), send(old, WATERMARK, true, 1));
+        assertEquals(10 * SECOND, pacer.maxWaitNanos(10 * SECOND));
     }
 }

@@ -65,6 +65,7 @@ public final class StreamNetwork {
     private long delayNanosMin = 50_000;
     private long delayNanosMax = 200_000;
     private long delivered;
+    private long bytesPerSecond = Long.MAX_VALUE;
 
     public StreamNetwork(Scheduler scheduler, RandomGenerator random) {
         this.scheduler = scheduler;
@@ -75,6 +76,19 @@ public final class StreamNetwork {
     public void delay(long nanosMin, long nanosMax) {
         delayNanosMin = nanosMin;
         delayNanosMax = nanosMax;
+    }
+
+    /** Limits each direction of each connection. Only frames of the Kafka protocol have a size. */
+    public void bandwidth(long newBytesPerSecond) {
+        bytesPerSecond = newBytesPerSecond;
+    }
+
+    /** The number of open connections that {@code from} has made to a service of {@code to}. */
+    public int connections(int from, int to, String service) {
+        var route = new Route(from, new Address(to, service));
+        return (int) byHost.getOrDefault(from, List.of()).stream()
+                .filter(stream -> stream.route.equals(route))
+                .count();
     }
 
     /** Messages delivered so far. */
@@ -266,9 +280,9 @@ public final class StreamNetwork {
         return cut.contains(link) || severed.contains(link);
     }
 
-    /** Schedules {@code arrival} after a network delay, but not before {@code earliest}. */
-    long deliver(long earliest, Runnable arrival) {
-        long at = Math.max(earliest, scheduler.nowNanos() + delay());
+    /** Schedules {@code arrival} after a network delay, but not before {@code earliest}, and then the time that its bytes take. */
+    long deliver(long earliest, int bytes, Runnable arrival) {
+        long at = Math.max(earliest, scheduler.nowNanos() + delay()) + bytes * 1_000_000_000L / bytesPerSecond;
         scheduler.after(at - scheduler.nowNanos(), arrival);
         return at;
     }
@@ -391,7 +405,8 @@ public final class StreamNetwork {
             Stream to = peer;
             if (to != null) {
                 inTransit.add(packet);
-                lastArrival = streams.deliver(lastArrival, () -> {
+                int bytes = packet instanceof Message(byte[] frame) ? frame.length : 0;
+                lastArrival = streams.deliver(lastArrival, bytes, () -> {
                     arrived++;
                     deliverArrived(to);
                 });
@@ -434,7 +449,7 @@ public final class StreamNetwork {
         void flushHeld() {
             Stream to = peer;
             if (to != null) {
-                streams.deliver(0, () -> deliverArrived(to));
+                streams.deliver(0, 0, () -> deliverArrived(to));
             }
         }
 

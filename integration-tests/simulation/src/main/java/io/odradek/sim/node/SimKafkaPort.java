@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class SimKafkaPort implements StreamNetwork.Acceptor {
     static final String SERVICE = "kafka";
-    private static final byte POISON = (byte) 0xdb;
+    static final byte POISON = (byte) 0xdb;
 
     private final HandlerRegistry handlers;
     private final List<Shard> shards;
@@ -78,8 +78,11 @@ final class SimKafkaPort implements StreamNetwork.Acceptor {
                 return;
             }
             String client = header.clientId() == null ? "" : header.clientId();
-            SimRequest request = new SimRequest(this, frame, header.correlationId(), version);
-            inFlight.add(request);
+            boolean overtakable = header.overtakable() && handler.key() != ApiKey.FETCH;
+            SimRequest request = new SimRequest(this, frame, header.correlationId(), version, overtakable);
+            if (!overtakable) {
+                inFlight.add(request);
+            }
             RequestContext context = new RequestContext(
                     version,
                     client,
@@ -106,7 +109,10 @@ final class SimKafkaPort implements StreamNetwork.Acceptor {
             handler.handle(context, (Q) body, request);
         }
 
-        void completed() {
+        void completed(SimRequest request) {
+            if (request.overtakable) {
+                inFlight.add(request);
+            }
             for (SimRequest head = inFlight.peek(); head != null && head.completed; head = inFlight.peek()) {
                 inFlight.poll();
                 head.writeTo(stream);
@@ -120,11 +126,13 @@ final class SimKafkaPort implements StreamNetwork.Acceptor {
         private final byte[] frame;
         private final int correlationId;
         private final short version;
+        private final boolean overtakable;
         private boolean responded;
         private boolean completed;
         private Optional<Response> response = Optional.empty();
 
-        SimRequest(Connection connection, byte[] frame, int correlationId, short version) {
+        SimRequest(Connection connection, byte[] frame, int correlationId, short version, boolean overtakable) {
+            this.overtakable = overtakable;
             this.connection = connection;
             this.frame = frame;
             this.correlationId = correlationId;
@@ -166,7 +174,7 @@ final class SimKafkaPort implements StreamNetwork.Acceptor {
                 response = result;
                 completed = true;
                 Arrays.fill(frame, POISON);
-                connection.completed();
+                connection.completed(this);
             });
         }
 

@@ -2,20 +2,19 @@ package io.odradek.sim.node;
 
 import io.odradek.broker.net.peer.PeerLink;
 import io.odradek.broker.net.peer.PeerTransport;
+import io.odradek.broker.net.peer.SentRequests;
 import io.odradek.broker.tls.TlsConnector;
 import io.odradek.log.shard.Shard;
 import io.odradek.raft.sim.SimProcess;
 import io.odradek.sim.net.StreamNetwork;
 import io.odradek.sim.net.StreamNetwork.Stream;
-import io.odradek.wire.api.ApiKey;
 import io.odradek.wire.codec.Request;
-import io.odradek.wire.codec.WireReader;
-import io.odradek.wire.frame.Frames;
-import io.odradek.wire.frame.OutFrame;
+import io.odradek.wire.codec.Response;
 import io.odradek.wire.frame.OutFrame.Identity;
-import io.odradek.wire.message.ResponseHeader;
 import java.nio.ByteBuffer;
-import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.Objects;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The inter-broker transport, over simulated streams. */
@@ -59,32 +58,61 @@ final class SimPeerTransport implements PeerTransport {
         return link;
     }
 
-    private record Sent(ApiKey key, short version, int correlationId) {}
+    /** To expose use after release, it overwrites a response as soon as a pooled buffer could be reused. */
+    private static final class Frame {
+        private final byte[] bytes;
+        private int holders = 1;
+
+        Frame(byte[] bytes) {
+            this.bytes = bytes;
+        }
+
+        void release() {
+            if (--holders == 0) {
+                Arrays.fill(bytes, SimKafkaPort.POISON);
+            }
+        }
+    }
 
     private final class Link implements PeerLink, StreamNetwork.Receiver {
-        private final Identity identity;
         private final Shard shard;
         private final Events events;
-        private final ArrayDeque<Sent> inFlight = new ArrayDeque<>();
+        private final SentRequests inFlight;
         private @Nullable Stream stream;
-        private int nextCorrelationId;
+        private @Nullable Frame delivering;
         private boolean ended;
 
         Link(Identity identity, Shard shard, Events events) {
-            this.identity = identity;
+            this.inFlight = new SentRequests(identity);
             this.shard = shard;
             this.events = events;
         }
 
         @Override
         public void send(Request request, short version) {
-            Stream out = stream;
-            if (ended || out == null) {
-                return;
+            write(request, version, false, events::response);
+        }
+
+        @Override
+        public void call(Request request, short version, Consumer<Response> callback) {
+            write(request, version, true, callback);
+        }
+
+        private void write(Request request, short version, boolean overtakable, Consumer<Response> receiver) {
+            if (!ended && stream != null) {
+                stream.send(SimKafkaPort.bytes(inFlight.add(
+                        bugs.onPeerRequest(host, request),
+                        version,
+                        overtakable,
+                        response -> receiver.accept(bugs.onPeerResponse(host, response)))));
             }
-            int id = nextCorrelationId++;
-            inFlight.add(new Sent(request.apiKey(), version, id));
-            out.send(SimKafkaPort.bytes(OutFrame.request(identity, id, bugs.onPeerRequest(host, request), version)));
+        }
+
+        @Override
+        public Runnable retainResponse() {
+            Frame frame = Objects.requireNonNull(delivering);
+            frame.holders++;
+            return frame::release;
         }
 
         @Override
@@ -105,14 +133,12 @@ final class SimPeerTransport implements PeerTransport {
             onShard(() -> handleResponse((byte[]) message));
         }
 
-        private void handleResponse(byte[] frame) {
-            Sent sent = inFlight.remove();
-            WireReader in = new WireReader(ByteBuffer.wrap(frame));
-            ResponseHeader header = Frames.readResponseHeader(in, sent.key, sent.version);
-            if (header.correlationId() != sent.correlationId) {
-                throw new IllegalStateException("Received a response out of order");
-            }
-            events.response(bugs.onPeerResponse(host, Frames.readResponseBody(in, sent.key, sent.version)));
+        private void handleResponse(byte[] bytes) {
+            var frame = new Frame(bytes);
+            delivering = frame;
+            inFlight.deliver(ByteBuffer.wrap(bytes));
+            delivering = null;
+            frame.release();
         }
 
         @Override

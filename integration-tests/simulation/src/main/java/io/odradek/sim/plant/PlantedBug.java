@@ -384,8 +384,7 @@ public enum PlantedBug implements BugHooks {
                         t.topicId(),
                         t.partitions().stream().map(change).toList()))
                 .toList();
-        return new FetchResponse(
-                fetch.throttleTimeMs(), fetch.errorCode(), fetch.sessionId(), topics, fetch.nodeEndpoints());
+        return fetch.withResponses(topics);
     }
 
     private static PartitionData with(PartitionData p, long highWatermark, EpochEndOffset divergingEpoch) {

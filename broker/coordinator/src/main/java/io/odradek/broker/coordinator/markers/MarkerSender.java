@@ -7,7 +7,7 @@ import io.odradek.broker.coordinator.runtime.ReplyTo;
 import io.odradek.broker.coordinator.txn.PendingMarkers;
 import io.odradek.broker.coordinator.txn.TransactionCoordinator;
 import io.odradek.broker.metadata.MetadataView;
-import io.odradek.broker.net.peer.InterBrokerRequestSender;
+import io.odradek.broker.net.peer.BrokerCaller;
 import io.odradek.broker.replica.ReplicaManager;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.CoordinatorTopics;
@@ -104,11 +104,11 @@ public final class MarkerSender implements ReplyTo<PendingMarkers> {
     private final class MarkerTask {
         private final PendingMarkers order;
         private final Shard shard;
-        private final InterBrokerRequestSender calls;
+        private final BrokerCaller calls;
         private final FormerTopicMarkers formerTopics;
         private int remaining;
 
-        MarkerTask(PendingMarkers order, Shard shard, InterBrokerRequestSender calls) {
+        MarkerTask(PendingMarkers order, Shard shard, BrokerCaller calls) {
             this.order = order;
             this.shard = shard;
             this.calls = calls;

@@ -3,27 +3,30 @@ package io.odradek.broker.net.peer;
 import io.odradek.log.shard.Shard;
 import io.odradek.wire.codec.Request;
 import io.odradek.wire.codec.Response;
-import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Sends individual requests to other brokers, or to this one, over one lazily opened connection per broker. Every
- * request completes or fails within a bounded time. Confined to its event loop.
+ * request completes or fails within a bounded time, and a slow one does not hold up the responses to others. Confined to its event loop.
  */
-public final class InterBrokerRequestSender {
+public final class InterBrokerRequestSender implements BrokerCaller {
     private static final long REQUEST_TIMEOUT_NANOS = 3_000_000_000L;
 
     /** A broker's host and port. */
     public record Address(String host, int port) {}
 
-    private record Call(Request request, short version, Consumer<@Nullable Response> callback, long sinceNanos) {}
+    /** @param number its place on its connection */
+    private record Call(
+            long number, Request request, short version, Consumer<@Nullable Response> callback, long sinceNanos) {}
 
     private final Shard shard;
     private final PeerTransport peers;
@@ -39,9 +42,7 @@ public final class InterBrokerRequestSender {
         this.addresses = addresses;
     }
 
-    /**
-     * @param callback receives the response, or null if the request's outcome is unknown
-     */
+    @Override
     public void call(int broker, Request request, short version, Consumer<@Nullable Response> callback) {
         Optional<Address> address = addresses.apply(broker);
         @Nullable BrokerChannel channel = channels.get(broker);
@@ -58,7 +59,7 @@ public final class InterBrokerRequestSender {
             channels.put(broker, channel);
             channel.connect();
         }
-        channel.add(new Call(request, version, callback, shard.nanoTime()));
+        channel.add(request, version, callback);
     }
 
     public void close() {
@@ -77,7 +78,9 @@ public final class InterBrokerRequestSender {
     private final class BrokerChannel implements PeerLink.Events {
         private final int broker;
         private final Address address;
-        private final ArrayDeque<Call> inFlight = new ArrayDeque<>();
+        private final SequencedMap<Long, Call> inFlight = new LinkedHashMap<>();
+        private long calls;
+        private long lastResponseNanos = shard.nanoTime();
         private @Nullable PeerLink link;
         private boolean connected;
         private boolean timerScheduled;
@@ -92,10 +95,11 @@ public final class InterBrokerRequestSender {
             link = peers.connectToBroker(broker, address.host(), address.port(), shard, this);
         }
 
-        void add(Call call) {
-            inFlight.add(call);
-            if (connected && link != null) {
-                link.send(call.request, call.version);
+        void add(Request request, short version, Consumer<@Nullable Response> callback) {
+            var call = new Call(calls++, request, version, callback, shard.nanoTime());
+            inFlight.put(call.number, call);
+            if (connected) {
+                send(call);
             }
             scheduleTimeout();
         }
@@ -103,19 +107,29 @@ public final class InterBrokerRequestSender {
         @Override
         public void connected() {
             connected = true;
+            inFlight.values().forEach(this::send);
+        }
+
+        private void send(Call call) {
+            long number = call.number;
             if (link != null) {
-                for (Call call : inFlight) {
-                    link.send(call.request, call.version);
-                }
+                link.call(call.request, call.version, response -> {
+                    lastResponseNanos = shard.nanoTime();
+                    complete(number, response);
+                });
+            }
+        }
+
+        private void complete(long number, @Nullable Response response) {
+            @Nullable Call call = inFlight.remove(number);
+            if (call != null) {
+                call.callback.accept(response);
             }
         }
 
         @Override
         public void response(Response response) {
-            @Nullable Call oldest = inFlight.poll();
-            if (oldest != null) {
-                oldest.callback.accept(response);
-            }
+            throw new IllegalStateException("Each response has a callback of its own");
         }
 
         @Override
@@ -126,22 +140,29 @@ public final class InterBrokerRequestSender {
 
         /** Keeps at most one timer, set to the oldest request's deadline. */
         private void scheduleTimeout() {
-            @Nullable Call oldest = inFlight.peek();
-            if (timerScheduled || oldest == null || failed) {
+            if (timerScheduled || inFlight.isEmpty() || failed) {
                 return;
             }
             timerScheduled = true;
-            Shard.Timer _ = shard.schedule(
-                    () -> {
-                        timerScheduled = false;
-                        @Nullable Call now = inFlight.peek();
-                        if (now != null && shard.nanoTime() - now.sinceNanos >= REQUEST_TIMEOUT_NANOS) {
-                            fail();
-                        } else {
-                            scheduleTimeout();
-                        }
-                    },
-                    Math.max(1, oldest.sinceNanos + REQUEST_TIMEOUT_NANOS - shard.nanoTime()));
+            long deadlineNanos = inFlight.firstEntry().getValue().sinceNanos + REQUEST_TIMEOUT_NANOS;
+            Shard.Timer _ = shard.schedule(this::expire, Math.max(1, deadlineNanos - shard.nanoTime()));
+        }
+
+        /** A request fails alone if the broker has answered others since it was sent. */
+        private void expire() {
+            while (!inFlight.isEmpty() && !failed) {
+                Call oldest = inFlight.firstEntry().getValue();
+                if (shard.nanoTime() - oldest.sinceNanos < REQUEST_TIMEOUT_NANOS) {
+                    break;
+                }
+                if (lastResponseNanos - oldest.sinceNanos > 0) {
+                    complete(oldest.number, null);
+                } else {
+                    fail();
+                }
+            }
+            timerScheduled = false;
+            scheduleTimeout();
         }
 
         void fail() {
@@ -154,7 +175,7 @@ public final class InterBrokerRequestSender {
                 link.close();
             }
             // A callback may send again, which opens a new connection.
-            for (Call call : List.copyOf(inFlight)) {
+            for (Call call : List.copyOf(inFlight.values())) {
                 call.callback.accept(null);
             }
         }

@@ -14,13 +14,11 @@ import io.odradek.wire.codec.MalformedMessageException;
 import io.odradek.wire.codec.Request;
 import io.odradek.wire.codec.Response;
 import io.odradek.wire.codec.UnsupportedVersionException;
-import io.odradek.wire.codec.WireReader;
-import io.odradek.wire.frame.Frames;
 import io.odradek.wire.frame.OutFrame;
 import io.odradek.wire.frame.OutFrame.Identity;
-import io.odradek.wire.message.ResponseHeader;
-import java.util.ArrayDeque;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,21 +35,19 @@ final class PeerConnection extends ChannelInboundHandlerAdapter implements PeerL
     /** Re-authenticate after this fraction of the session lifetime, early because the responses may be delayed. */
     private static final double REAUTHENTICATION_FRACTION = 0.5;
 
-    private record SentRequest(ApiKey key, short version, int correlationId) {}
-
-    private final Identity identity;
     private final String host;
     private final PeerResponseMemory memory;
     private final Events events;
     private final @Nullable SaslLogin login;
     private @Nullable InterBrokerAuthenticator authenticator;
     private boolean authenticated;
-    private final ArrayDeque<SentRequest> inFlight = new ArrayDeque<>();
+    private final SentRequests inFlight;
+    private final Consumer<Response> receiver = this::onResponse;
     private @Nullable Channel channel;
     private @Nullable ChannelHandlerContext ctx;
     private @Nullable FrameAssembler frames;
     private @Nullable PeerResponseAdmission admission;
-    private int nextCorrelationId;
+    private @Nullable ByteBuf delivering;
     private boolean closed;
     private boolean flushPending;
 
@@ -62,7 +58,7 @@ final class PeerConnection extends ChannelInboundHandlerAdapter implements PeerL
             Identity identity, String host, PeerResponseMemory memory, Events events, @Nullable SaslLogin login) {
         this.host = host;
         this.login = login;
-        this.identity = identity;
+        this.inFlight = new SentRequests(identity);
         this.memory = memory;
         this.events = events;
     }
@@ -150,8 +146,10 @@ final class PeerConnection extends ChannelInboundHandlerAdapter implements PeerL
                     return;
                 }
                 try {
-                    processResponse(frame);
+                    delivering = frame;
+                    inFlight.deliver(frame.nioBuffer());
                 } finally {
+                    delivering = null;
                     frame.release();
                     admission.release();
                 }
@@ -164,21 +162,9 @@ final class PeerConnection extends ChannelInboundHandlerAdapter implements PeerL
         }
     }
 
-    private void processResponse(ByteBuf frame) {
-        SentRequest sentRequest = inFlight.poll();
-        if (sentRequest == null) {
-            fail("the peer sent a response with no request in flight");
-            return;
-        }
-        WireReader in = new WireReader(frame.nioBuffer());
-        ResponseHeader header = Frames.readResponseHeader(in, sentRequest.key, sentRequest.version);
-        if (header.correlationId() != sentRequest.correlationId) {
-            fail("the peer's response has an unexpected correlation id");
-            return;
-        }
-        Response response = Frames.readResponseBody(in, sentRequest.key, sentRequest.version);
+    private void onResponse(Response response) {
         if (authenticator != null
-                && (sentRequest.key == ApiKey.SASL_HANDSHAKE || sentRequest.key == ApiKey.SASL_AUTHENTICATE)) {
+                && (response.apiKey() == ApiKey.SASL_HANDSHAKE || response.apiKey() == ApiKey.SASL_AUTHENTICATE)) {
             authenticator.response(response);
         } else {
             events.response(response);
@@ -186,14 +172,32 @@ final class PeerConnection extends ChannelInboundHandlerAdapter implements PeerL
     }
 
     @Override
+    public Runnable retainResponse() {
+        ByteBuf frame = Objects.requireNonNull(delivering, "no response is being delivered")
+                .retain();
+        Runnable releaseMemory = Objects.requireNonNull(admission).retain();
+        return () -> {
+            frame.release();
+            releaseMemory.run();
+        };
+    }
+
+    @Override
     public void send(Request request, short version) {
+        write(request, version, false, receiver);
+    }
+
+    @Override
+    public void call(Request request, short version, Consumer<Response> callback) {
+        write(request, version, true, callback);
+    }
+
+    private void write(Request request, short version, boolean overtakable, Consumer<Response> onResponse) {
         ChannelHandlerContext context = ctx;
         if (closed || context == null) {
             return;
         }
-        int id = nextCorrelationId++;
-        inFlight.add(new SentRequest(request.apiKey(), version, id));
-        OutFrame frame = OutFrame.request(identity, id, request, version);
+        OutFrame frame = inFlight.add(request, version, overtakable, onResponse);
         ByteBuf buffer = context.alloc().directBuffer(frame.totalBytes(), frame.totalBytes());
         try {
             frame.writeWhole(buffer.internalNioBuffer(0, frame.totalBytes()));

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.broker.net.MemoryBudget;
+import io.odradek.broker.net.RequestMemory;
 import io.odradek.broker.net.Shards;
 import io.odradek.broker.net.peer.PeerClient.PeerResponseMemory;
 import io.odradek.log.shard.Shard;
@@ -35,6 +36,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Connects to a loopback socket through host names that resolve to it and to other addresses. */
 final class PeerClientTest {
@@ -50,7 +53,9 @@ final class PeerClientTest {
     /** Records the callbacks of one link. */
     private static final class RecordedEvents implements PeerLink.Events {
         final BlockingQueue<String> received = new LinkedBlockingQueue<>();
+        final BlockingQueue<Runnable> retained = new LinkedBlockingQueue<>();
         volatile @Nullable PeerLink link;
+        volatile boolean retains;
 
         @Override
         public void connected() {
@@ -66,6 +71,9 @@ final class PeerClientTest {
                     .partitions()
                     .getFirst()
                     .records();
+            if (retains) {
+                retained.add(Objects.requireNonNull(link).retainResponse());
+            }
             received.add((records == null ? 0 : records.sizeInBytes()) + " bytes of records");
         }
 
@@ -167,11 +175,15 @@ final class PeerClientTest {
     private RecordedEvents fetching(ServerSocket leader, PeerResponseMemory memory) throws Exception {
         RecordedEvents events = connect(Names.SHARED, "127.0.0.1", leader.getLocalPort(), memory);
         assertEquals("connected", events.next());
+        fetch(events);
+        return events;
+    }
+
+    private void fetch(RecordedEvents events) {
         PeerLink link = Objects.requireNonNull(events.link);
         shards.shard(0)
                 .execute(
                         () -> link.send(FetchRequest.builder().topics(List.of()).build(), FetchRequest.MAX_VERSION));
-        return events;
     }
 
     /** Returns the serialized response to a link's first request. */
@@ -240,6 +252,41 @@ final class PeerClientTest {
                     assertTrue(second.received.isEmpty());
                 }
             }
+            assertNoMemoryHeld(memory);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {100, 300_000})
+    void aLinkIsNotReadWhileOtherEventLoopsRetainTooManyResponses(int bytes) throws Exception {
+        try (ServerSocket leader = new ServerSocket(0, 5, InetAddress.ofLiteral("127.0.0.1"))) {
+            PeerResponseMemory memory = PeerResponseMemory.of(64 << 20);
+            RecordedEvents events = fetching(leader, memory);
+            events.retains = true;
+            for (int i = 0; i < PeerResponseAdmission.MAX_RETAINED; i++) {
+                fetch(events);
+            }
+            assertNoMemoryHeld(memory);
+            try (Socket link = leader.accept()) {
+                Thread.ofVirtual().start(() -> {
+                    for (int id = 0; id <= PeerResponseAdmission.MAX_RETAINED; id++) {
+                        write(
+                                link,
+                                ByteBuffer.wrap(responseBytes(bytes))
+                                        .putInt(Integer.BYTES, id)
+                                        .array());
+                    }
+                });
+                for (int i = 0; i < PeerResponseAdmission.MAX_RETAINED; i++) {
+                    assertEquals(bytes + " bytes of records", events.next());
+                }
+                assertNull(events.received.poll(200, TimeUnit.MILLISECONDS));
+                assertEquals(bytes > RequestMemory.SMALL, memory.large().used() > 0);
+
+                events.retained.remove().run();
+                assertEquals(bytes + " bytes of records", events.next());
+            }
+            events.retained.forEach(Runnable::run);
             assertNoMemoryHeld(memory);
         }
     }

@@ -3,7 +3,7 @@ package io.odradek.broker.replica.follow;
 import java.util.ArrayDeque;
 
 /**
- * How many requests a replica fetcher keeps in flight on one connection. Pure.
+ * How many requests a follower keeps in flight on one connection. Pure.
  *
  * <p>The leader can send records only in response to a request, so on a long link enough must be under way that one is
  * always waiting there. The window grows with each response that took little more than a round trip, because its

@@ -21,7 +21,7 @@ final class PartitionFetchState {
     private final int leaderEpoch;
     private final ReplicaFetchBackoff backoff = new ReplicaFetchBackoff();
     private PendingUpdate pendingUpdate = PendingUpdate.START;
-    private long startRequest = Long.MAX_VALUE;
+    private long startUpdate = Long.MAX_VALUE;
     private boolean paused;
     private boolean throttled;
     private long credit;
@@ -44,16 +44,16 @@ final class PartitionFetchState {
         return pendingUpdate;
     }
 
-    void onUpdateSent(long request) {
+    void onUpdateSent(long update) {
         if (pendingUpdate == PendingUpdate.START) {
-            startRequest = request;
+            startUpdate = update;
         }
         pendingUpdate = PendingUpdate.NOTHING;
     }
 
-    /** Whether the response to {@code request} belongs to the stream since its last restart. */
-    boolean accepts(long request) {
-        return !paused && pendingUpdate != PendingUpdate.START && request >= startRequest;
+    /** Whether a response that follows the fetcher's {@code update} belongs to the stream since its last restart. */
+    boolean accepts(long update) {
+        return !paused && pendingUpdate != PendingUpdate.START && update >= startUpdate;
     }
 
     void markProgress() {
@@ -64,7 +64,7 @@ final class PartitionFetchState {
 
     void restart() {
         pendingUpdate = PendingUpdate.START;
-        startRequest = Long.MAX_VALUE;
+        startUpdate = Long.MAX_VALUE;
     }
 
     /** Whether it is waiting for the follower replication quota. The leader must send no more until then. */

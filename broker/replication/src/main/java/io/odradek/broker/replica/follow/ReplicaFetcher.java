@@ -1,6 +1,5 @@
 package io.odradek.broker.replica.follow;
 
-import io.odradek.broker.net.peer.PeerTransport;
 import io.odradek.broker.replica.partition.HostedPartition;
 import io.odradek.broker.replica.partition.PartitionAccess;
 import io.odradek.broker.replica.partition.ReplicaLogAdapter;
@@ -10,89 +9,80 @@ import io.odradek.broker.replica.rules.EpochEnd;
 import io.odradek.broker.replica.rules.PartitionKey;
 import io.odradek.broker.replica.rules.PartitionReplica;
 import io.odradek.broker.replica.throttle.ShardThrottle;
-import io.odradek.controller.image.BrokerImage;
 import io.odradek.log.partition.LogException;
 import io.odradek.log.shard.Shard;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.codec.ByteRecords;
 import io.odradek.wire.compat.CompactionProgress;
 import io.odradek.wire.message.FetchRequest;
-import io.odradek.wire.message.FetchResponse;
-import io.odradek.wire.message.FetchResponse.FetchableTopicResponse;
 import io.odradek.wire.message.FetchResponse.PartitionData;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.UUID;
-import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The replica fetcher for one leader, like Apache's ReplicaFetcherThread: fetches one event loop's partitions from that
- * broker, over one connection and in one fetch session. Confined to its event loop.
- *
- * <p>Records are streamed. A partition is listed once with its log end offset, and from then on the leader sends the
- * next records in response to whichever request is waiting there. Later requests only report progress. Several requests
- * can therefore be in flight, and an fsync that completes while one is waiting is reported with the next.
- * {@link FetchWindow} adapts their number to the link.
+ * Fetches one event loop's partitions from one leader, like Apache's ReplicaFetcherThread: decides what the leader must
+ * be told about each, and applies what it sends. The connection belongs to a {@link ReplicaFetchSession}, which may be
+ * on another event loop. Confined to its own.
  */
-final class ReplicaFetcher implements ReplicaFetcherConnection.FetchListener, FollowerFetchThrottle.FetchStream {
+final class ReplicaFetcher implements FollowerFetchThrottle.FetchStream {
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaFetcher.class);
 
-    /** While there is no traffic, a request may wait up to this many times the configured maximum wait. */
-    private static final int MAX_IDLE_WAIT_FACTOR = 16;
-
     private final int leader;
+    private final int loop;
     private final ShardContext context;
     private final ReplicaFetchSettings settings;
     private final FollowerFetchThrottle quota;
-    private final ReplicaFetcherConnection link;
+    private final Consumer<Consumer<ReplicaFetchSession>> session;
     private final Map<PartitionKey, PartitionFetchState> partitions = new LinkedHashMap<>();
     private final Set<PartitionKey> pendingUpdates = new LinkedHashSet<>();
     private final Set<PartitionKey> forgotten = new LinkedHashSet<>();
-    private FetchWindow window = new FetchWindow();
-    private boolean delayed;
-    private int sessionId;
-    private int sessionEpoch;
-    private long brokerEpoch = -1;
-    private boolean needsNewSession = true;
-    private boolean openingSession;
-    private long openingRequest;
-    private final long maxIdleWaitMs;
-    private boolean receivedData;
-    private long waitMs;
 
+    /** That of the session; 0 until it has asked for the partitions. */
+    private long generation;
+
+    private long updates;
+
+    /**
+     * @param loop the index of its event loop
+     * @param session runs an action on its session's event loop
+     */
     ReplicaFetcher(
             int leader,
+            int loop,
             ShardContext context,
             ReplicaFetchSettings settings,
             ShardThrottle throttle,
-            PeerTransport peers) {
+            Consumer<Consumer<ReplicaFetchSession>> session) {
         this.leader = leader;
+        this.loop = loop;
         this.context = context;
         this.settings = settings;
         this.quota = new FollowerFetchThrottle(this, throttle, Math.max(1, settings.bytes()));
-        this.link = new ReplicaFetcherConnection(leader, context, settings, peers, this);
-        this.maxIdleWaitMs = Math.min(
-                MAX_IDLE_WAIT_FACTOR * (long) settings.waitMs(),
-                TimeUnit.NANOSECONDS.toMillis(settings.responseTimeoutNanos()) / 2);
+        this.session = session;
     }
 
     int leader() {
         return leader;
     }
 
-    boolean isStalled() {
-        return link.isStalled();
+    /** May be called from any thread. */
+    int loop() {
+        return loop;
     }
 
     boolean isIdle() {
         return partitions.isEmpty();
+    }
+
+    List<HostedPartition> partitions() {
+        return partitions.values().stream().map(PartitionFetchState::partition).toList();
     }
 
     /** Whether this fetcher fetches the partition in its current leader epoch. */
@@ -156,7 +146,6 @@ final class ReplicaFetcher implements ReplicaFetcherConnection.FetchListener, Fo
 
     /** The leader may have moved or restarted, or this broker may have a new broker epoch. */
     void brokersChanged() {
-        link.brokersChanged();
         for (PartitionFetchState partition : partitions.values()) {
             if (partition.paused()) {
                 partition.resume();
@@ -166,117 +155,50 @@ final class ReplicaFetcher implements ReplicaFetcherConnection.FetchListener, Fo
         context.iteration().queueFetch();
     }
 
+    /** Leaves the session. Call it once there is no partition left. */
     void close() {
-        link.close();
-    }
-
-    @Override
-    public void connected() {
-        needsNewSession = true;
-        openingSession = false;
-        window = new FetchWindow();
         endIteration();
-    }
-
-    @Override
-    public void onBackoffElapsed() {
-        endIteration();
+        session.accept(shared -> shared.leave(this));
     }
 
     // ------------------------------------------------------------------ requests
 
-    /** Sends pending updates, and ensures that a request is always waiting at the leader. */
-    void endIteration() {
-        if (partitions.isEmpty()) {
-            return;
-        }
-        if (!link.isConnected()) {
-            link.connect();
-            return;
-        }
-        @Nullable
-        BrokerImage self =
-                context.brokers().image().brokers().get(context.rules().brokerId());
-        long epoch = self == null ? -1 : self.epoch();
-        if (epoch != brokerEpoch) {
-            brokerEpoch = epoch;
-            needsNewSession = true;
-        }
-        if (openingSession) {
-            return; // The response with the session id is not delayed, so wait for it.
-        }
-        if (needsNewSession) {
-            startSession();
-            return;
-        }
-        while (link.isConnected() && hasRequestToSend() && !awaitsPacing()) {
-            send(sessionId, nextSessionEpoch(), buildTopics(pendingUpdates), forgottenTopics());
-        }
-    }
-
-    private boolean hasRequestToSend() {
-        return window.needsRequest() || (window.hasRoom() && !(pendingUpdates.isEmpty() && forgotten.isEmpty()));
-    }
-
-    private boolean awaitsPacing() {
-        long delayNanos = window.delayNanos(context.now());
-        if (delayNanos > 0 && !delayed) {
-            delayed = true;
-            Shard.Timer _ = context.loop()
-                    .schedule(
-                            () -> {
-                                delayed = false;
-                                endIteration();
-                            },
-                            delayNanos);
-        }
-        return delayNanos > 0;
-    }
-
-    /**
-     * The maximum wait grows while neither side has anything to send; otherwise the idle cost of each broker would grow
-     * with the size of the cluster.
-     */
-    private int waitMs(boolean active) {
-        long configured = settings.waitMs();
-        waitMs = active ? configured : Math.max(configured, Math.min(2 * waitMs, maxIdleWaitMs));
-        return (int) waitMs;
-    }
-
-    /** Opens a new session; the leader immediately completes the previous session's waiting requests. */
-    private void startSession() {
-        needsNewSession = false;
-        openingSession = true;
+    /** Starts every partition again, because the session has a new generation. */
+    void listAll(long newGeneration) {
+        generation = newGeneration;
         partitions.values().forEach(PartitionFetchState::restart);
+        pendingUpdates.addAll(partitions.keySet());
         forgotten.clear();
-        sessionEpoch = 0;
-        openingRequest = link.nextRequest();
-        send(sessionId, 0, buildTopics(partitions.keySet()), List.of());
+        context.iteration().queueFetch();
     }
 
-    private int nextSessionEpoch() {
-        sessionEpoch = sessionEpoch == Integer.MAX_VALUE ? 1 : sessionEpoch + 1;
-        return sessionEpoch;
-    }
-
-    private List<FetchRequest.FetchTopic> buildTopics(Set<PartitionKey> keys) {
-        Map<UUID, List<FetchRequest.FetchPartition>> topics = new LinkedHashMap<>();
-        for (PartitionKey key : keys) {
+    /** Passes the pending updates to the session. */
+    void endIteration() {
+        if (generation == 0 || (pendingUpdates.isEmpty() && forgotten.isEmpty())) {
+            return;
+        }
+        var update = new SessionUpdate();
+        long number = ++updates;
+        forgotten.forEach(update::forget);
+        forgotten.clear();
+        for (PartitionKey key : pendingUpdates) {
             @Nullable PartitionFetchState partition = partitions.get(key);
-            if (partition != null
-                    && !partition.paused()
-                    && !partition.partition().awaitsTruncation()
-                    && partition.pendingUpdate() != PartitionFetchState.PendingUpdate.NOTHING
-                    && (partition.pendingUpdate() != PartitionFetchState.PendingUpdate.START
-                            || quota.mayStart(key, partition))) {
-                topics.computeIfAbsent(key.topicId(), _ -> new ArrayList<>()).add(buildPartition(key, partition));
-                partition.onUpdateSent(link.nextRequest());
+            if (partition != null && hasUpdate(key, partition)) {
+                update.list(key, buildPartition(key, partition));
+                partition.onUpdateSent(number);
             }
         }
         pendingUpdates.clear();
-        List<FetchRequest.FetchTopic> result = new ArrayList<>(topics.size());
-        topics.forEach((id, list) -> result.add(new FetchRequest.FetchTopic("", id, list)));
-        return result;
+        long current = generation;
+        session.accept(shared -> shared.update(this, current, number, update));
+    }
+
+    private boolean hasUpdate(PartitionKey key, PartitionFetchState partition) {
+        return !partition.paused()
+                && !partition.partition().awaitsTruncation()
+                && partition.pendingUpdate() != PartitionFetchState.PendingUpdate.NOTHING
+                && (partition.pendingUpdate() != PartitionFetchState.PendingUpdate.START
+                        || quota.mayStart(key, partition));
     }
 
     private FetchRequest.FetchPartition buildPartition(PartitionKey key, PartitionFetchState partition) {
@@ -301,69 +223,28 @@ final class ReplicaFetcher implements ReplicaFetcherConnection.FetchListener, Fo
                 .build();
     }
 
-    private List<FetchRequest.ForgottenTopic> forgottenTopics() {
-        if (forgotten.isEmpty()) {
-            return List.of();
-        }
-        Map<UUID, List<Integer>> topics = new LinkedHashMap<>();
-        for (PartitionKey key : forgotten) {
-            topics.computeIfAbsent(key.topicId(), _ -> new ArrayList<>()).add(key.partition());
-        }
-        forgotten.clear();
-        List<FetchRequest.ForgottenTopic> result = new ArrayList<>(topics.size());
-        topics.forEach((id, list) -> result.add(new FetchRequest.ForgottenTopic("", id, list)));
-        return result;
-    }
-
-    private void send(
-            int session, int epoch, List<FetchRequest.FetchTopic> topics, List<FetchRequest.ForgottenTopic> forget) {
-        boolean active = receivedData || window.isRefilling() || !(topics.isEmpty() && forget.isEmpty());
-        link.send(FetchRequest.builder()
-                .replicaState(new FetchRequest.ReplicaState(context.rules().brokerId(), brokerEpoch))
-                .maxWaitMs(waitMs(active))
-                .minBytes(1)
-                .maxBytes(settings.responseBytes())
-                .sessionId(session)
-                .sessionEpoch(epoch)
-                .topics(topics)
-                .forgottenTopicsData(forget)
-                .maxParkedFetches(window.onSend(context.now()))
-                .build());
-        receivedData = false;
-    }
-
     // ------------------------------------------------------------------ responses
 
-    @Override
-    public void onResponse(long request, FetchResponse fetch) {
-        if (openingSession && request == openingRequest) {
-            openingSession = false;
-            sessionId = fetch.sessionId();
-            // Without a session every request lists all partitions.
-            needsNewSession |= sessionId == 0;
-        }
-        receivedData |= !fetch.responses().isEmpty();
-        window.onResponse(!fetch.responses().isEmpty(), recordBytes(fetch), context.now());
-        for (FetchableTopicResponse topic : fetch.responses()) {
-            for (PartitionData data : topic.partitions()) {
-                PartitionKey key = new PartitionKey(topic.topicId(), data.partitionIndex());
-                @Nullable PartitionFetchState partition = partitions.get(key);
-                if (partition != null && partition.accepts(request)) {
-                    handlePartition(key, partition, data);
+    /** @param update the last of this fetcher's updates that the leader had when it sent these */
+    void onFetched(long update, List<ReplicaFetchSession.Fetched> fetched) {
+        try {
+            for (ReplicaFetchSession.Fetched one : fetched) {
+                @Nullable PartitionFetchState partition = partitions.get(one.key());
+                if (partition != null && partition.accepts(update)) {
+                    handlePartition(one.key(), partition, one.data());
                 }
             }
+        } catch (RuntimeException | Error e) {
+            // A stream must not continue after a response that was only partly applied.
+            partitions.values().forEach(PartitionFetchState::restart);
+            renewSession();
+            throw e;
         }
-        context.iteration().queueFetch();
     }
 
-    private static long recordBytes(FetchResponse fetch) {
-        long bytes = 0;
-        for (FetchableTopicResponse topic : fetch.responses()) {
-            for (PartitionData data : topic.partitions()) {
-                bytes += data.records() == null ? 0 : data.records().sizeInBytes();
-            }
-        }
-        return bytes;
+    private void renewSession() {
+        long current = generation;
+        session.accept(shared -> shared.renew(current));
     }
 
     private void handlePartition(PartitionKey key, PartitionFetchState state, PartitionData data) {
@@ -383,7 +264,7 @@ final class ReplicaFetcher implements ReplicaFetcherConnection.FetchListener, Fo
                 case REPLICA_NOT_AVAILABLE -> {
                     // The leader considers another session of this broker to be current: one whose first request
                     // arrived late.
-                    needsNewSession = true;
+                    renewSession();
                     pause(key, state, error);
                 }
                 default -> pause(key, state, error);

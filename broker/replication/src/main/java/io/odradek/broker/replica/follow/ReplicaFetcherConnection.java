@@ -10,6 +10,7 @@ import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.codec.Response;
 import io.odradek.wire.message.FetchRequest;
 import io.odradek.wire.message.FetchResponse;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -17,7 +18,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The connection over which a replica fetcher talks to one leader. Reconnects with exponential backoff while the leader
+ * The connection of a {@link ReplicaFetchSession} to its leader. Reconnects with exponential backoff while the leader
  * does not respond. Confined to its event loop.
  */
 final class ReplicaFetcherConnection implements PeerLink.Events {
@@ -89,6 +90,16 @@ final class ReplicaFetcherConnection implements PeerLink.Events {
     /** The number of the next request, counted from 1 across all connections. */
     long nextRequest() {
         return lastSent + 1;
+    }
+
+    /** Whether this request is in flight. */
+    boolean isAwaiting(long request) {
+        return request > lastReceived;
+    }
+
+    /** See {@link PeerLink#retainResponse}. */
+    Runnable retainResponse() {
+        return Objects.requireNonNull(link).retainResponse();
     }
 
     /** Starts connecting, unless a connection exists or the backoff has not elapsed. */

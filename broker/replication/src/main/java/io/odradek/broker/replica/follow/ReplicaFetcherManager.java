@@ -9,24 +9,34 @@ import io.odradek.broker.replica.throttle.ShardThrottle;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Manages the replica fetchers of one event loop: one for each broker that leads any of its partitions. Confined to
- * that event loop.
+ * Manages the replica fetchers of one event loop, one for each broker that leads any of its partitions, and the sessions
+ * whose connections are on it. Confined to that event loop, except for {@link #run}.
  */
 public final class ReplicaFetcherManager {
     private final ShardContext context;
+    private final FetcherLoops loops;
     private final ReplicaFetchSettings settings;
     private final ShardThrottle throttle;
     private final PeerTransport peers;
     private final Map<Integer, ReplicaFetcher> byLeader = new HashMap<>();
     private final Map<PartitionKey, ReplicaFetcher> byPartition = new HashMap<>();
+    private final Map<Integer, ReplicaFetchSession> sessions = new HashMap<>();
+    private int fetcherCount = 1;
+    private boolean endingIteration;
     private boolean closed;
 
     public ReplicaFetcherManager(
-            ShardContext context, ReplicaFetchSettings settings, ShardThrottle throttle, PeerTransport peers) {
+            ShardContext context,
+            FetcherLoops loops,
+            ReplicaFetchSettings settings,
+            ShardThrottle throttle,
+            PeerTransport peers) {
         this.context = context;
+        this.loops = loops;
         this.settings = settings;
         this.throttle = throttle;
         this.peers = peers;
@@ -43,11 +53,63 @@ public final class ReplicaFetcherManager {
             remove(partition);
         }
         if (replica.isFollower() && !closed) {
-            ReplicaFetcher fetcher = byLeader.computeIfAbsent(
-                    replica.leader(), id -> new ReplicaFetcher(id, context, settings, throttle, peers));
+            ReplicaFetcher fetcher = byLeader.computeIfAbsent(replica.leader(), this::newFetcher);
             byPartition.put(partition.key(), fetcher);
             fetcher.add(partition);
         }
+    }
+
+    private ReplicaFetcher newFetcher(int leader) {
+        ReplicaFetcherManager owner = loops.managers().apply(loops.connectionLoop(leader, fetcherCount));
+        Consumer<Consumer<ReplicaFetchSession>> session =
+                action -> owner.run(loops.own(), () -> owner.withSession(leader, action));
+        var fetcher = new ReplicaFetcher(leader, loops.own(), context, settings, throttle, session);
+        int sessionLoop = loops.sessionLoop(context.rules().brokerId(), fetcherCount);
+        session.accept(shared -> shared.join(fetcher, sessionLoop));
+        return fetcher;
+    }
+
+    /** A session exists while it has a fetcher. */
+    private void withSession(int leader, Consumer<ReplicaFetchSession> action) {
+        if (closed) {
+            return;
+        }
+        ReplicaFetchSession session =
+                sessions.computeIfAbsent(leader, id -> new ReplicaFetchSession(id, context, loops, settings, peers));
+        action.accept(session);
+        if (session.isIdle()) {
+            sessions.remove(leader);
+            session.close();
+        }
+        if (!endingIteration) {
+            context.iteration().queueFetch();
+        }
+    }
+
+    /** Runs a task on this event loop, at once if {@code from} is its index. */
+    void run(int from, Runnable task) {
+        if (from == loops.own()) {
+            task.run();
+        } else {
+            context.loop().execute(task);
+        }
+    }
+
+    /** Sets the number of connections to each leader, and moves the partitions to them. */
+    public void setFetcherCount(int count) {
+        int usable = Math.min(count, loops.count());
+        if (usable != fetcherCount) {
+            fetcherCount = usable;
+            removeAll().forEach(this::assign);
+        }
+    }
+
+    private List<HostedPartition> removeAll() {
+        List<HostedPartition> all = byLeader.values().stream()
+                .flatMap(fetcher -> fetcher.partitions().stream())
+                .toList();
+        all.forEach(this::remove);
+        return all;
     }
 
     public void remove(HostedPartition partition) {
@@ -79,27 +141,34 @@ public final class ReplicaFetcherManager {
 
     /** The leaders from which fetches fail or are overdue. */
     public List<Integer> stalledLeaders() {
-        return byLeader.values().stream()
-                .filter(ReplicaFetcher::isStalled)
-                .map(ReplicaFetcher::leader)
+        return sessions.entrySet().stream()
+                .filter(session -> session.getValue().isStalled())
+                .map(Map.Entry::getKey)
                 .toList();
     }
 
     public void brokersChanged() {
+        sessions.values().forEach(ReplicaFetchSession::brokersChanged);
         byLeader.values().forEach(ReplicaFetcher::brokersChanged);
+        context.iteration().queueFetch();
     }
 
     public void endIteration() {
-        // A plain loop: with a forEach that other callers share, the JIT compiler would compile all of this twice.
+        endingIteration = true; // The sessions' turn follows, so updates need no further iteration.
+        // Plain loops: with a forEach that other callers share, the JIT compiler would compile all of this twice.
         for (ReplicaFetcher fetcher : byLeader.values()) {
             fetcher.endIteration();
+        }
+        endingIteration = false;
+        for (ReplicaFetchSession session : sessions.values()) {
+            session.endIteration();
         }
     }
 
     public void close() {
         closed = true;
-        byLeader.values().forEach(ReplicaFetcher::close);
-        byLeader.clear();
-        byPartition.clear();
+        removeAll();
+        sessions.values().forEach(ReplicaFetchSession::close);
+        sessions.clear();
     }
 }

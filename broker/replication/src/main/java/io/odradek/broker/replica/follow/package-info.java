@@ -2,6 +2,10 @@
  * Replica fetchers, the follower side of replication. {@link ReplicaFetcherManager} has one {@link ReplicaFetcher} for
  * each broker that leads partitions of an event loop; the replica itself appends the fetched records.
  *
+ * <p>Connections belong to a pair of brokers, not to an event loop, so that their number does not grow with the cores.
+ * A follower has {@code num.replica.fetchers} of them to each leader. Each carries one {@link ReplicaFetchSession},
+ * which the fetchers of a group of loops share ({@link FetcherLoops}). Records reach their loop without a copy.
+ *
  * <p>Leaders stream to followers. A replica fetcher lists a partition once, with its log end offset, and the leader
  * checks for divergence by leader epoch (KIP-595). From then on the leader sends the next records in response to any
  * waiting request. After an error the fetcher retries with backoff.

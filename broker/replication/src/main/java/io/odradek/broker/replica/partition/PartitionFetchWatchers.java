@@ -174,7 +174,7 @@ final class PartitionFetchWatchers implements RemoteWaiter {
         request.watch().arm(continuation(request, offset), false);
     }
 
-    /** Called when a consumer is sent the last records: see {@link FetchWatch#acceptOffer}. */
+    /** Called when a client is sent the last records: see {@link FetchWatch#acceptOffer}. */
     static void offer(FetchWatch.ReadRequest request, long nextOffset) {
         request.watch().arm(continuation(request, nextOffset), true);
     }
@@ -313,7 +313,8 @@ final class PartitionFetchWatchers implements RemoteWaiter {
         retryRemoteRead();
         for (FetchWatch watch : List.copyOf(watches)) {
             stopAwaitingQuota(watch);
-            if (watch.disarm() || watch.subscriber().wantsLeadershipChanges()) {
+            if (watch.disarm() || watch.readAhead || watch.subscriber().wantsLeadershipChanges()) {
+                watch.readAhead = false;
                 iteration.send(watch.subscriber(), new FetchWatch.Notification.DataAvailable(watch, null));
             }
         }

@@ -451,14 +451,11 @@ final class PartitionReader implements IdleReplicaSweeper.Part {
             FetchWatch.ReadRequest request, LogRead logRead, long limit, boolean isThrottledRead) {
         return switch (logRead.outcome) {
             case LogSlice slice -> {
-                if (request.watch().isFollower()) {
-                    traffic.replicatedOut(slice.sizeInBytes());
-                }
                 if (isThrottledRead) {
                     throttle.consume(slice.sizeInBytes());
                 }
                 boolean more = slice.nextOffset() < limit;
-                if (!more && (request.watch().isFollower() || request.keepWatching())) {
+                if (!more && request.keepWatching()) {
                     PartitionFetchWatchers.arm(request, slice.nextOffset());
                 } else if (!more) {
                     PartitionFetchWatchers.offer(request, slice.nextOffset());
@@ -535,7 +532,7 @@ final class PartitionReader implements IdleReplicaSweeper.Part {
                 replica.leader(),
                 replica.leaderEpoch(),
                 request.watch().isFollower()
-                        ? new PartitionReadResult.ForFollower(cleanedByAll(replica, log))
+                        ? new PartitionReadResult.ForFollower(cleanedByAll(replica, log), traffic)
                         : new PartitionReadResult.ForConsumer(
                                 lastStable(),
                                 logRead.aborted,

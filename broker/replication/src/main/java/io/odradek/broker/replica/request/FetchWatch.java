@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
  * <p>The exception is the <i>offer</i>. A consumer that was sent the last records will next ask for the offset after
  * them, so the read arms the watch there in advance, and offers it. The session can then {@link #acceptOffer accept} it
  * instead of reading again, which on another event loop takes a message in each direction. New records withdraw an open
- * offer without a notification. One atomic operation decides which of the two came first.
+ * offer without a notification. One atomic operation decides which of the two came first. A follower's session accepts
+ * when it sends the records, so nothing more is read ahead while they wait.
  */
 public final class FetchWatch {
     private static final AtomicReferenceFieldUpdater<FetchWatch, @Nullable ReadRequest> OFFER =
@@ -193,7 +194,7 @@ public final class FetchWatch {
     }
 
     /**
-     * Accepts the open offer if it matches a consumer's request. Called on the subscriber's event loop.
+     * Accepts the open offer if it matches the session's position. Called on the subscriber's event loop.
      *
      * @return whether the subscriber will be notified of records from {@code offset}, as after an empty read there
      */

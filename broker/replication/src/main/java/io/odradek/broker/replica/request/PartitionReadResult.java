@@ -51,9 +51,13 @@ public record PartitionReadResult(
         public static final ForConsumer UNKNOWN = new ForConsumer(-1, List.of(), -1, false, null);
     }
 
-    /** @param compactedOffset all replicas have compacted up to it; -1 if unknown */
-    public record ForFollower(long compactedOffset) implements Details {
-        public static final ForFollower UNKNOWN = new ForFollower(-1);
+    /**
+     * @param compactedOffset all replicas have compacted up to it; -1 if unknown
+     * @param traffic the topic's counters, for {@link #countAsSent}
+     */
+    public record ForFollower(
+            long compactedOffset, @Nullable TopicTraffic traffic) implements Details {
+        public static final ForFollower UNKNOWN = new ForFollower(-1, null);
     }
 
     public ForConsumer forConsumer() {
@@ -99,11 +103,14 @@ public record PartitionReadResult(
         return slice == null ? 0 : slice.sizeInBytes();
     }
 
-    /** Adds a consumer's records to their topic's outgoing bytes. */
+    /** Adds the records to their topic's outgoing bytes. */
     public void countAsSent() {
-        @Nullable TopicTraffic traffic = forConsumer().traffic;
-        if (traffic != null) {
-            traffic.sentToConsumer(sizeInBytes());
+        @Nullable TopicTraffic toConsumer = forConsumer().traffic;
+        @Nullable TopicTraffic toFollower = forFollower().traffic;
+        if (toConsumer != null) {
+            toConsumer.sentToConsumer(sizeInBytes());
+        } else if (toFollower != null) {
+            toFollower.sentToFollower(sizeInBytes());
         }
     }
 

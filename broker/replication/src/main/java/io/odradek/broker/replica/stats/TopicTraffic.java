@@ -4,10 +4,12 @@ import io.odradek.wire.api.ErrorCode;
 import java.util.concurrent.atomic.AtomicLongFieldUpdater;
 import org.jspecify.annotations.Nullable;
 
-/** The produce and fetch counters of one topic, or of all topics, on one event loop. Confined to that event loop, except for {@link #sentToConsumer}. */
+/** The produce and fetch counters of one topic, or of all topics, on one event loop. Confined to that event loop, except for the bytes sent. */
 public final class TopicTraffic {
     private static final AtomicLongFieldUpdater<TopicTraffic> BYTES_OUT =
             AtomicLongFieldUpdater.newUpdater(TopicTraffic.class, "bytesOut");
+    private static final AtomicLongFieldUpdater<TopicTraffic> REPLICATION_BYTES_OUT =
+            AtomicLongFieldUpdater.newUpdater(TopicTraffic.class, "replicationBytesOut");
 
     /**
      * A snapshot of the counters.
@@ -60,7 +62,7 @@ public final class TopicTraffic {
     private long bytesIn;
     private volatile long bytesOut;
     private long replicationBytesIn;
-    private long replicationBytesOut;
+    private volatile long replicationBytesOut;
     private long writes;
     private long failedWrites;
     private long otherFailedWrites;
@@ -126,10 +128,11 @@ public final class TopicTraffic {
         }
     }
 
-    public void replicatedOut(int bytes) {
-        replicationBytesOut += bytes;
+    /** Likewise called on the fetch session's event loop. */
+    public void sentToFollower(int bytes) {
+        REPLICATION_BYTES_OUT.addAndGet(this, bytes);
         if (all != null) {
-            all.replicatedOut(bytes);
+            all.sentToFollower(bytes);
         }
     }
 

@@ -23,7 +23,7 @@ final class ShardTrafficTest {
         silk.fetched();
         silk.fetchFailed();
         wool.sentToConsumer(70);
-        silk.replicatedOut(20);
+        silk.sentToFollower(20);
         silk.replicatedIn(10);
 
         var ofWool = new Totals(3, 100, 70, 0, 0, 4, 3, 1, 900, 0, 0);
