@@ -215,11 +215,10 @@ public final class Journal {
         }
     }
 
-    /** The entries get their place under the lock, and are committed outside it. */
+    /** The entries get their place under the lock, and are copied and committed outside it, so that overlapping writes use several cores. */
     private int write(List<Piece> pieces, JournalMaintenance activeUpkeep) throws IOException {
         JournalAppender to = null;
         try {
-            int taken;
             lock.lock();
             try {
                 if (upkeep == null) {
@@ -227,12 +226,13 @@ public final class Journal {
                 }
                 to = appenders.acquire(activeUpkeep.partBytes());
                 requireHealthy();
-                taken = add(pieces, to, activeUpkeep);
+                place(pieces, to, activeUpkeep);
             } finally {
                 lock.unlock();
             }
+            var _ = to.fill();
             to.commit();
-            return taken;
+            return to.filled();
         } catch (DiskFullException | OpenFilesException e) {
             throw e;
         } catch (IOException e) {
@@ -266,15 +266,21 @@ public final class Journal {
         return true;
     }
 
-    /** Returns the appender that has taken all pieces, still acquired. */
+    /** Returns the appender that has taken all pieces, still acquired. No other write is in flight, so none waits for the lock. */
     private @Nullable JournalAppender tryAdd(List<Piece> pieces, JournalMaintenance activeUpkeep) {
         if (pieces.isEmpty() || failure != null || !lock.tryLock()) {
             return null;
         }
         JournalAppender to = appenders.tryAcquire();
         try {
-            if (to == null || (to.canStart(pieces) && add(pieces, to, activeUpkeep) == pieces.size())) {
-                return to;
+            if (to == null) {
+                return null;
+            }
+            if (to.canStart(pieces)) {
+                place(pieces, to, activeUpkeep);
+                if (to.fill()) {
+                    return to;
+                }
             }
         } catch (IOException e) {
             halt(e); // The next write reports it.
@@ -294,25 +300,24 @@ public final class Journal {
         }
     }
 
-    private int add(List<Piece> pieces, JournalAppender to, JournalMaintenance activeUpkeep) throws IOException {
-        int taken = 0;
+    /** Stops at the first piece for which there is no space. */
+    private void place(List<Piece> pieces, JournalAppender to, JournalMaintenance activeUpkeep) throws IOException {
         for (Piece piece : pieces) {
             if (!to.fits(piece)) {
+                if (!to.fill()) {
+                    return;
+                }
                 // A stalled write must not still be in flight when the ring comes back to its blocks.
                 appenders.awaitOthers(to);
                 long next = activeUpkeep.advance();
                 if (next < 0) {
-                    break;
+                    return;
                 }
                 to.beginPart(next);
             }
-            if (!to.add(piece)) {
-                break;
-            }
+            to.place(piece);
             activeUpkeep.noteWritten(piece);
-            taken++;
         }
-        return taken;
     }
 
     /** Notes that the log has fsynced {@code segment} and has no journal write for it in flight. */

@@ -6,13 +6,15 @@ import io.odradek.log.io.OpenFilesException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 
 /**
  * Appends entries to the journal in whole blocks; a partly filled block is rewritten with its earlier contents. Entries
- * are durable once {@link #commit} returns. Confined to the thread that has acquired it.
+ * get their {@link #place} under the journal's lock, are copied and checksummed outside it ({@link #fill}), and are durable
+ * once {@link #commit} returns. Confined to the thread that has acquired it.
  */
 final class JournalAppender {
     private static final int INITIAL_BUFFER_BYTES = 512 << 10;
@@ -32,8 +34,13 @@ final class JournalAppender {
 
     private long partEnd;
 
-    /** The file position after the last entry. Unlike {@link #start}, a commit does not change it. */
+    /** The file position after the last place given. It changes only under the journal's lock. */
     private long entriesEnd;
+
+    /** The pieces that have a place, and are not in the buffer yet. */
+    private final List<Piece> placed = new ArrayList<>();
+
+    private int filled;
 
     private int used;
     private boolean unwritten;
@@ -61,9 +68,17 @@ final class JournalAppender {
         available.release();
     }
 
+    /** Continues after its own last entry. Places that it could not fill are given again. */
+    void resume() {
+        entriesEnd = start + used;
+        placed.clear();
+        filled = 0;
+    }
+
     /** Continues in the first block that {@code previous}, which may be committing, does not use. */
     void continueAfter(JournalAppender previous) {
         moveTo(Math.ceilDiv(previous.entriesEnd, Disk.BLOCK_BYTES) * Disk.BLOCK_BYTES, previous.partEnd);
+        resume();
     }
 
     private void moveTo(long at, long newPartEnd) {
@@ -76,19 +91,42 @@ final class JournalAppender {
 
     /** Returns whether the entry fits into the current part of the ring. */
     boolean fits(Piece piece) {
-        return start + used + JournalEntry.HEADER_BYTES + piece.length() <= partEnd;
+        return entriesEnd + JournalEntry.HEADER_BYTES + piece.length() <= partEnd;
     }
 
+    /** Call it only once all places are filled. */
     void beginPart(long at) throws IOException {
         write();
         moveTo(at, at + partBytes);
     }
 
-    /**
-     * Copies a range that {@link #fits} from its file. Returns false, and adds nothing, if it cannot be read, as after a
-     * truncation.
-     */
-    boolean add(Piece piece) throws IOException {
+    /** Reserves the next place for a range that {@link #fits}. */
+    void place(Piece piece) {
+        placed.add(piece);
+        entriesEnd += JournalEntry.HEADER_BYTES + piece.length();
+    }
+
+    /** Copies the placed ranges from their files. Returns false at one that cannot be read, as after a truncation, and drops the rest. */
+    boolean fill() throws IOException {
+        try {
+            for (Piece piece : placed) {
+                if (!add(piece)) {
+                    return false;
+                }
+                filled++;
+            }
+            return true;
+        } finally {
+            placed.clear();
+        }
+    }
+
+    /** The number of entries since it was acquired. */
+    int filled() {
+        return filled;
+    }
+
+    private boolean add(Piece piece) throws IOException {
         int size = JournalEntry.HEADER_BYTES + piece.length();
         if (used + size > buffer.capacity() && buffer.capacity() < MAX_BUFFER_BYTES) {
             buffer = allocate(Math.min(2 * buffer.capacity(), MAX_BUFFER_BYTES)).put(0, buffer, 0, used);
@@ -104,7 +142,6 @@ final class JournalAppender {
         new JournalEntry(piece.ticket(), piece.baseOffset(), piece.position(), piece.length(), checksum)
                 .write(buffer, used);
         used += size;
-        entriesEnd = start + used;
         unwritten = true;
         return true;
     }
@@ -122,7 +159,7 @@ final class JournalAppender {
         }
     }
 
-    /** Whether {@link #add} and {@link #startCommit} can take all these pieces without blocking. */
+    /** Whether {@link #fill} and {@link #startCommit} can take all these pieces without blocking. */
     boolean canStart(List<Piece> pieces) {
         long needed = used;
         for (Piece piece : pieces) {

@@ -26,6 +26,7 @@ final class JournalAppenders {
     JournalAppender acquire(int partBytes) throws IOException {
         JournalAppender previous = last;
         if (previous != null && previous.tryAcquire()) {
+            previous.resume();
             return previous;
         }
         JournalAppender next = acquireAny(partBytes);
@@ -39,7 +40,11 @@ final class JournalAppenders {
     /** Like {@link #acquire}, but null instead of an appender that would have to be opened or awaited. */
     @Nullable
     JournalAppender tryAcquire() {
-        return last != null && last.tryAcquire() ? last : null;
+        if (last == null || !last.tryAcquire()) {
+            return null;
+        }
+        last.resume();
+        return last;
     }
 
     private JournalAppender acquireAny(int partBytes) throws IOException {

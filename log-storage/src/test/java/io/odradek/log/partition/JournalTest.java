@@ -16,11 +16,14 @@ import io.odradek.log.io.SimulatedCrash;
 import io.odradek.log.io.WrappedDisk;
 import io.odradek.log.journal.Journal;
 import io.odradek.log.journal.JournalConfig;
+import io.odradek.log.journal.Piece;
 import io.odradek.log.segment.SegmentFiles;
 import io.odradek.testing.Effort;
 import java.io.IOException;
+import java.lang.reflect.Proxy;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
@@ -341,6 +344,28 @@ final class JournalTest {
         for (PartitionLog log : logs) {
             log.close(true);
         }
+    }
+
+    /** The first write's second range turns out to be truncated, which leaves its place empty between the two writes. */
+    @Test
+    void aWriteDoesNotWaitWhileAnotherCopiesItsRecords() throws Exception {
+        startWritten(1, LARGE);
+        assertEquals(1, appendToAll(10));
+        FlushTask other = append(logs.getFirst(), 5_000);
+        var truncated = (DiskFile) Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {DiskFile.class}, (_, _, _) -> {
+                    Thread writer = Thread.ofPlatform().start(() -> FlushTask.runTogether(journal, List.of(other)));
+                    assertTrue(writer.join(Duration.ofSeconds(10)), "the other write waits");
+                    return -1;
+                });
+        try (DiskFile readable = disk.open(segment(0), Disk.Mode.READ)) {
+            List<Piece> pieces = List.of(
+                    new Piece(7, segment(0), readable, 0, 0, 10), new Piece(7, segment(0), truncated, 0, 10, 9_000));
+            assertEquals(1, journal.write(pieces));
+        }
+        logs.getFirst().completeFlush(other);
+        assertEquals(1, appendToAll(10));
+        assertAllSurvivesAPowerCut();
     }
 
     @Test
