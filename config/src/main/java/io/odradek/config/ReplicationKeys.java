@@ -81,10 +81,10 @@ public final class ReplicationKeys {
             "Backoff of a follower after a fetch error for a partition. A leader change ends it early.");
     public static final ConfigKey<Integer> FETCHERS = ofInt(
                     "num.replica.fetchers",
+                    4,
                     1,
-                    1,
-                    "The connections over which a follower fetches from each leader, at most one per event loop. Raise it"
-                            + " if one connection or one core cannot carry the replication between two brokers.")
+                    "The connections over which a follower fetches from each leader, at most one per event loop. Fewer"
+                            + " than event loops cost some CPU time, because records then change threads.")
             .dynamic();
     public static final ConfigKey<Integer> SOCKET_TIMEOUT_MS = ofInt(
             "replica.socket.timeout.ms",
