@@ -125,7 +125,7 @@ public final class ShardReplicas {
         boolean writesAtOnce = context.durability() == Durability.PAGE_CACHE;
         this.maintenance = new ShardMaintenance(
                 new ReplicaTicker(loop),
-                new CheckpointScheduler(loop),
+                new CheckpointScheduler(loop, ground.shards().count()),
                 recoveryBudgets.map((_, budget) -> new RecoveryMarkScheduler(loop, budget)),
                 spaces.map((path, space) -> new TailWriter(loop, ground.io().of(path), space, writesAtOnce)),
                 new OpenLogCache(loop, settings.openLogsMax()),

@@ -80,7 +80,9 @@ final class GroupCommit {
 
     /** The flush has completed or failed. */
     private void onFlushDone(FlushTask task) {
-        maintenance.checkpoints().flushed(host);
+        if (!checkpointDue) {
+            maintenance.checkpoints().flushed(host);
+        }
         long recoveryPoint = log.recoveryPoint();
         try {
             complete(task);
@@ -119,6 +121,7 @@ final class GroupCommit {
      * Retries a transient failure, because nothing else would trigger another flush for those who wait for this one.
      */
     private void onFlushFailed(LogException e) {
+        maintenance.checkpoints().flushed(host);
         disk.logFailed(partition, e);
         if (e.isTransient()) {
             disk.retryLater(host::flush);

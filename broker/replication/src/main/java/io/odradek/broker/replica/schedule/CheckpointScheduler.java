@@ -3,11 +3,13 @@ package io.odradek.broker.replica.schedule;
 import io.odradek.broker.replica.store.LogCheckpoint;
 import io.odradek.log.shard.Shard;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.SequencedSet;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Tracks which logs of an event loop have changed since their last checkpoint, and paces the advancing of their
@@ -25,15 +27,31 @@ public final class CheckpointScheduler {
 
     private static final long GAP_NANOS_MAX = 100_000_000;
 
+    /**
+     * All event loops together have a checkpoint in progress for at most this fraction (1/n) of the time. A disk with few
+     * IOPS would otherwise spend them all on checkpoints. The round then takes longer, and recovery marks bound the recovery.
+     */
+    private static final int TIME_DIVISOR = 4;
+
+    private static final long SLOW_GAP_NANOS_MAX = 10_000_000_000L;
+
     private final Shard shard;
+    private final int loops;
     private Set<ManagedReplica> changed = new LinkedHashSet<>();
     private final Set<ManagedReplica> needRecoveryPoint = new LinkedHashSet<>();
     private final SequencedSet<ManagedReplica> waiting = new LinkedHashSet<>();
-    private final Set<ManagedReplica> inFlight = new HashSet<>();
+
+    /** With the time at which each began. */
+    private final Map<ManagedReplica, Long> inFlight = new HashMap<>();
+
+    /** The gap that the durations of the last checkpoints call for. */
+    private long slowGapNanos;
+
     private long gapNanos;
     private boolean advancing;
 
-    public CheckpointScheduler(Shard shard) {
+    public CheckpointScheduler(Shard shard, int loops) {
+        this.loops = loops;
         this.shard = shard;
     }
 
@@ -49,7 +67,7 @@ public final class CheckpointScheduler {
         changed.remove(partition);
         needRecoveryPoint.remove(partition);
         waiting.remove(partition);
-        flushed(partition);
+        inFlight.remove(partition);
     }
 
     /**
@@ -83,15 +101,19 @@ public final class CheckpointScheduler {
         return taken;
     }
 
-    /** A flush of its log has completed, which may also complete a checkpoint. */
+    /** A flush of its log has ended, and no checkpoint waits for the next. */
     public void flushed(ManagedReplica partition) {
-        inFlight.remove(partition);
+        @Nullable Long startNanos = inFlight.remove(partition);
+        if (startNanos != null) {
+            long gap = Math.min(SLOW_GAP_NANOS_MAX, (shard.nanoTime() - startNanos) * TIME_DIVISOR * loops);
+            slowGapNanos = (slowGapNanos + gap) / 2;
+        }
     }
 
     private void advance() {
         while (inFlight.size() < MAX_CONCURRENT && !waiting.isEmpty()) {
             ManagedReplica next = waiting.removeFirst();
-            inFlight.add(next);
+            inFlight.put(next, shard.nanoTime());
             if (next.checkpoint()) {
                 break;
             }
@@ -99,7 +121,7 @@ public final class CheckpointScheduler {
         }
         advancing = !waiting.isEmpty();
         if (advancing) {
-            Shard.Timer _ = shard.schedule(this::advance, gapNanos);
+            Shard.Timer _ = shard.schedule(this::advance, Math.max(gapNanos, slowGapNanos));
         }
     }
 }

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 final class CheckpointSchedulerTest {
     private final ManualShard shard = new ManualShard();
-    private final CheckpointScheduler checkpoints = new CheckpointScheduler(shard);
+    private final CheckpointScheduler checkpoints = new CheckpointScheduler(shard, 1);
     private final List<ManagedReplica> started = new ArrayList<>();
 
     private final class Log extends ManagedReplica {
@@ -87,13 +87,27 @@ final class CheckpointSchedulerTest {
     }
 
     @Test
+    void aSlowDiskSpendsAQuarterOfItsTimeOnCheckpoints() {
+        beginRound(1_000);
+        int done = 0;
+        int busyMs = 0;
+        for (int ms = 0; ms < 60_000; ms += 10) {
+            shard.advanceMs(10);
+            if (done < started.size() && (busyMs += 10) % 100 == 0) {
+                checkpoints.flushed(started.get(done++));
+            }
+        }
+        assertEquals(15_000, busyMs, 1_000);
+    }
+
+    @Test
     void stalledDiskGetsAtMostSixteenConcurrentCheckpoints() {
         beginRound(100);
         for (int second = 0; second < 60; second++) {
             shard.advanceMs(1_000);
         }
         assertEquals(16, started.size());
-        withQuickDisk(10_000);
+        withQuickDisk(30_000);
         assertEquals(100, started.size());
     }
 }
