@@ -27,6 +27,9 @@ record VolumeBenchmark(int megabytesPerSecond, int iops, Set<Load> loads, int se
     /** For the file system, the journal, and what the producers still have buffered when a load ends. */
     private static final int SPARE_MEGABYTES = 4_000;
 
+    /** Not measured: each partition creates files for its first records, and Odradek's journal grows to its size. */
+    private static final int FIRST_WRITES_SECONDS = 15;
+
     /** Each producer has at most 5 batches of 16 KiB in flight for a partition. */
     enum Load {
         ONE(1, 16, Routing.DEFAULT),
@@ -59,7 +62,7 @@ record VolumeBenchmark(int megabytesPerSecond, int iops, Set<Load> loads, int se
 
     @Override
     public void run(Trial trial) throws Exception {
-        int megabytes = SPARE_MEGABYTES + 4 * loads.size() * seconds * megabytesPerSecond;
+        int megabytes = SPARE_MEGABYTES + 4 * loads.size() * (seconds + FIRST_WRITES_SECONDS) * megabytesPerSecond;
         var limits = new LimitedVolumes.Limits(megabytes, megabytesPerSecond, iops);
         Contender contender = trial.contender();
         try (var volumes = LimitedVolumes.create(NODES, limits);
@@ -74,6 +77,7 @@ record VolumeBenchmark(int megabytesPerSecond, int iops, Set<Load> loads, int se
 
     private void measure(Trial trial, ProcessCluster cluster, Load load) throws Exception {
         ProducerFleet fleet = load.fleet(cluster, load.name());
+        var _ = fleet.run(cluster, FIRST_WRITES_SECONDS);
         DeviceWrites before = DeviceWrites.of(cluster).orElseThrow();
         long storedBefore = storedBytes(cluster);
         ProducerFleet.Report report = fleet.run(cluster, Duration.ofSeconds(seconds), seconds);
