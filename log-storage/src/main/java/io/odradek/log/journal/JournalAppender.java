@@ -52,7 +52,8 @@ final class JournalAppender {
         this.buffer = allocate(Math.min(INITIAL_BUFFER_BYTES, partBytes));
     }
 
-    private static ByteBuffer allocate(int capacity) {
+    /** A buffer for direct I/O. */
+    static ByteBuffer allocate(int capacity) {
         return ByteBuffer.allocateDirect(capacity + Disk.BLOCK_BYTES).alignedSlice(Disk.BLOCK_BYTES);
     }
 

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -28,7 +29,13 @@ final class JournalMaintenance {
     /** The journal takes at most 1/64 of the free space on its disk. */
     private static final int FREE_SPACE_DIVISOR = 64;
 
-    private static final int ZEROS_BYTES = 256 << 10;
+    private static final int ZEROS_BYTES = 64 << 10;
+
+    /**
+     * On a busy disk each write waits for its turn, so smaller ones would fall behind the entries. Logs then fsync their
+     * own files, which makes the disk busier still.
+     */
+    private static final int FILL_BYTES = 2 << 20;
 
     private final Disk disk;
     private final Path directory;
@@ -223,10 +230,13 @@ final class JournalMaintenance {
 
     /** Preallocates with zeros, so that later writes need no metadata update in the file system's own journal. */
     private void fill(long from, int bytes) throws IOException {
-        ByteBuffer zeros = ByteBuffer.allocate(Math.min(ZEROS_BYTES, bytes));
+        ByteBuffer zeros = JournalAppender.allocate(ZEROS_BYTES);
         try (DiskFile file = journal.open(Disk.Mode.BLOCKS)) {
-            for (int at = 0; at < bytes; at += zeros.capacity()) {
-                file.write(zeros.clear().limit(Math.min(zeros.capacity(), bytes - at)), from + at);
+            for (int at = 0; at < bytes; at += FILL_BYTES) {
+                int length = Math.min(FILL_BYTES, bytes - at);
+                var sources = new ByteBuffer[Math.ceilDiv(length, ZEROS_BYTES)];
+                Arrays.setAll(sources, i -> zeros.slice(0, Math.min(ZEROS_BYTES, length - i * ZEROS_BYTES)));
+                file.write(sources, from + at);
             }
             file.sync();
         }
