@@ -50,7 +50,7 @@ public final class LogKeys {
                     60_000,
                     100,
                     "How often a broker starts to advance the recovery points of its logs. With many"
-                            + " logs, the checkpoints are spread over up to 50 s.")
+                            + " logs, the checkpoints are spread over up to 50 s, or longer if the disk is slow.")
             .roundedUp(0, 100);
     public static final ConfigKey<Long> RECOVERY_MAX_BYTES = ofLong(
             "log.recovery.max.bytes",

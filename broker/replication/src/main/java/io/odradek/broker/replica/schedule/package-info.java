@@ -17,7 +17,7 @@
  *
  * <p>Open files are bounded. Idle logs keep their files open only up to half of {@code ulimit -n} ({@code
  * OpenLogCache}), and logs that were just recovered at startup keep none. A checkpoint needs all files of a log, so
- * checkpoints are spread over each minute, at most 16 at a time.
+ * checkpoints are spread over each minute, at most 16 at a time, and over longer on a slow disk.
  */
 @NullMarked
 package io.odradek.broker.replica.schedule;
