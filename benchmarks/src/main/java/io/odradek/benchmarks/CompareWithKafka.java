@@ -56,7 +56,7 @@ final class CompareWithKafka implements Callable<Integer> {
     }
 
     private void runStage(List<Workload> stage, Plan plan, ComparisonReport report) throws IOException {
-        var rule = new WarmUpRule(Duration.ofSeconds(options.warmUpSeconds));
+        var rule = new WarmUpRule(Duration.ofSeconds(options.warmUpSeconds), samples::addWarmUp);
         try (var clusters = new WarmClusters(rule, plan::steadyBenchmarks, samples::note)) {
             for (int round = 1; round <= plan.rounds(stage); round++) {
                 if (round > 1 && plan.isTooLateForAnotherRound(stage, elapsed())) {

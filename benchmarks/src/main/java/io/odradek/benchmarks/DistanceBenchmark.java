@@ -5,6 +5,7 @@ import io.odradek.benchmarks.delay.SlowFsync;
 import io.odradek.benchmarks.load.ApacheTools;
 import io.odradek.benchmarks.load.ApacheTools.ProducerLoad;
 import io.odradek.benchmarks.load.Latency;
+import io.odradek.benchmarks.load.LongRunningProducers;
 import io.odradek.benchmarks.load.PacedProducer;
 import io.odradek.benchmarks.load.ProducerFleet;
 import io.odradek.benchmarks.load.ProducerFleet.Routing;
@@ -84,8 +85,12 @@ record DistanceBenchmark(int roundTripMs, int seconds) implements Benchmark {
         cluster.createTopic(load.topic(), PARTITIONS, NODES, TOPIC);
         var fleet = new ProducerFleet(load, PARTITIONS, CONCURRENT_REQUESTS, Sending.SINGLE_RECORD, Routing.FIXED);
         WarmUpRule.Load warmUp = duration -> fleet.run(cluster, duration).cpuPerRecord();
-        trial.clusters().rule().apply(cluster, List.of(warmUp), trial::note);
-        add(trial, fleet.run(cluster, seconds).latency());
+        try {
+            trial.untilSteady(cluster, List.of(warmUp));
+            add(trial, fleet.run(cluster, seconds).latency());
+        } finally {
+            LongRunningProducers.close(cluster);
+        }
         measureThroughput(trial, cluster);
     }
 

@@ -31,12 +31,15 @@ record HeadlineTable(Samples samples, ComparisonOptions options) {
 
     private List<Row> rows() {
         String one = ThroughputBenchmark.ONE_PARTITION;
+        String large = ThroughputBenchmark.LARGE_BATCHES;
         String small = ThroughputBenchmark.SMALL_RECORDS;
         String acknowledged = LatencyBenchmark.acknowledged(LatencyBenchmark.DEFAULT_LINGER_MS);
         double gigabytes = options.gigabytes.getFirst();
         return List.of(
                 rate("1 partition, 1,000 B records", Workload.THROUGHPUT, one),
                 new Row("", CPU, Workload.THROUGHPUT.measure(one + ": all nodes", Unit.CPU_SECONDS_PER_MILLION)),
+                rate("the same in batches of 500 KB", Workload.THROUGHPUT, large),
+                new Row("", CPU, Workload.THROUGHPUT.measure(large + ": all nodes", Unit.CPU_SECONDS_PER_MILLION)),
                 rate("6 partitions, 100 B records", Workload.THROUGHPUT, small),
                 new Row("", CPU, Workload.THROUGHPUT.measure(small + ": all nodes", Unit.CPU_SECONDS_PER_MILLION)),
                 rate("1 record per request, 1 producer", Workload.TINY, SingleRecordBenchmark.name(1)),

@@ -155,7 +155,7 @@ final class ReplayBenchmark implements Callable<Integer> {
                     return CpuTime.of(pids).since(before).sum() / requests;
                 })
                 .toList();
-        new WarmUpRule(Duration.ofSeconds(warmUpSeconds))
+        new WarmUpRule(Duration.ofSeconds(warmUpSeconds), _ -> {})
                 .apply(cluster, warmUp, note -> System.out.println(contender.title() + ": " + note));
         return rows;
     }

@@ -101,9 +101,9 @@ record TargetTable(Samples samples, ComparisonOptions options) {
     private void addLoops(List<Row> rows) {
         for (var load : ManyProducersBenchmark.LOADS) {
             rows.add(atMost(
-                    "CPU per record with 4 loops, relative to 1: " + load.name(),
+                    "CPU per record with 16 loops, relative to 1: " + load.name(),
                     relative(
-                            Workload.LOOPS.measure(EventLoopsBenchmark.cpu(load, 4), Unit.CPU_SECONDS_PER_MILLION),
+                            Workload.LOOPS.measure(EventLoopsBenchmark.cpu(load, 16), Unit.CPU_SECONDS_PER_MILLION),
                             Workload.LOOPS.measure(EventLoopsBenchmark.cpu(load, 1), Unit.CPU_SECONDS_PER_MILLION)),
                     1.25));
         }
@@ -124,7 +124,14 @@ record TargetTable(Samples samples, ComparisonOptions options) {
         }
     }
 
+    private Row cpuPerRecord(String load, double target) {
+        Measure cpu = Workload.THROUGHPUT.measure(load + ": all nodes", Unit.CPU_SECONDS_PER_MILLION);
+        return atMost("CPU per record, " + load + ", relative to Apache Kafka", against(Contender.APACHE, cpu), target);
+    }
+
     private void addThroughput(List<Row> rows) {
+        rows.add(cpuPerRecord(ThroughputBenchmark.ONE_PARTITION, 0.33));
+        rows.add(cpuPerRecord(ThroughputBenchmark.LARGE_BATCHES, 0.45));
         rows.add(atMost(
                 "CPU for fan-out, relative to Apache Kafka",
                 against(Contender.APACHE, Workload.FANOUT.measure(FanOutBenchmark.CPU, Unit.CPU_SECONDS_PER_MILLION)),

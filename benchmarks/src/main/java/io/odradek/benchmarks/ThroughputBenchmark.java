@@ -1,11 +1,11 @@
 package io.odradek.benchmarks;
 
-import io.odradek.benchmarks.load.ApacheTools;
-import io.odradek.benchmarks.load.ApacheTools.Produced;
 import io.odradek.benchmarks.load.ApacheTools.ProducerLoad;
 import io.odradek.benchmarks.load.CpuTime;
 import io.odradek.benchmarks.load.DeviceWrites;
 import io.odradek.benchmarks.load.ProducerFleet;
+import io.odradek.benchmarks.load.ProducerFleet.Routing;
+import io.odradek.benchmarks.load.ProducerFleet.Sending;
 import io.odradek.benchmarks.report.Unit;
 import io.odradek.it.cluster.ProcessCluster;
 import java.util.ArrayList;
@@ -14,14 +14,15 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Measures maximum produce throughput with Apache Kafka's ProducerPerformance. Every contender gets the same records.
+ * Measures maximum produce throughput with one long-running Java producer for each load.
  *
- * @param seconds the duration of a measured run at the load's nominal {@code perSecond} rate
+ * @param seconds the duration of a measured run
  * @param brief whether to run only the loads of the summary tables
  */
 record ThroughputBenchmark(int seconds, boolean brief) implements SteadyBenchmark {
     static final String ONE_PARTITION = "1 partition, 1000 B";
     static final String SMALL_RECORDS = "6 partitions, 100 B";
+    static final String LARGE_BATCHES = "1 partition, 1000 B, batches of 500 KB";
 
     /** Short retention, so that the rounds of all contenders fit on the disk. */
     static final Map<String, String> SHORT_RETENTION = Map.of(
@@ -30,20 +31,23 @@ record ThroughputBenchmark(int seconds, boolean brief) implements SteadyBenchmar
             "retention.bytes", "268435456",
             "file.delete.delay.ms", "1000");
 
-    private record Load(String name, int partitions, int perSecond, ProducerLoad load) {}
+    private record Load(String name, int partitions, ProducerLoad load) {
+        ProducerFleet.Report run(ProcessCluster cluster, int seconds) throws Exception {
+            return new ProducerFleet(load, partitions, 1, Sending.BATCHED, Routing.DEFAULT).run(cluster, seconds);
+        }
+    }
 
     private static final List<Load> LOADS = List.of(
-            new Load(ONE_PARTITION, 1, 40_000, new ProducerLoad("single", 1000, List.of("acks=all"))),
+            new Load(ONE_PARTITION, 1, new ProducerLoad("single", 1000, List.of("acks=all"))),
             new Load(
-                    "1 partition, 1000 B, acks=1",
+                    LARGE_BATCHES,
                     1,
-                    40_000,
-                    new ProducerLoad("single-acks-1", 1000, List.of("acks=1"))),
-            new Load(SMALL_RECORDS, 6, 250_000, new ProducerLoad("small", 100, List.of("acks=all"))),
+                    new ProducerLoad("large-batches", 1000, List.of("acks=all", "batch.size=500000"))),
+            new Load("1 partition, 1000 B, acks=1", 1, new ProducerLoad("single-acks-1", 1000, List.of("acks=1"))),
+            new Load(SMALL_RECORDS, 6, new ProducerLoad("small", 100, List.of("acks=all"))),
             new Load(
                     "6 partitions, 1000 B, lz4, batches of 128 KiB",
                     6,
-                    80_000,
                     new ProducerLoad(
                             "compressed",
                             1000,
@@ -51,31 +55,28 @@ record ThroughputBenchmark(int seconds, boolean brief) implements SteadyBenchmar
 
     private List<Load> loads() {
         return LOADS.stream()
-                .filter(load -> !brief || List.of(ONE_PARTITION, SMALL_RECORDS).contains(load.name))
+                .filter(load -> !brief
+                        || List.of(ONE_PARTITION, LARGE_BATCHES, SMALL_RECORDS).contains(load.name))
                 .toList();
     }
 
-    /** The warm-up's producer runs in this JVM: starting ProducerPerformance would take as long as each of its runs. */
     @Override
     public List<WarmUpRule.Load> prepare(ProcessCluster cluster) throws Exception {
         var warmUps = new ArrayList<WarmUpRule.Load>();
         for (Load load : loads()) {
             cluster.createTopic(load.load.topic(), load.partitions, 3, SHORT_RETENTION);
-            var producer = new ProducerFleet(
-                    load.load, load.partitions, 1, ProducerFleet.Sending.BATCHED, ProducerFleet.Routing.DEFAULT);
-            warmUps.add(duration -> producer.run(cluster, duration).cpuPerRecord());
+            warmUps.add(duration -> load.run(cluster, duration).cpuPerRecord());
         }
         return warmUps;
     }
 
     @Override
-    public void measure(Trial trial, ProcessCluster cluster) {
+    public void measure(Trial trial, ProcessCluster cluster) throws Exception {
         for (Load load : loads()) {
             Optional<DeviceWrites> writtenBefore = DeviceWrites.of(cluster);
-            CpuTime before = CpuTime.of(cluster);
-            Produced produced = new ApacheTools(cluster).produce(load.load, (long) load.perSecond * seconds);
-            add(trial, load, produced, CpuTime.of(cluster).since(before));
-            double stored = (double) produced.records()
+            ProducerFleet.Report produced = load.run(cluster, seconds);
+            add(trial, load, produced);
+            double stored = (double) produced.written()
                     * load.load.recordBytes()
                     * cluster.nodes().size();
             writtenBefore
@@ -84,10 +85,11 @@ record ThroughputBenchmark(int seconds, boolean brief) implements SteadyBenchmar
         }
     }
 
-    private static void add(Trial trial, Load load, Produced produced, CpuTime cpu) {
+    private static void add(Trial trial, Load load, ProducerFleet.Report produced) {
+        CpuTime cpu = produced.cpu();
         trial.add(load.name, Unit.RECORDS_PER_SECOND, produced.perSecond());
-        trial.add(load.name + ": p50", Unit.MS, produced.p50Ms());
-        trial.add(load.name + ": p99", Unit.MS, produced.p99Ms());
+        trial.add(load.name + ": p50", Unit.MS, produced.latency().p50Ms());
+        trial.add(load.name + ": p99", Unit.MS, produced.latency().p99Ms());
         double gigabytes = produced.records() * load.load.recordBytes() / 1e9;
         trial.add(load.name + ": all nodes", Unit.CPU_SECONDS_PER_GB, cpu.sum() / gigabytes);
         double millions = produced.records() / 1e6;

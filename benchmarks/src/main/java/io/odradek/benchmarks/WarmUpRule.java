@@ -2,6 +2,7 @@ package io.odradek.benchmarks;
 
 import io.odradek.benchmarks.load.CompilerTime;
 import io.odradek.benchmarks.load.CpuTime;
+import io.odradek.benchmarks.report.WarmUpPoint;
 import io.odradek.it.cluster.ProcessCluster;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -15,9 +16,13 @@ import java.util.function.Consumer;
  * run in turn, in cycles, and a cycle's cost is the geometric mean of their costs.
  *
  * @param limit no cycle begins after this time
+ * @param curve receives each cycle's result
  */
-record WarmUpRule(Duration limit) {
-    /** The last two cycles must cost at least this fraction of the two before them. */
+record WarmUpRule(Duration limit, Consumer<WarmUpPoint> curve) {
+    /** Apache Kafka gets cheaper for minutes, by a few percent per cycle, which a comparison of single cycles would miss. */
+    private static final int COMPARED_CYCLES = 4;
+
+    /** The last cycles must cost at least this fraction of those before them. */
     private static final double STEADY = 0.95;
 
     /** Noise can hide a fall, so the JIT compilers must also take less than this share of the nodes' CPU time. */
@@ -53,6 +58,7 @@ record WarmUpRule(Duration limit) {
             double compilerShare = CompilerTime.of(cluster).secondsSince(compilers)
                     / CpuTime.of(cluster).since(cpu).sum();
             Duration elapsed = Duration.ofNanos(System.nanoTime() - start);
+            curve.accept(new WarmUpPoint(cluster.name(), elapsed.toSeconds(), costs.getLast() * 1e6, compilerShare));
             String state = String.format(
                     Locale.ROOT,
                     "%d s, at %.1f CPU s per million records, with %.0f %% of the CPU time in JIT compilers",
@@ -80,6 +86,12 @@ record WarmUpRule(Duration limit) {
 
     private static boolean hasStoppedFalling(List<Double> costs) {
         int n = costs.size();
-        return n >= 4 && costs.get(n - 1) + costs.get(n - 2) >= STEADY * (costs.get(n - 3) + costs.get(n - 4));
+        return n >= 2 * COMPARED_CYCLES && sumBefore(costs, n) >= STEADY * sumBefore(costs, n - COMPARED_CYCLES);
+    }
+
+    private static double sumBefore(List<Double> costs, int end) {
+        return costs.subList(end - COMPARED_CYCLES, end).stream()
+                .mapToDouble(Double::doubleValue)
+                .sum();
     }
 }

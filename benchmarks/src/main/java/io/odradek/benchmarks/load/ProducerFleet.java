@@ -12,11 +12,10 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.atomic.LongAdder;
 import org.HdrHistogram.Histogram;
 import org.HdrHistogram.Recorder;
-import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +28,9 @@ public record ProducerFleet(ProducerLoad load, int partitions, int producers, Se
 
     /** Smaller than the default of 32 MiB, so that the backlog at the end of a run drains quickly. */
     private static final long BUFFER_BYTES = 4 << 20;
+
+    /** More than a batch holds, so that compression finds no repeated record. */
+    private static final int DISTINCT_VALUES = 1_024;
 
     public enum Sending {
         /** With {@code linger.ms=0}, and waits for each acknowledgement, so every record is one request. */
@@ -47,9 +49,14 @@ public record ProducerFleet(ProducerLoad load, int partitions, int producers, Se
     }
 
     /**
-     * @param cpuPerRecord the CPU seconds of all nodes
+     * @param cpu that of the nodes while the records were measured
+     * @param written the records of the whole run, including those before and after the measurement
      */
-    public record Report(double perSecond, Latency latency, double cpuPerRecord) {}
+    public record Report(double perSecond, Latency latency, long records, CpuTime cpu, long written) {
+        public double cpuPerRecord() {
+            return cpu.sum() / records;
+        }
+    }
 
     /** Fails if any record is not acknowledged. */
     public Report run(ProcessCluster cluster, int seconds) throws InterruptedException, ExecutionException {
@@ -77,7 +84,7 @@ public record ProducerFleet(ProducerLoad load, int partitions, int producers, Se
             sender.get();
         }
         run.checkFailure();
-        return report;
+        return new Report(report.perSecond, report.latency, report.records, report.cpu, run.written.sum());
     }
 
     private static final class Run {
@@ -87,6 +94,7 @@ public record ProducerFleet(ProducerLoad load, int partitions, int producers, Se
         private final Recorder latencies = new Recorder(3);
         private final AtomicInteger connected = new AtomicInteger();
         private final AtomicReference<@Nullable Exception> failure = new AtomicReference<>();
+        private final LongAdder written = new LongAdder();
         private volatile boolean stopping;
 
         Run(ProducerFleet fleet, ProcessCluster cluster) {
@@ -117,10 +125,10 @@ public record ProducerFleet(ProducerLoad load, int partitions, int producers, Se
                 return measured.getTotalCount() > 0 || failure.get() != null;
             });
             double elapsed = (System.nanoTime() - start) / 1e9;
-            double cpu = CpuTime.of(cluster).since(before).sum();
+            CpuTime cpu = CpuTime.of(cluster).since(before);
             checkFailure();
             long records = measured.getTotalCount();
-            return new Report(records / elapsed, Latency.ofNanos(measured), cpu / records);
+            return new Report(records / elapsed, Latency.ofNanos(measured), records, cpu, written.sum());
         }
 
         void checkFailure() throws ExecutionException {
@@ -131,14 +139,16 @@ public record ProducerFleet(ProducerLoad load, int partitions, int producers, Se
         }
 
         void produce(int number) {
-            byte[] value = letters(number);
-            try (var producer = new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer())) {
-                producer.send(record(number, 0, value)).get();
+            byte[][] values = letters(number);
+            try {
+                var producer = LongRunningProducers.of(cluster, fleet, number, settings);
+                producer.send(record(number, 0, values)).get();
                 connected.incrementAndGet();
                 for (long sent = 1; !stopping; sent++) {
                     long start = System.nanoTime();
-                    var response = producer.send(record(number, sent, value), (_, error) -> {
+                    var response = producer.send(record(number, sent, values), (_, error) -> {
                         if (error == null) {
+                            written.increment();
                             latencies.recordValue(System.nanoTime() - start);
                         } else {
                             failure.compareAndSet(null, error);
@@ -148,28 +158,31 @@ public record ProducerFleet(ProducerLoad load, int partitions, int producers, Se
                         response.get();
                     }
                 }
+                producer.flush();
             } catch (ExecutionException | InterruptedException | RuntimeException e) {
                 failure.compareAndSet(null, e);
             }
         }
 
-        private ProducerRecord<byte[], byte[]> record(int number, long sent, byte[] value) {
+        private ProducerRecord<byte[], byte[]> record(int number, long sent, byte[][] values) {
             Integer partition = switch (fleet.routing) {
                 case DEFAULT -> null;
                 case FIXED -> number % fleet.partitions;
                 case ROUND_ROBIN ->
                     (int) (((long) number * fleet.partitions / fleet.producers + sent) % fleet.partitions);
             };
-            return new ProducerRecord<>(fleet.load.topic(), partition, null, value);
+            return new ProducerRecord<>(fleet.load.topic(), partition, null, values[(int) (sent % values.length)]);
         }
 
-        private byte[] letters(int seed) {
+        private byte[][] letters(int seed) {
             var random = new SplittableRandom(seed);
-            byte[] value = new byte[fleet.load.recordBytes()];
-            for (int i = 0; i < value.length; i++) {
-                value[i] = (byte) random.nextInt('A', 'Z' + 1);
+            byte[][] values = new byte[DISTINCT_VALUES][fleet.load.recordBytes()];
+            for (byte[] value : values) {
+                for (int i = 0; i < value.length; i++) {
+                    value[i] = (byte) random.nextInt('A', 'Z' + 1);
+                }
             }
-            return value;
+            return values;
         }
     }
 }

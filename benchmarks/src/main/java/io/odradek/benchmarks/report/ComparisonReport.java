@@ -5,10 +5,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Writes a results directory: the tables, a chart per workload and all samples. */
+/** Writes a results directory: the tables, a chart per workload, all samples and the warm-up curves. */
 public final class ComparisonReport {
     private final Path directory;
     private final String heading;
@@ -62,6 +63,22 @@ public final class ComparisonReport {
         markdown.append(list("Notes", samples.notes()));
         Files.writeString(table(), markdown);
         Files.writeString(directory.resolve("samples.csv"), csv(samples));
+        if (!samples.warmUp().isEmpty()) {
+            Files.writeString(directory.resolve("warm-up.csv"), warmUpCsv(samples));
+        }
+    }
+
+    private static String warmUpCsv(Samples samples) {
+        return samples.warmUp().stream()
+                .map(point -> String.format(
+                        Locale.ROOT,
+                        "%s,%d,%.2f,%.3f\n",
+                        point.cluster(),
+                        point.seconds(),
+                        point.cpuSecondsPerMillion(),
+                        point.compilerShare()))
+                .collect(Collectors.joining(
+                        "", "cluster,seconds,CPU s per million records,share of JIT compilers\n", ""));
     }
 
     /** Returns the contenders that have run the workload. */

@@ -8,6 +8,7 @@ import java.util.Optional;
 public final class Samples {
     private final List<Sample> all = new ArrayList<>();
     private final List<Failure> failures = new ArrayList<>();
+    private final List<WarmUpPoint> warmUp = new ArrayList<>();
     private final List<String> notes = new ArrayList<>();
 
     /** Records a sample and prints it as progress output. */
@@ -19,6 +20,14 @@ public final class Samples {
         all.add(sample);
         System.err.printf(
                 "  %s: %s = %s %s%n", sample.contender(), measure.label(), Spread.show(sample.value()), measure.unit());
+    }
+
+    public void addWarmUp(WarmUpPoint point) {
+        warmUp.add(point);
+    }
+
+    List<WarmUpPoint> warmUp() {
+        return warmUp;
     }
 
     /** Records a failed trial, and discards what it had measured. */

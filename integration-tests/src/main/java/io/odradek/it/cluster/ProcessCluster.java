@@ -134,6 +134,10 @@ public final class ProcessCluster implements AutoCloseable {
         return List.copyOf(open);
     }
 
+    public String name() {
+        return spec.name();
+    }
+
     public Distribution distribution() {
         return dist;
     }
