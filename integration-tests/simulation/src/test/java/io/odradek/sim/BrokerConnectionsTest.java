@@ -3,10 +3,14 @@ package io.odradek.sim;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.odradek.sim.node.BugHooks;
 import io.odradek.testing.VirtualTime;
+import io.odradek.wire.codec.Response;
+import io.odradek.wire.message.FetchResponse;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -146,13 +150,54 @@ final class BrokerConnectionsTest {
         script.cluster.world.streams().bandwidth(SLOW_LINK_BYTES_PER_SECOND);
         for (int round = 0; round < 8; round++) {
             for (int i = 0; i < 5; i++) {
-                busy.forEach(partition -> partition.startProduce(1, (short) 1, "x".repeat(BATCH_BYTES)));
+                for (ScriptedPartition partition : busy) {
+                    var _ = partition.startProduce(1, (short) 1, "x".repeat(BATCH_BYTES));
+                }
             }
             script.run(200);
             if (round >= 2) {
                 requirePromptAcknowledgement(script, quiet);
             }
         }
+    }
+
+    /** Handling partition 0 throws, because a field is missing that the codec always sets. */
+    @Test
+    void aBugInOnePartitionIsRetriedWithABackoffAndStopsNoOther() {
+        var broken = new AtomicBoolean();
+        var script = new TieredScript(Map.of(), 3, 1, new BugHooks() {
+            @Override
+            @SuppressWarnings("NullAway") // The null is the planted bug.
+            public Response onPeerResponse(int host, Response response) {
+                if (!(response instanceof FetchResponse fetch) || !broken.get()) {
+                    return response;
+                }
+                return fetch.withResponses(fetch.responses().stream()
+                        .map(topic -> topic.withPartitions(topic.partitions().stream()
+                                .map(data -> data.partitionIndex() == 0
+                                        ? data.toBuilder().divergingEpoch(null).build()
+                                        : data)
+                                .toList()))
+                        .toList());
+            }
+        });
+        List<ScriptedPartition> partitions = createTopic(script, "t", 2, List.of(1, 2));
+        broken.set(true);
+        var stuck = partitions.get(0).startProduce(1, (short) -1, "a");
+        var other = partitions.get(1).startProduce(1, (short) -1, "b");
+        int failures = 0;
+        for (long startMs = script.nowMs(); script.nowMs() - startMs < 1_000 && failures < 100; ) {
+            try {
+                script.run(10);
+            } catch (RuntimeException _) {
+                failures++;
+            }
+        }
+        assertEquals(10, failures, 2);
+        assertTrue(other.isDone() && !stuck.isDone());
+
+        broken.set(false);
+        assertEquals(0, script.await(stuck).errorCode());
     }
 
     /** It pauses first, because the link must also be free for a partition that has been silent. */

@@ -227,24 +227,21 @@ final class ReplicaFetcher implements FollowerFetchThrottle.FetchStream {
 
     /** @param update the last of this fetcher's updates that the leader had when it sent these */
     void onFetched(long update, List<ReplicaFetchSession.Fetched> fetched) {
-        try {
-            for (ReplicaFetchSession.Fetched one : fetched) {
-                @Nullable PartitionFetchState partition = partitions.get(one.key());
-                if (partition != null && partition.accepts(update)) {
-                    handlePartition(one.key(), partition, one.data());
-                }
+        for (ReplicaFetchSession.Fetched one : fetched) {
+            @Nullable PartitionFetchState partition = partitions.get(one.key());
+            if (partition == null || !partition.accepts(update)) {
+                continue;
             }
-        } catch (RuntimeException | Error e) {
-            // A stream must not continue after a response that was only partly applied.
-            partitions.values().forEach(PartitionFetchState::restart);
-            renewSession();
-            throw e;
+            try {
+                handlePartition(one.key(), partition, one.data());
+            } catch (RuntimeException | Error e) {
+                // Its stream must not continue after records that were only partly applied. The others' may.
+                pause(one.key(), partition, ErrorCode.UNKNOWN_SERVER_ERROR);
+                context.loop().execute(() -> {
+                    throw e;
+                });
+            }
         }
-    }
-
-    private void renewSession() {
-        long current = generation;
-        session.accept(shared -> shared.renew(current));
     }
 
     private void handlePartition(PartitionKey key, PartitionFetchState state, PartitionData data) {
@@ -264,7 +261,8 @@ final class ReplicaFetcher implements FollowerFetchThrottle.FetchStream {
                 case REPLICA_NOT_AVAILABLE -> {
                     // The leader considers another session of this broker to be current: one whose first request
                     // arrived late.
-                    renewSession();
+                    long current = generation;
+                    session.accept(shared -> shared.renew(current));
                     pause(key, state, error);
                 }
                 default -> pause(key, state, error);
