@@ -76,7 +76,7 @@ final class ConsumerFetchSession extends FetchSession {
     }
 
     @Override
-    int loopBytesMax() {
+    int loopBytesMax(int loops) {
         return Integer.MAX_VALUE;
     }
 

@@ -86,8 +86,8 @@ abstract sealed class FetchSession implements FetchWatch.Subscriber permits Cons
     /** Removes and returns the partitions to read for the oldest request. */
     abstract List<FetchSessionPartition> takeRound(PendingFetch head);
 
-    /** How much one event loop may read for a response. */
-    abstract int loopBytesMax();
+    /** How much each of this many event loops may read for one response. */
+    abstract int loopBytesMax(int loops);
 
     /** Called for each response, after {@link #onSent}. */
     abstract void beforeReply(FetchResponseBuilder response);
@@ -276,7 +276,7 @@ abstract sealed class FetchSession implements FetchWatch.Subscriber permits Cons
         reading = true;
         round.pendingShards = parts.size();
         for (Map.Entry<Integer, ShardFetchRead> entry : parts.entrySet()) {
-            read(round, head, entry.getKey(), entry.getValue());
+            read(round, head, entry.getKey(), entry.getValue(), loopBytesMax(parts.size()));
         }
         if (round.pendingShards == 0) {
             reading = false;
@@ -285,8 +285,8 @@ abstract sealed class FetchSession implements FetchWatch.Subscriber permits Cons
         return false;
     }
 
-    private void read(FetchRound round, PendingFetch head, int index, ShardFetchRead part) {
-        int budget = Math.min(head.bytesMax() - round.bytes(), loopBytesMax());
+    private void read(FetchRound round, PendingFetch head, int index, ShardFetchRead part, int bytesMax) {
+        int budget = Math.min(head.bytesMax() - round.bytes(), bytesMax);
         boolean responseEmpty = round.bytes() == 0;
         if (!sessions.isLocal(index)) {
             readOnOwningShard(round, index, part, budget, responseEmpty);

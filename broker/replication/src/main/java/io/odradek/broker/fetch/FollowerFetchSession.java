@@ -113,12 +113,12 @@ final class FollowerFetchSession extends FetchSession {
 
     @Override
     List<FetchSessionPartition> takeRound(PendingFetch head) {
-        return pacer.takeRound(Math.min(head.bytesMax(), loopBytesMax()));
+        return pacer.takeRound(Math.min(head.bytesMax(), window.responseBytes()));
     }
 
     @Override
-    int loopBytesMax() {
-        return window.responseBytes();
+    int loopBytesMax(int loops) {
+        return window.responseBytes() / loops;
     }
 
     @Override

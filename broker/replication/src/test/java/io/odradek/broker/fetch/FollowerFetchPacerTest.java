@@ -49,7 +49,9 @@ final class FollowerFetchPacerTest {
     @Test
     void onlyABacklogWaitsForTheWindow() {
         window.onReceived(0, 0);
-        assertTrue(window.onSent(TransitWindow.MIN_BYTES, true, 0));
+        for (int i = 0; i < TransitWindow.MIN_RESPONSES; i++) {
+            assertTrue(window.onSent(TransitWindow.MIN_BYTES, true, 0));
+        }
 
         assertEquals(List.of(quiet), round(old, quiet));
         assertEquals(List.of(quiet), round(quiet));

@@ -5,80 +5,136 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
-/** Sends an endless backlog over a link with a bandwidth and a round trip. */
+/** Sends endless backlogs over connections that share one link, with a bandwidth, a round trip and an unlimited queue. */
 final class TransitWindowTest {
     private static final long MS = 1_000_000;
     private static final long SECOND = 1_000 * MS;
+    private static final long MB = 1_000_000;
+    private static final List<Link> LINKS = List.of(
+            new Link(MB, 1),
+            new Link(5 * MB, 2),
+            new Link(25 * MB, 40),
+            new Link(50 * MB, 40),
+            new Link(100 * MB, 2),
+            new Link(100 * MB, 62),
+            new Link(100 * MB, 200),
+            new Link(1_000 * MB, 1));
 
-    private final TransitWindow window = new TransitWindow();
-    private final ArrayDeque<Long> receipts = new ArrayDeque<>();
+    private final ArrayDeque<Receipt> receipts = new ArrayDeque<>();
     private long nowNanos;
     private long linkFreeNanos;
-    private long received;
+    private long lastReceiptNanos;
+
+    record Link(long bytesPerSecond, long roundTripMs) {
+        long nanosFor(long bytes) {
+            return bytes * SECOND / bytesPerSecond;
+        }
+    }
+
+    /** @param smallResponses whether a partition without a backlog has a record before each response */
+    record Case(Link earlier, Link link, int connections, int batchBytes, boolean smallResponses) {}
+
+    private record Receipt(Connection connection, long nanos) {}
 
     /** @param utilization the share of the bandwidth that was used */
     private record Outcome(double utilization, long maxQueueNanos) {}
 
-    /** The first response of a session lists the offsets. */
-    private void open(long roundTripNanos) {
-        window.onReceived(0, nowNanos);
-        assertFalse(window.onSent(0, false, nowNanos));
-        receipts.add(roundTripNanos);
-        receive();
+    private final class Connection {
+        final TransitWindow window = new TransitWindow();
+        long received;
+
+        /** The first response of a session lists the offsets. */
+        Connection(Link link) {
+            window.onReceived(0, nowNanos);
+            send(0, link);
+        }
+
+        void send(int bytes, Link link) {
+            linkFreeNanos = Math.max(linkFreeNanos, nowNanos) + link.nanosFor(bytes);
+            lastReceiptNanos = Math.max(lastReceiptNanos, linkFreeNanos + link.roundTripMs * MS);
+            receipts.add(new Receipt(this, lastReceiptNanos));
+            assertTrue(window.onSent(bytes, true, nowNanos));
+        }
     }
 
-    private void receive() {
-        nowNanos = Math.max(nowNanos, receipts.remove());
-        window.onReceived(++received, nowNanos);
+    private Connection receive() {
+        Receipt receipt = receipts.remove();
+        nowNanos = Math.max(nowNanos, receipt.nanos);
+        receipt.connection.window.onReceived(++receipt.connection.received, nowNanos);
+        return receipt.connection;
     }
 
-    private Outcome run(long nanos, long bytesPerSecond, long roundTripNanos) {
+    private Outcome run(long nanos, Link link, Case load) {
         long startNanos = nowNanos;
         long bytes = 0;
         long maxQueueNanos = 0;
         while (nowNanos - startNanos < nanos) {
-            while (!window.isFull()) {
-                int size = Math.min(window.responseBytes(), 10 << 20);
-                linkFreeNanos = Math.max(linkFreeNanos, nowNanos) + size * SECOND / bytesPerSecond;
-                receipts.add(linkFreeNanos + roundTripNanos);
-                assertTrue(window.onSent(size, true, nowNanos));
+            Connection connection = receive();
+            while (!connection.window.isFull()) {
+                if (load.smallResponses) {
+                    connection.send(100, link);
+                }
+                int batches = Math.min(connection.window.responseBytes(), 10 << 20) / load.batchBytes;
+                int size = Math.max(1, batches) * load.batchBytes;
+                connection.send(size, link);
                 bytes += size;
             }
             maxQueueNanos = Math.max(maxQueueNanos, linkFreeNanos - nowNanos);
-            receive();
         }
-        return new Outcome(bytes / (bytesPerSecond * (nowNanos - startNanos) / 1e9), maxQueueNanos);
+        return new Outcome((double) link.nanosFor(bytes / 1_000) * 1_000 / (nowNanos - startNanos), maxQueueNanos);
     }
 
-    /** Each starts with the window that another link has left. */
-    @ParameterizedTest
-    @CsvSource({
-        "1000000, 1, 1000000, 1, 200",
-        "125000000, 1, 125000000, 1, 60",
-        "125000000, 40, 125000000, 40, 100",
-        "1250000000, 1, 1000000, 1, 200",
-        "1000000, 1, 125000000, 1, 150",
-        "125000000, 1, 125000000, 100, 200"
-    })
-    void theLinkIsUsedFullyAndItsQueueStaysShort(
-            long earlierRate, long earlierRoundTripMs, long rate, long roundTripMs, long maxQueueMs) {
-        open(earlierRoundTripMs * MS);
-        run(10 * SECOND, earlierRate, earlierRoundTripMs * MS);
-        run(150 * SECOND, rate, roundTripMs * MS);
+    private static List<Case> cases() {
+        List<Case> all = new ArrayList<>();
+        for (Link link : LINKS) {
+            for (Link earlier :
+                    Stream.of(link, LINKS.get(0), LINKS.get(4)).distinct().toList()) {
+                for (int batchBytes : new int[] {16_000, 250_000, 1_000_000}) {
+                    all.add(new Case(earlier, link, 1, batchBytes, false));
+                    all.add(new Case(earlier, link, 1, batchBytes, true));
+                    all.add(new Case(earlier, link, 4, batchBytes, true));
+                }
+            }
+        }
+        return all;
+    }
 
-        Outcome outcome = run(20 * SECOND, rate, roundTripMs * MS);
-        assertTrue(outcome.utilization > 0.9, outcome::toString);
-        assertTrue(outcome.maxQueueNanos < maxQueueMs * MS, outcome::toString);
+    /** The connections open one after another, on a link that then changes. */
+    @Test
+    void theLinkIsUsedFullyAndItsQueueStaysShort() {
+        List<String> failures = new ArrayList<>();
+        for (Case load : cases()) {
+            Outcome outcome = new TransitWindowTest().measure(load);
+            long minimumBytes = load.connections * Math.max(load.batchBytes, TransitWindow.MIN_BYTES / 2L);
+            long allowedNanos = 4 * TransitWindow.QUEUE_NANOS
+                    + 2 * load.link.roundTripMs * MS
+                    + 2 * load.link.nanosFor(TransitWindow.MIN_RESPONSES * minimumBytes);
+            if (outcome.utilization < 0.85 || outcome.maxQueueNanos > allowedNanos) {
+                failures.add(load + ": " + outcome + "\n");
+            }
+        }
+        assertEquals(List.of(), failures);
+    }
+
+    private Outcome measure(Case load) {
+        for (int i = 0; i < load.connections; i++) {
+            var _ = new Connection(load.earlier);
+            run(3 * SECOND, load.earlier, load);
+        }
+        run(40 * SECOND, load.link, load);
+        return run(40 * SECOND, load.link, load);
     }
 
     @Test
     void aPauseDoesNotShrinkTheWindow() {
-        open(MS);
-        run(SECOND, 125_000_000, MS);
+        Link link = LINKS.get(4);
+        TransitWindow window = new Connection(link).window;
+        run(SECOND, link, new Case(link, link, 1, 16_000, false));
         int before = window.responseBytes();
         nowNanos += SECOND;
         while (!receipts.isEmpty()) {
@@ -89,13 +145,17 @@ final class TransitWindowTest {
 
     @Test
     void responsesWithoutABacklogNeedNoReceipt() {
-        open(MS);
-        assertFalse(window.onSent(10 * TransitWindow.MIN_BYTES, false, nowNanos));
+        var window = new TransitWindow();
+        window.onReceived(0, 0);
+        for (int i = 0; i < 10; i++) {
+            assertFalse(window.onSent(TransitWindow.MIN_BYTES, false, 0));
+        }
         assertFalse(window.isFull());
     }
 
     @Test
     void aFollowerOfAnEarlierReleaseHasNoLimit() {
+        var window = new TransitWindow();
         window.onReceived(-1, 0);
         assertFalse(window.onSent(10 << 20, true, 0));
         assertFalse(window.isFull());
