@@ -131,13 +131,14 @@ public final class ShardReplicas {
                 new OpenLogCache(loop, settings.openLogsMax()),
                 new IdleReplicaSweeper(loop, settings.idle()),
                 new ShardCompactionCandidates(loop));
-        var loops = new FetcherLoops(
-                index,
-                ground.shards().count(),
-                key -> ground.shards().indexOf(key.topicId(), key.partition()),
-                other -> siblings.apply(other).fetchers);
+        PartitionShards shards = ground.shards();
         this.fetchers = new ReplicaFetcherManager(
-                context, loops, settings.fetching(), throttles.follower().newShardThrottle(loop), peers);
+                context,
+                new FetcherLoops(index, shards.shards(), key -> shards.indexOf(key.topicId(), key.partition())),
+                other -> siblings.apply(other).fetchers,
+                settings.fetching(),
+                throttles.follower().newShardThrottle(loop),
+                peers);
         var integrity = new ReplicaIntegrityMonitor(context, ground.control(), reports, stats, this::assigned);
         this.repairs = new SegmentRepairer(context, settings.fetching().listener(), peers, integrity, stats);
         var shared = new ReplicaServices(

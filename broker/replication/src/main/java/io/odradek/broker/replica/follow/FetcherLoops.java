@@ -2,7 +2,8 @@ package io.odradek.broker.replica.follow;
 
 import io.odradek.broker.net.peer.BrokerSpread;
 import io.odradek.broker.replica.rules.PartitionKey;
-import java.util.function.IntFunction;
+import io.odradek.log.shard.Shard;
+import java.util.List;
 import java.util.function.ToIntFunction;
 
 /**
@@ -12,10 +13,16 @@ import java.util.function.ToIntFunction;
  *
  * @param own the index of this event loop
  * @param loopOf the index of the event loop that owns a partition
- * @param managers by index
  */
-public record FetcherLoops(
-        int own, int count, ToIntFunction<PartitionKey> loopOf, IntFunction<ReplicaFetcherManager> managers) {
+public record FetcherLoops(int own, List<Shard> all, ToIntFunction<PartitionKey> loopOf) {
+    /** Runs a task on an event loop, at once if it is this one. */
+    void runOn(int loop, Runnable task) {
+        if (loop == own) {
+            task.run();
+        } else {
+            all.get(loop).execute(task);
+        }
+    }
 
     /** The event loop with the connection to {@code leader}. */
     int connectionLoop(int leader, int fetchers) {
@@ -28,9 +35,9 @@ public record FetcherLoops(
     }
 
     private int member(int fetchers, int peer, int halfTurns) {
-        int groups = Math.min(fetchers, count);
+        int groups = Math.min(fetchers, all.size());
         int group = own % groups;
-        int size = Math.ceilDiv(count - group, groups);
+        int size = Math.ceilDiv(all.size() - group, groups);
         return group + groups * ((BrokerSpread.indexOf(peer, size) + halfTurns * size / 2) % size);
     }
 }

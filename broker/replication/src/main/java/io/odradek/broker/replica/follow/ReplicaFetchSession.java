@@ -18,7 +18,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A follower's end of a fetch session: one connection to a leader, shared by the {@link ReplicaFetcher}s of several
+ * A follower's end of a fetch session: one connection to a leader, shared by the {@link Fetcher}s of several
  * event loops. It merges their updates into requests, and hands each its part of a response. Confined to its event loop.
  *
  * <p>Records are streamed. A partition is listed once with its log end offset, and from then on the leader sends the
@@ -46,13 +46,25 @@ final class ReplicaFetchSession implements ReplicaFetcherConnection.FetchListene
     /** One partition of a response. */
     record Fetched(PartitionKey key, PartitionData data) {}
 
+    /** The partitions of one event loop. The session calls it on that loop. */
+    interface Fetcher {
+        /** The index of its event loop. May be called from any thread. */
+        int loop();
+
+        /** Starts every partition again, because the session has a new generation. */
+        void listAll(long generation);
+
+        /** @param update the last of this fetcher's updates that the leader had when it sent these */
+        void onFetched(long update, List<Fetched> fetched);
+    }
+
     /** A fetcher, and how far its updates have come. Updates are numbered from 1. */
     private static final class Member {
-        final ReplicaFetcher fetcher;
+        final Fetcher fetcher;
         long answeredUpdate;
         List<Fetched> fetched = List.of();
 
-        Member(ReplicaFetcher fetcher) {
+        Member(Fetcher fetcher) {
             this.fetcher = fetcher;
         }
     }
@@ -129,7 +141,7 @@ final class ReplicaFetchSession implements ReplicaFetcherConnection.FetchListene
     // ------------------------------------------------------------------ fetchers
 
     /** @param newSessionLoop see {@link FetcherLoops#sessionLoop} */
-    void join(ReplicaFetcher fetcher, int newSessionLoop) {
+    void join(Fetcher fetcher, int newSessionLoop) {
         sessionLoop = newSessionLoop;
         members.put(fetcher.loop(), new Member(fetcher));
         if (state != State.CLOSED) {
@@ -137,17 +149,17 @@ final class ReplicaFetchSession implements ReplicaFetcherConnection.FetchListene
         }
     }
 
-    void leave(ReplicaFetcher fetcher) {
+    void leave(Fetcher fetcher) {
         members.remove(fetcher.loop());
     }
 
-    private void requestListing(ReplicaFetcher fetcher) {
+    private void requestListing(Fetcher fetcher) {
         long current = generation;
-        loops.managers().apply(fetcher.loop()).run(loops.own(), () -> fetcher.listAll(current));
+        loops.runOn(fetcher.loop(), () -> fetcher.listAll(current));
     }
 
     /** Takes over {@code update} for the next request. */
-    void update(ReplicaFetcher fetcher, long itsGeneration, long number, SessionUpdate update) {
+    void update(Fetcher fetcher, long itsGeneration, long number, SessionUpdate update) {
         @Nullable Member member = members.get(fetcher.loop());
         if (member == null || itsGeneration != generation || state == State.CLOSED) {
             return;
@@ -331,7 +343,7 @@ final class ReplicaFetchSession implements ReplicaFetcherConnection.FetchListene
             return;
         }
         Runnable release = link.retainResponse();
-        loops.managers().apply(member.fetcher.loop()).run(loops.own(), () -> {
+        loops.runOn(member.fetcher.loop(), () -> {
             try {
                 member.fetcher.onFetched(update, fetched);
             } finally {

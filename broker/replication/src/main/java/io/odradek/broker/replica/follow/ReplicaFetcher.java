@@ -31,7 +31,7 @@ import org.slf4j.LoggerFactory;
  * be told about each, and applies what it sends. The connection belongs to a {@link ReplicaFetchSession}, which may be
  * on another event loop. Confined to its own.
  */
-final class ReplicaFetcher implements FollowerFetchThrottle.FetchStream {
+final class ReplicaFetcher implements ReplicaFetchSession.Fetcher, FollowerFetchThrottle.FetchStream {
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaFetcher.class);
 
     private final int leader;
@@ -72,8 +72,8 @@ final class ReplicaFetcher implements FollowerFetchThrottle.FetchStream {
         return leader;
     }
 
-    /** May be called from any thread. */
-    int loop() {
+    @Override
+    public int loop() {
         return loop;
     }
 
@@ -163,8 +163,8 @@ final class ReplicaFetcher implements FollowerFetchThrottle.FetchStream {
 
     // ------------------------------------------------------------------ requests
 
-    /** Starts every partition again, because the session has a new generation. */
-    void listAll(long newGeneration) {
+    @Override
+    public void listAll(long newGeneration) {
         generation = newGeneration;
         partitions.values().forEach(PartitionFetchState::restart);
         pendingUpdates.addAll(partitions.keySet());
@@ -225,8 +225,8 @@ final class ReplicaFetcher implements FollowerFetchThrottle.FetchStream {
 
     // ------------------------------------------------------------------ responses
 
-    /** @param update the last of this fetcher's updates that the leader had when it sent these */
-    void onFetched(long update, List<ReplicaFetchSession.Fetched> fetched) {
+    @Override
+    public void onFetched(long update, List<ReplicaFetchSession.Fetched> fetched) {
         for (ReplicaFetchSession.Fetched one : fetched) {
             @Nullable PartitionFetchState partition = partitions.get(one.key());
             if (partition == null || !partition.accepts(update)) {

@@ -10,15 +10,17 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Manages the replica fetchers of one event loop, one for each broker that leads any of its partitions, and the sessions
- * whose connections are on it. Confined to that event loop, except for {@link #run}.
+ * whose connections are on it. Confined to that event loop.
  */
 public final class ReplicaFetcherManager {
     private final ShardContext context;
     private final FetcherLoops loops;
+    private final IntFunction<ReplicaFetcherManager> managers;
     private final ReplicaFetchSettings settings;
     private final ShardThrottle throttle;
     private final PeerTransport peers;
@@ -29,14 +31,17 @@ public final class ReplicaFetcherManager {
     private boolean endingIteration;
     private boolean closed;
 
+    /** @param managers those of all event loops, by index */
     public ReplicaFetcherManager(
             ShardContext context,
             FetcherLoops loops,
+            IntFunction<ReplicaFetcherManager> managers,
             ReplicaFetchSettings settings,
             ShardThrottle throttle,
             PeerTransport peers) {
         this.context = context;
         this.loops = loops;
+        this.managers = managers;
         this.settings = settings;
         this.throttle = throttle;
         this.peers = peers;
@@ -60,9 +65,10 @@ public final class ReplicaFetcherManager {
     }
 
     private ReplicaFetcher newFetcher(int leader) {
-        ReplicaFetcherManager owner = loops.managers().apply(loops.connectionLoop(leader, fetcherCount));
+        int connectionLoop = loops.connectionLoop(leader, fetcherCount);
+        ReplicaFetcherManager owner = managers.apply(connectionLoop);
         Consumer<Consumer<ReplicaFetchSession>> session =
-                action -> owner.run(loops.own(), () -> owner.withSession(leader, action));
+                action -> loops.runOn(connectionLoop, () -> owner.withSession(leader, action));
         var fetcher = new ReplicaFetcher(leader, loops.own(), context, settings, throttle, session);
         int sessionLoop = loops.sessionLoop(context.rules().brokerId(), fetcherCount);
         session.accept(shared -> shared.join(fetcher, sessionLoop));
@@ -86,18 +92,9 @@ public final class ReplicaFetcherManager {
         }
     }
 
-    /** Runs a task on this event loop, at once if {@code from} is its index. */
-    void run(int from, Runnable task) {
-        if (from == loops.own()) {
-            task.run();
-        } else {
-            context.loop().execute(task);
-        }
-    }
-
     /** Sets the number of connections to each leader, and moves the partitions to them. */
     public void setFetcherCount(int count) {
-        int usable = Math.min(count, loops.count());
+        int usable = Math.min(count, loops.all().size());
         if (usable != fetcherCount) {
             fetcherCount = usable;
             removeAll().forEach(this::assign);

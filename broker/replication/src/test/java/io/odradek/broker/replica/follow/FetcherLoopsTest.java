@@ -2,6 +2,8 @@ package io.odradek.broker.replica.follow;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.odradek.broker.support.ManualShard;
+import java.util.Collections;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -9,9 +11,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 final class FetcherLoopsTest {
     private static FetcherLoops loop(int own, int count) {
-        return new FetcherLoops(own, count, _ -> 0, _ -> {
-            throw new AssertionError();
-        });
+        return new FetcherLoops(own, Collections.nCopies(count, new ManualShard()), _ -> 0);
     }
 
     @ParameterizedTest
