@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * be on time. It at most doubles per round trip, and shrinks only once all receipts have been late for a while.
  *
  * <p>Late receipts can also mean a longer route, and under a standing queue the two look the same. So a backlog pauses
- * periodically until its responses have arrived, and one small response then measures the round trip anew. The periods
+ * periodically until its responses have arrived, and one small response then measures the round trip again. The periods
  * follow the broker's clock, so that all connections that may share a link empty its queue at the same time.
  */
 final class TransitWindow {

@@ -319,7 +319,7 @@ final class ReplicaFetcher implements ReplicaFetchSession.Fetcher, FollowerFetch
                 pause(key, state, ErrorCode.CORRUPT_MESSAGE);
                 return;
             }
-            // A lagging follower may get its next chunk only after this report, which must not wait for an fsync.
+            // A leader of an earlier release sends the next chunk only after this report, and not after a receipt.
             if (context.durability() == Durability.SYNC && partition.log().logEndOffset() < data.highWatermark()) {
                 progress(key);
             }
