@@ -1,5 +1,6 @@
 package io.odradek.sim;
 
+import io.odradek.wire.api.ErrorCode;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.odradek.testing.VirtualTime;
@@ -23,6 +24,28 @@ final class DurableDeletionTest {
         script.host(5).delayIo(0);
         script.host(5).start();
         script.await("the follower's log is open", () -> events.findReplica(5).isPresent());
+        assertEquals(3, events.localStart(5));
+    }
+
+    @Test
+    void aDeletionIsNotConfirmedWhileAnEligibleReplicaLacksIt() {
+        var script = new TieredScript(Map.of(), 5, 1);
+        ScriptedPartition events = script.createTopic(
+                        "t",
+                        List.of(List.of(4, 5)),
+                        Map.of("remote.storage.enable", "false", "min.insync.replicas", "2"))
+                .getFirst();
+        events.fill(5);
+        script.kill(5);
+        script.await(
+                "the follower is eligible",
+                () -> events.state().eligibleLeaderReplicas().contains(5));
+        script.run(1_000);
+        assertEquals(ErrorCode.REQUEST_TIMED_OUT.code(), events.deleteRecords(3).errorCode());
+        assertEquals(3, events.localStart(4));
+
+        script.start(5);
+        assertEquals(3, events.deleteRecords(3).lowWatermark());
         assertEquals(3, events.localStart(5));
     }
 }

@@ -311,7 +311,7 @@ final class MirrorLog {
         return Optional.empty();
     }
 
-    /** Completes once every in-sync replica starts at {@code offset}, which must be committed. */
+    /** Completes once every in-sync or eligible replica starts at {@code offset}, which must be committed. */
     CompletableFuture<Boolean> deleteBefore(long offset) {
         var result = new CompletableFuture<Boolean>();
         hosted.deleter().deleteRecords(offset, 0, new DeleteRecordsSink() {

@@ -75,7 +75,7 @@ public final class RecordDeleter implements IdleReplicaSweeper.Part {
     }
 
     /**
-     * Makes {@code before} the first readable offset, here and on every in-sync replica.
+     * Makes {@code before} the first readable offset, here and on every in-sync or eligible replica.
      *
      * @param before -1 for the high watermark
      */
@@ -288,7 +288,7 @@ public final class RecordDeleter implements IdleReplicaSweeper.Part {
         return !deletions.isEmpty();
     }
 
-    /** Completes the DeleteRecords requests that are durable here, and that every in-sync replica has applied. */
+    /** Completes the DeleteRecords requests that are durable here, and that every in-sync or eligible replica has applied. */
     void completePending() {
         if (!deletions.isEmpty() && replica.isLeader()) {
             // The start of a tiered partition is in the metadata.
@@ -311,7 +311,7 @@ public final class RecordDeleter implements IdleReplicaSweeper.Part {
     }
 
     /**
-     * The DeleteRecords requests that wait until every in-sync replica of one partition has advanced its log start offset
+     * The DeleteRecords requests that wait until every possible leader of one partition has advanced its log start offset
      * (KIP-107). Confined to its event loop.
      */
     static final class PendingDeleteRecords {

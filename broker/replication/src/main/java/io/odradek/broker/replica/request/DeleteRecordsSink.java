@@ -9,7 +9,7 @@ import io.odradek.wire.api.ErrorCode;
 public interface DeleteRecordsSink {
     /**
      * @param index the partition's position in the request
-     * @param lowWatermark the first offset that an in-sync replica may still have; -1 with an error
+     * @param lowWatermark the first offset that an in-sync or eligible replica may still have; -1 with an error
      */
     void deleted(int index, ErrorCode error, long lowWatermark);
 

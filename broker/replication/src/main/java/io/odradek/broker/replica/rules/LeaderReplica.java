@@ -258,11 +258,18 @@ final class LeaderReplica {
     long lowWatermark(long ownStart) {
         long min = ownStart;
         for (FollowerState followerState : followers) {
-            if (inMaximalIsr(followerState)) {
+            if (inMaximalIsr(followerState) || mayBeEligible(followerState)) {
                 min = Math.min(min, followerState.logStart());
             }
         }
         return min;
+    }
+
+    /** The response to an ISR change says whether there are eligible leader replicas, but only the image names them. */
+    private boolean mayBeEligible(FollowerState followerState) {
+        return othersEligible
+                && (partition.partitionEpoch() < partitionEpoch
+                        || partition.eligibleLeaderReplicas().contains(followerState.id()));
     }
 
     List<Integer> followersLacking(long from, long to) {

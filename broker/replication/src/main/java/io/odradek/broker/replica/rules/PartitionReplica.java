@@ -407,7 +407,7 @@ public final class PartitionReplica {
         return leaderState == null ? List.of() : leaderState.followersLacking(from, to);
     }
 
-    /** The lowest log start offset in the maximal ISR: no possible next leader has records below it. Only a leader knows it. */
+    /** The lowest log start offset of the maximal ISR and the eligible leader replicas. Only a leader knows it. */
     public long lowWatermark() {
         Invariants.check(leaderState != null, "only a leader knows the low watermark");
         return leaderState == null ? 0 : leaderState.lowWatermark(log.logStartOffset());

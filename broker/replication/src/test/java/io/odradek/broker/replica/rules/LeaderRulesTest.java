@@ -304,6 +304,24 @@ class LeaderRulesTest {
     }
 
     @Test
+    void aFollowerThatHasJustLeftTheIsrMayBeEligibleAndHoldsBackADeletion() {
+        lead(ALL, 3);
+        append(3);
+        flush();
+        fetch(2, 3, 3);
+        now += 31 * SECOND;
+        leader.tick(now);
+        IsrProposal shrink = Objects.requireNonNull(leader.takeProposal());
+        leader.onAlterIsrResult(new AlterIsrResult.Accepted(shrink, List.of(1, 2), ++partitionEpoch, true), now);
+        log.deleteBefore(2);
+        leader.followerLogStart(2, 2, 5, 2);
+        assertEquals(0, leader.lowWatermark());
+
+        lead(List.of(1, 2), 2);
+        assertEquals(2, leader.lowWatermark());
+    }
+
+    @Test
     void highWatermarkWaitsOnlyBrieflyForAJoiningFollowersFsync() {
         lead(List.of(1, 2), 1);
         fetch(2, 0, 0);
