@@ -43,8 +43,6 @@ final class RackLossIT {
     @Test
     void aRackAloneAcknowledgesNothingAndItsLossLosesNothing() throws Exception {
         ClusterSpec spec = LongTimeouts.of(ClusterSpec.separate("rack-loss", 4, 3))
-                // If the active controller is lost too, its successor asks witnesses only after half of this time.
-                .with("broker.suspect.timeout.ms", "30000")
                 .with("broker.rack", "{rack}")
                 .with("min.insync.replicas", "2")
                 .with("min.insync.racks", "2")

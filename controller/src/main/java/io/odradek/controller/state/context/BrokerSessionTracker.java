@@ -418,7 +418,9 @@ public final class BrokerSessionTracker {
             }
             if (!isResponsive(session, nowMs)) {
                 // After an election most brokers reconnect in a moment.
-                if (session.disconnected || 2 * (nowMs - session.lastHeartbeatMs) > session.suspectMs) {
+                if (session.disconnected
+                        || session.refused != null
+                        || 2 * (nowMs - session.lastHeartbeatMs) > session.suspectMs) {
                     absent.add(id);
                 }
             } else if (!health.isUnreachable(id)) {

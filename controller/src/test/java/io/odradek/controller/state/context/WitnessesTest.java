@@ -5,7 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.controller.image.BrokerImage;
+import io.odradek.controller.image.event.Cause;
+import io.odradek.controller.state.ControllerHarness;
 import io.odradek.controller.state.context.Witnesses.Testimony;
+import io.odradek.controller.state.replica.BrokerRegistration;
+import io.odradek.wire.api.BrokerFeature;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -57,6 +61,42 @@ final class WitnessesTest {
         witnesses.assign(brokers(1), List.of(), List.of());
         witnesses.assign(brokers(1), List.of(9), List.of());
         assertEquals(Testimony.NONE, witnesses.about(9));
+    }
+
+    /** Its refusal may count only once a witness has confirmed it. */
+    @Test
+    void aNewControllerAsksAboutABrokerThatRefusesConnections() {
+        var harness = new ControllerHarness(Map.of());
+        for (int id = 1; id <= 3; id++) {
+            join(harness, id);
+        }
+        harness.takeover();
+        join(harness, 1);
+        BrokerSessionTracker sessions = harness.state.sessions();
+        sessions.onRefused(harness.image(), 2, Cause.UNKNOWN, harness.nowMs);
+        sessions.onRefused(harness.image(), 3, Cause.UNKNOWN, harness.nowMs);
+        sessions.assignWitnesses(harness.image(), Set.of(), harness.nowMs);
+        assertEquals(List.of(3), sessions.witnesses().tasksOf(1));
+    }
+
+    /** Registers a broker that can be a witness. */
+    private static void join(ControllerHarness harness, int id) {
+        BrokerRegistration plain = harness.registration(id, "", new UUID(1, id), -1);
+        var _ = harness.register(new BrokerRegistration(
+                plain.clusterId(),
+                id,
+                plain.incarnationId(),
+                plain.endpoints(),
+                plain.rack(),
+                plain.logDirs(),
+                plain.sessionTimeouts(),
+                -1,
+                false,
+                List.of(),
+                Map.of(),
+                BrokerFeature.NAMES,
+                plain.stream()));
+        assertFalse(harness.heartbeat(id).fenced());
     }
 
     @Test
