@@ -29,9 +29,7 @@ final class BrokerCalls {
     }
 
     private Optional<Address> address(int broker) {
-        return Optional.ofNullable(image.brokers().get(broker))
-                .flatMap(found -> found.endpoint(listener))
-                .map(endpoint -> new Address(endpoint.host(), endpoint.port()));
+        return Address.of(image, broker, listener);
     }
 
     BrokerCaller verificationsFrom(int loop) {

@@ -286,9 +286,7 @@ public final class BrokerCore {
         return new InterBrokerRequestSender(
                 env.control(),
                 peers,
-                id -> Optional.ofNullable(view.current().brokers().get(id))
-                        .flatMap(broker -> broker.endpoint(plan.interBrokerListener()))
-                        .map(endpoint -> new InterBrokerRequestSender.Address(endpoint.host(), endpoint.port())));
+                id -> InterBrokerRequestSender.Address.of(view.current(), id, plan.interBrokerListener()));
     }
 
     private @Nullable TierServices openTier() {

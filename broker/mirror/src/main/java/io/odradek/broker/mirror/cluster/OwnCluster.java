@@ -47,9 +47,7 @@ public final class OwnCluster {
         this.sender = new InterBrokerRequestSender(
                 host.loop(),
                 host.peers(),
-                broker -> Optional.ofNullable(host.image().brokers().get(broker))
-                        .flatMap(found -> found.endpoint(host.listener()))
-                        .map(endpoint -> new InterBrokerRequestSender.Address(endpoint.host(), endpoint.port())));
+                broker -> InterBrokerRequestSender.Address.of(host.image(), broker, host.listener()));
     }
 
     public <R extends Response> CompletableFuture<R> call(int broker, Request request, Class<R> type) {

@@ -1,5 +1,6 @@
 package io.odradek.broker.net.peer;
 
+import io.odradek.controller.image.ClusterImage;
 import io.odradek.log.shard.Shard;
 import io.odradek.wire.codec.Request;
 import io.odradek.wire.codec.Response;
@@ -22,7 +23,14 @@ public final class InterBrokerRequestSender implements BrokerCaller {
     private static final long REQUEST_TIMEOUT_NANOS = 3_000_000_000L;
 
     /** A broker's host and port. */
-    public record Address(String host, int port) {}
+    public record Address(String host, int port) {
+        /** Empty unless the broker is registered with that listener. */
+        public static Optional<Address> of(ClusterImage image, int broker, String listener) {
+            return Optional.ofNullable(image.brokers().get(broker))
+                    .flatMap(found -> found.endpoint(listener))
+                    .map(endpoint -> new Address(endpoint.host(), endpoint.port()));
+        }
+    }
 
     /** @param number its place on its connection */
     private record Call(

@@ -69,9 +69,7 @@ final class LeaderClient {
 
     LeaderClient(Shard loop, PeerTransport peers, MetadataView metadata, String listener) {
         IntFunction<Optional<InterBrokerRequestSender.Address>> addresses =
-                id -> Optional.ofNullable(metadata.current().brokers().get(id))
-                        .flatMap(broker -> broker.endpoint(listener))
-                        .map(endpoint -> new InterBrokerRequestSender.Address(endpoint.host(), endpoint.port()));
+                id -> InterBrokerRequestSender.Address.of(metadata.current(), id, listener);
         this.metadata = metadata;
         appends = new InterBrokerRequestSender(loop, peers, addresses);
         ends = new InterBrokerRequestSender(loop, peers, addresses);
