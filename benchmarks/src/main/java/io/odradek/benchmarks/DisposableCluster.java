@@ -1,6 +1,6 @@
 package io.odradek.benchmarks;
 
-import io.odradek.benchmarks.load.LongRunningProducers;
+import io.odradek.benchmarks.load.LongRunningClients;
 import io.odradek.it.cluster.ProcessCluster;
 import java.util.function.Consumer;
 
@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 record DisposableCluster(ProcessCluster cluster, Consumer<String> notes) implements AutoCloseable {
     @Override
     public void close() {
-        LongRunningProducers.close(cluster);
+        LongRunningClients.close(cluster);
         try {
             cluster.close();
         } catch (AssertionError e) {

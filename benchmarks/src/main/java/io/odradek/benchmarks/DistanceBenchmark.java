@@ -5,7 +5,7 @@ import io.odradek.benchmarks.delay.SlowFsync;
 import io.odradek.benchmarks.load.ApacheTools;
 import io.odradek.benchmarks.load.ApacheTools.ProducerLoad;
 import io.odradek.benchmarks.load.Latency;
-import io.odradek.benchmarks.load.LongRunningProducers;
+import io.odradek.benchmarks.load.LongRunningClients;
 import io.odradek.benchmarks.load.PacedProducer;
 import io.odradek.benchmarks.load.ProducerFleet;
 import io.odradek.benchmarks.load.ProducerFleet.Routing;
@@ -89,7 +89,7 @@ record DistanceBenchmark(int roundTripMs, int seconds) implements Benchmark {
             trial.untilSteady(cluster, List.of(warmUp));
             add(trial, fleet.run(cluster, seconds).latency());
         } finally {
-            LongRunningProducers.close(cluster);
+            LongRunningClients.close(cluster);
         }
         measureThroughput(trial, cluster);
     }

@@ -12,11 +12,9 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.stream.Stream;
+import java.util.stream.IntStream;
 import org.HdrHistogram.Histogram;
-import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,9 +38,9 @@ public record FanOutLoad(String topic, int partitions, int recordBytes, int perS
     public Report run(ProcessCluster cluster, int seconds) throws InterruptedException, ExecutionException {
         int measured = seconds * perSecond;
         int unmeasured = measured / 4;
-        List<TailConsumer> consumers = Stream.generate(
-                        () -> new TailConsumer(this, cluster.bootstrap(), unmeasured, unmeasured + measured))
-                .limit(groups)
+        List<TailConsumer> consumers = IntStream.range(0, groups)
+                .mapToObj(group -> new TailConsumer(
+                        this, LongRunningClients.consumer(cluster, this, group), unmeasured, unmeasured + measured))
                 .toList();
         try (ExecutorService threads = Executors.newCachedThreadPool()) {
             try {
@@ -69,31 +67,29 @@ public record FanOutLoad(String topic, int partitions, int recordBytes, int perS
         var latencies = new Histogram(3);
         var failure = new AtomicReference<@Nullable Exception>();
         var settings = cluster.client(Map.of("acks", "all", "linger.ms", lingerMs));
-        double cpuSeconds;
-        try (var producer = new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer())) {
-            var _ = producer.partitionsFor(topic);
-            CpuTime before = CpuTime.of(cluster);
-            long start = System.nanoTime();
-            for (int i = 0; i < unmeasured + measured && failure.get() == null; i++) {
-                long due = start + i * TimeUnit.SECONDS.toNanos(1) / perSecond;
-                PacedProducer.waitUntil(due);
-                if (i == unmeasured) {
-                    before = CpuTime.of(cluster);
-                }
-                boolean isMeasured = i >= unmeasured;
-                byte[] value =
-                        ByteBuffer.allocate(recordBytes).putInt(i).putLong(due).array();
-                var _ = producer.send(new ProducerRecord<>(topic, i % partitions, null, value), (_, error) -> {
-                    if (error != null) {
-                        failure.compareAndSet(null, error);
-                    } else if (isMeasured) {
-                        latencies.recordValue(System.nanoTime() - due);
-                    }
-                });
+        var producer = LongRunningClients.producer(cluster, this, 0, settings);
+        var _ = producer.partitionsFor(topic);
+        CpuTime before = CpuTime.of(cluster);
+        long start = System.nanoTime();
+        for (int i = 0; i < unmeasured + measured && failure.get() == null; i++) {
+            long due = start + i * TimeUnit.SECONDS.toNanos(1) / perSecond;
+            PacedProducer.waitUntil(due);
+            if (i == unmeasured) {
+                before = CpuTime.of(cluster);
             }
-            producer.flush();
-            cpuSeconds = CpuTime.of(cluster).since(before).sum();
+            boolean isMeasured = i >= unmeasured;
+            byte[] value =
+                    ByteBuffer.allocate(recordBytes).putInt(i).putLong(due).array();
+            var _ = producer.send(new ProducerRecord<>(topic, i % partitions, null, value), (_, error) -> {
+                if (error != null) {
+                    failure.compareAndSet(null, error);
+                } else if (isMeasured) {
+                    latencies.recordValue(System.nanoTime() - due);
+                }
+            });
         }
+        producer.flush();
+        double cpuSeconds = CpuTime.of(cluster).since(before).sum();
         Exception cause = failure.get();
         if (cause != null) {
             throw new ExecutionException(cause);

@@ -141,7 +141,7 @@ public record ProducerFleet(ProducerLoad load, int partitions, int producers, Se
         void produce(int number) {
             byte[][] values = letters(number);
             try {
-                var producer = LongRunningProducers.of(cluster, fleet, number, settings);
+                var producer = LongRunningClients.producer(cluster, fleet, number, settings);
                 producer.send(record(number, 0, values)).get();
                 connected.incrementAndGet();
                 for (long sent = 1; !stopping; sent++) {

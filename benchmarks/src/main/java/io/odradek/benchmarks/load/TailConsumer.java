@@ -3,16 +3,13 @@ package io.odradek.benchmarks.load;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
-import java.util.UUID;
 import java.util.concurrent.Callable;
 import org.HdrHistogram.Histogram;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
-import org.apache.kafka.common.serialization.ByteBufferDeserializer;
 
 /**
- * The only member of a new consumer group, with default settings, which reads a {@link FanOutLoad} from the end of its
+ * The only member of a consumer group, which reads a {@link FanOutLoad} from the end of its
  * topic. It fails unless it receives every record exactly once and in order.
  */
 final class TailConsumer implements Callable<Histogram> {
@@ -20,7 +17,7 @@ final class TailConsumer implements Callable<Histogram> {
     private static final Duration MAX_SILENCE = Duration.ofMinutes(1);
 
     private final FanOutLoad load;
-    private final String bootstrap;
+    private final KafkaConsumer<ByteBuffer, ByteBuffer> consumer;
     private final int unmeasured;
     private final int records;
     private volatile boolean positioned;
@@ -28,9 +25,9 @@ final class TailConsumer implements Callable<Histogram> {
     /**
      * @param unmeasured how many of the first records have no latency recorded
      */
-    TailConsumer(FanOutLoad load, String bootstrap, int unmeasured, int records) {
+    TailConsumer(FanOutLoad load, KafkaConsumer<ByteBuffer, ByteBuffer> consumer, int unmeasured, int records) {
         this.load = load;
-        this.bootstrap = bootstrap;
+        this.consumer = consumer;
         this.unmeasured = unmeasured;
         this.records = records;
     }
@@ -43,20 +40,17 @@ final class TailConsumer implements Callable<Histogram> {
     /** Returns the end-to-end latencies in nanoseconds. */
     @Override
     public Histogram call() {
-        var bytes = new ByteBufferDeserializer();
-        var settings = Map.<String, Object>of("bootstrap.servers", bootstrap, "group.id", "tail-" + UUID.randomUUID());
-        try (var consumer = new KafkaConsumer<>(settings, bytes, bytes)) {
-            consumer.subscribe(List.of(load.topic()));
-            while (consumer.assignment().size() < load.partitions()) {
-                var _ = consumer.poll(POLL);
-            }
-            consumer.assignment().forEach(consumer::position);
-            positioned = true;
-            return read(consumer);
+        consumer.subscribe(List.of(load.topic()));
+        while (consumer.assignment().size() < load.partitions()) {
+            var _ = consumer.poll(POLL);
         }
+        consumer.seekToEnd(consumer.assignment());
+        consumer.assignment().forEach(consumer::position);
+        positioned = true;
+        return read();
     }
 
-    private Histogram read(KafkaConsumer<ByteBuffer, ByteBuffer> consumer) {
+    private Histogram read() {
         var latencies = new Histogram(3);
         int[] received = new int[load.partitions()];
         long progressAt = System.nanoTime();
