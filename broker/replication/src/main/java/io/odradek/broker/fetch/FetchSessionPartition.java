@@ -240,9 +240,13 @@ final class FetchSessionPartition {
         return position > highWatermark;
     }
 
-    /** Whether the high watermark or log start offset changed since they were last sent. */
+    /**
+     * Whether the high watermark or log start offset changed since they were last sent. A follower gets neither until a
+     * read has checked its position, because it would apply them to records that may diverge.
+     */
     boolean hasUnsentOffsets() {
-        return highWatermark != sentHighWatermark || logStartOffset != sentLogStartOffset;
+        return kind != FetchWatch.ReadRequest.Kind.FOLLOWER_START
+                && (highWatermark != sentHighWatermark || logStartOffset != sentLogStartOffset);
     }
 
     void markOffsetsSent() {

@@ -1138,6 +1138,28 @@ final class FetchSessionTest {
                         .endOffset());
     }
 
+    /** Otherwise it would take its own diverging records for committed. */
+    @Test
+    void followerIsSentNoOffsetsBeforeItIsCheckedForDivergence() {
+        broker.throttledTopic(TOPIC, Integer.MAX_VALUE);
+        broker.append(TOPIC, b);
+        new FetchBuilder().follower().from(at(a, 0), at(b, 1)).send();
+        broker.advanceMs(200);
+        for (int i = 0; i < 3; i++) {
+            broker.append(TOPIC, a);
+        }
+        new FetchBuilder().follower().maxBytes(1).send();
+        broker.deleteRecords(TOPIC, b, 1);
+        FetchPartition diverged =
+                at(b, 2).toBuilder().lastFetchedEpoch(LEADER_EPOCH).build();
+
+        CapturedResponse backlog =
+                new FetchBuilder().follower().maxBytes(1).from(diverged).send();
+        assertEquals(Map.of(a, List.of(1L)), backlog.batches());
+        CapturedResponse next = new FetchBuilder().follower().maxBytes(1).send();
+        assertEquals(1, dataOf(b, next).divergingEpoch().endOffset());
+    }
+
     // ------------------------------------------------------------------ page-cache misses
 
     /** Three batches each, of which a fetch with {@link #TWO_BATCHES} has to find the second's end. */
