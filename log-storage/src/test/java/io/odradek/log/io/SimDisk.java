@@ -467,15 +467,35 @@ public final class SimDisk implements Disk {
         requireDirectory(key);
         // A path caches its hash, and most unsynced changes belong to other directories.
         int hash = key.hashCode();
+        @Nullable NameChange successor = unsyncedSuccessor(key);
         unsynced.removeIf(change -> {
-            boolean synced = (change.directory.hashCode() == hash && change.directory.equals(key))
+            boolean own = change.directory.hashCode() == hash && change.directory.equals(key);
+            boolean synced = own
                     || (change.reused != null
                             && (key.startsWith(change.reused) || key.equals(change.reused.getParent())));
-            if (synced) {
+            if (own && successor != null) {
+                successor.names.putAll(change.names);
+            } else if (synced) {
                 apply(durableNames, change);
             }
             return synced;
         });
+    }
+
+    /**
+     * The creation of this directory, if an earlier one of its name has left the same parent, and neither change is
+     * durable. Its synced entries become durable with that creation; until then the path may still be the earlier one's.
+     */
+    private @Nullable NameChange unsyncedSuccessor(Path directory) {
+        boolean freed = false;
+        @Nullable NameChange creation = null;
+        for (NameChange change : unsynced) {
+            if (change.names.containsKey(directory) && change.directory.equals(parent(directory))) {
+                freed |= change.names.get(directory) == null;
+                creation = freed && change.names.get(directory) == DIRECTORY ? change : null;
+            }
+        }
+        return creation;
     }
 
     @Override

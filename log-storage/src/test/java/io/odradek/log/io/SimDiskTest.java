@@ -128,6 +128,23 @@ final class SimDiskTest extends DiskConformance {
     }
 
     @Test
+    void theRenameOfADirectoryTakesNoSyncedFileFromItsSuccessor() throws IOException {
+        SimDisk disk = new SimDisk(new SplittableRandom(1));
+        Path directory = Path.of("/logs/t-0");
+        Path file = directory.resolve("id");
+        disk.createDirectories(directory);
+        disk.syncDirectory(Path.of("/"));
+        disk.open(file, Disk.Mode.CREATE).close();
+        disk.rename(directory, Path.of("/logs/aside"));
+        disk.createDirectories(directory);
+        disk.open(file, Disk.Mode.CREATE).close();
+        disk.syncDirectory(directory);
+        disk.syncDirectory(Path.of("/logs"));
+        disk.crash();
+        assertEquals(List.of(file), disk.list(directory));
+    }
+
+    @Test
     void aRenameIsAtomicAcrossACrash() throws IOException {
         for (int seed = 0; seed < 50; seed++) {
             SimDisk sim = new SimDisk(new SplittableRandom(seed));
