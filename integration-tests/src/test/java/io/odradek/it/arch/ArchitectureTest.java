@@ -21,7 +21,6 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
@@ -119,13 +118,16 @@ final class ArchitectureTest {
         }
     }
 
-    /** The exception has a promised API, and subpackages would make its internals public. */
+    /** The exception has a promised API, and subpackages would make its internals public. Forwarders do not count. */
     @Test
     void aPackageHasAtMost40Classes() throws IOException {
-        Map<String, Long> sizes = sources().stream()
-                .filter(source -> !source.endsWith("package-info.java"))
-                .collect(Collectors.groupingBy(
-                        source -> source.replaceAll(".*/odradek/|/[^/]*$", ""), Collectors.counting()));
+        Map<String, Integer> sizes = new HashMap<>();
+        for (String source : sources()) {
+            if (!source.endsWith("package-info.java")
+                    && !Files.readString(Path.of("..", source)).contains("\n@Deprecated\n")) {
+                sizes.merge(source.replaceAll(".*/odradek/|/[^/]*$", ""), 1, Integer::sum);
+            }
+        }
         sizes.values().removeIf(size -> size <= 40);
         assertEquals(Set.of("log/partition"), sizes.keySet());
     }

@@ -43,6 +43,11 @@ public final class GarbageScan {
     private boolean done;
     private long undecided;
 
+    /** Scans the whole directory. */
+    public GarbageScan(ObjectStore store, RemoteSource source, Head head) {
+        this(store, source, head, 0, Long.MAX_VALUE);
+    }
+
     /** Scans only the keys whose {@link RemoteKey#offset} is in {@code [from, to)}. */
     public GarbageScan(ObjectStore store, RemoteSource source, Head head, long from, long to) {
         this.store = store;

@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -88,6 +89,22 @@ public final class Segment {
             segment.offsetIndex().entries().truncate(0);
             segment.timeIndex().entries().truncate(0);
         });
+    }
+
+    /** @deprecated pass the log's {@link WriteQueue} */
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester") // The library has no dependency on Error Prone's annotations.
+    public static Segment create(Disk disk, Path directory, long baseOffset, int indexIntervalBytes)
+            throws IOException {
+        return create(new WriteQueue(disk), directory, baseOffset, indexIntervalBytes);
+    }
+
+    /** @deprecated pass the log's {@link WriteQueue} */
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester") // The library has no dependency on Error Prone's annotations.
+    public static Segment create(Disk disk, Path directory, long baseOffset, int indexIntervalBytes, String suffix)
+            throws IOException {
+        return create(new WriteQueue(disk), directory, baseOffset, indexIntervalBytes, suffix);
     }
 
     /** I/O that initializes a segment and may fail at any point. */
@@ -184,6 +201,16 @@ public final class Segment {
 
     public long maxTimestamp() {
         return maxTimestamp;
+    }
+
+    /** The last offset of the first batch that has {@link #maxTimestamp}. */
+    public long offsetOfMaxTimestamp() {
+        return offsetOfMaxTimestamp;
+    }
+
+    /** The file's modification time, if the disk records it. This blocks, and does not wait for queued writes. */
+    public OptionalLong writtenMs() throws IOException {
+        return writes.disk().writtenMs(path());
     }
 
     /** Whether another entry could make an index larger than that. */
