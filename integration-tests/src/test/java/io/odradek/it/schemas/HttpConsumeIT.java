@@ -101,6 +101,31 @@ final class HttpConsumeIT {
     }
 
     @Test
+    void aSeekByTimeFindsTheFirstRecordAtOrAfterIt() throws Exception {
+        cluster.createTopic("timed", 2, 3, Map.of("retention.ms", "-1"));
+        for (int i = 0; i < 6; i++) {
+            producer.send(new ProducerRecord<>("timed", i / 3, 1000L * i, null, Integer.toString(i)))
+                    .get();
+        }
+        RestClient consumer = instance(proxy, "timed", MANUAL);
+        String first = "{'topic':'timed','partition':0";
+        String second = "{'topic':'timed','partition':1";
+        post(consumer, "/assignments", "{'partitions':[%s},%s}]}".formatted(first, second));
+        String both = "{'timestamps':[%s,'timestamp':%s},%s,'timestamp':%s}]}";
+
+        post(consumer, "/positions", both.formatted(first, "'1970-01-01T00:00:00.500Z'", second, "5001"));
+        assertEquals(numbers(1, 3), poll(consumer, 2));
+        assertJson("[]", consumer.get("/records?timeout=0"));
+        post(consumer, "/positions", both.formatted(first, "4000", second, "4000"));
+        assertEquals(numbers(4, 6), poll(consumer, 2));
+
+        String unassigned = "{'offsets':[%s,'offset':0}],'timestamps':[{'topic':'timed','partition':2,'timestamp':0}]}";
+        assertError(40903, "not assigned", consumer.post("/positions", json(unassigned.formatted(first))));
+        assertError(422, "timestamp", consumer.post("/positions", json(both.formatted(first, "0", second, "-2"))));
+        assertJson("[]", consumer.get("/records?timeout=0"));
+    }
+
+    @Test
     void commitsAreThoseOfANativeConsumer() throws Exception {
         cluster.createTopic("orders", 1, 3, Map.of());
         write("orders", 1, 0, 10);

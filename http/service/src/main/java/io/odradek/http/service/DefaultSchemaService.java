@@ -9,6 +9,7 @@ import io.odradek.common.schemas.SchemaServiceStatus;
 import io.odradek.common.schemas.validation.RecordValidator;
 import io.odradek.common.version.BuildInfo;
 import io.odradek.http.proxy.RestProxy;
+import io.odradek.http.proxy.compat.ProduceDialect;
 import io.odradek.http.proxy.shared.ProxySettings;
 import io.odradek.http.registry.RegistryApi;
 import io.odradek.http.registry.ServerIdentity;
@@ -74,7 +75,8 @@ public final class DefaultSchemaService implements SchemaService {
                         requests.maxStreams(),
                         settings.autoCreateTopics(),
                         settings.proxyUrl(),
-                        Duration.ofMillis(settings.consumerIdleMs())));
+                        Duration.ofMillis(settings.consumerIdleMs()),
+                        ProduceDialect.of(settings.produceCompatibility())));
         listenerClosers.push(proxy::close);
         return serve("rest-proxy", listener, requests, proxy.router());
     }

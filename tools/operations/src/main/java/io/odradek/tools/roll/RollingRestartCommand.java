@@ -67,8 +67,8 @@ public final class RollingRestartCommand extends Tool {
 
     @Option(
             names = "--dry-run",
-            description = "Show the order, what blocks each node, and the security checks that an upgrade makes"
-                    + " stricter; restart nothing.")
+            description = "Show the order, what blocks each node, and what an upgrade tightens or changes;"
+                    + " restart nothing.")
     private boolean dryRun;
 
     @Option(

@@ -11,7 +11,7 @@ import org.apache.kafka.common.acl.AclBinding;
 
 /**
  * Lists the security checks that become stricter in a cluster when it is upgraded from release 1 or 2, and when
- * {@code security.version} is then raised. Pure.
+ * {@code security.version} is then raised. It also warns of the REST proxy's change after release 3. Pure.
  *
  * @param brokers the brokers whose configuration could be read
  * @param unreadable the other unfenced brokers
@@ -65,7 +65,12 @@ record UpgradeSecurityReport(
                     node -> node.isEarlierRelease() && node.controllerProtocol().equals("SSL"),
                     "if the controller listener has ssl.client.auth=requested, it will refuse plaintext peers, unless controller.listener.allow.plaintext=true"));
 
-    /** The report; empty if nothing becomes stricter. */
+    private static final List<Rule> AFTER_RELEASE_3 = List.of(new Rule(
+            node -> !node.text("rest.proxy.listener").isEmpty(),
+            "the REST proxy will send JSON keys such as {\"id\":1.50} to other partitions, and return other v2 error"
+                    + " codes; to prevent that, first set rest.proxy.produce.compatibility=0.3.0"));
+
+    /** The report; empty if there is nothing to warn of. */
     List<String> lines() {
         List<String> lines = new ArrayList<>();
         if (brokers.values().stream().anyMatch(NodeSecurity::isEarlierRelease)) {
@@ -81,6 +86,11 @@ record UpgradeSecurityReport(
             lines.add("  Security settings that a node now ignores with a warning will be enforced, or fail"
                     + " its startup. Those, listener.name.* keys and separate controllers cannot be read"
                     + " from here: see docs/operate/upgrade.md.");
+        }
+        List<String> changes = items(AFTER_RELEASE_3, UpgradeSecurityReport::predatesRelease4);
+        if (!changes.isEmpty()) {
+            lines.add("An upgrade to this version will change:");
+            lines.addAll(changes);
         }
         List<String> atLevel = items(AT_LEVEL, _ -> legacy);
         if (!atLevel.isEmpty()) {
@@ -110,6 +120,11 @@ record UpgradeSecurityReport(
             }
         }
         return items;
+    }
+
+    /** A broker describes every key that its release has. */
+    private static boolean predatesRelease4(NodeSecurity node) {
+        return node.isOdradek() && !node.configs().containsKey("remote.log.read.only");
     }
 
     private static boolean uses(NodeSecurity node, String protocolPart) {

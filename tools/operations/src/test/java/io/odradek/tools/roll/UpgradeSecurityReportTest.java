@@ -46,6 +46,16 @@ final class UpgradeSecurityReportTest {
     }
 
     @Test
+    void onlyAProxyOfRelease3IsWarnedOf() {
+        node.put(NodeSecurity.AUDIT_ONLY, "false");
+        assertEquals("", report(false));
+        node.put("rest.proxy.listener", "localhost:8082");
+        assertTrue(report(false).matches("(?s).*Node 1: .*compatibility=0.3.0"), report(false));
+        node.put("remote.log.read.only", "false");
+        assertEquals("", report(false));
+    }
+
+    @Test
     void theSettingsOfAnEarlierReleaseDecideWhatIsListed() {
         node.put("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer");
         node.put("max.connections.per.ip.overrides", "10.0.0.1:0");

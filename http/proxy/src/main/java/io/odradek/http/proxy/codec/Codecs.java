@@ -1,5 +1,6 @@
 package io.odradek.http.proxy.codec;
 
+import io.odradek.http.proxy.compat.ProduceDialect;
 import io.odradek.http.server.Exchange;
 import io.odradek.schemas.format.InvalidPayloadException;
 import io.odradek.schemas.registry.SchemaRegistry;
@@ -18,10 +19,12 @@ public final class Codecs {
 
     private final Semaphore conversions = new Semaphore(MAX_CONVERSIONS);
     private final Supplier<SchemaRegistry> registry;
+    private final ProduceDialect dialect;
 
     /** The supplier is called only for a format that has a schema, so the registry can start lazily. */
-    public Codecs(Supplier<SchemaRegistry> registry) {
+    public Codecs(Supplier<SchemaRegistry> registry, ProduceDialect dialect) {
         this.registry = registry;
+        this.dialect = dialect;
     }
 
     /** The decoder remembers the caller's permissions, so a stream takes a new one whenever it checks them again. */
@@ -32,6 +35,10 @@ public final class Codecs {
     /** The resolver remembers permissions and latest versions, so a stream takes a new one from time to time. */
     public SchemaResolver resolver(Exchange exchange, String topic) {
         return new SchemaResolver(this, exchange, topic);
+    }
+
+    ProduceDialect dialect() {
+        return dialect;
     }
 
     SchemaRegistry registry() {

@@ -5,10 +5,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.odradek.schemas.format.InvalidPayloadException;
 import io.odradek.schemas.format.MessagePath;
 import io.odradek.schemas.format.ParsedSchema;
+import io.odradek.schemas.format.PayloadError;
 import io.odradek.schemas.format.framing.RecordFrame;
 import io.odradek.schemas.format.framing.RecordPart;
 import io.odradek.schemas.format.framing.SchemaId;
 import io.odradek.schemas.registry.model.RegisteredSchema;
+import java.nio.ByteBuffer;
+import java.util.Optional;
 
 /** A schema with which the caller may write. A Protobuf payload is the file's first message. Immutable. */
 public final class WriterSchema {
@@ -40,11 +43,28 @@ public final class WriterSchema {
 
     /** The payload alone, for a record that has the {@link #header}. */
     public byte[] encodeBare(EmbeddedData data) throws InvalidPayloadException {
+        if (!JsonKeys.applyTo(format(), part)) {
+            return codecs.convert(() -> fromJson(data.json()));
+        }
+        if (!codecs.dialect().normalizesKeys()) {
+            return codecs.convert(() -> withoutDefaults(data.json()));
+        }
         // A key is rewritten before its validation, and again because the format prints it in its own way.
-        boolean rewritten = JsonKeys.applyTo(format(), part);
-        byte[] payload = codecs.convert(() -> parsed.fromJson(
-                MessagePath.FIRST, new String(rewritten ? data.canonicalKey(data.json()) : data.json(), UTF_8)));
-        return rewritten ? data.canonicalKey(payload) : payload;
+        return data.canonicalKey(codecs.convert(() -> fromJson(data.canonicalKey(data.json()))));
+    }
+
+    private byte[] fromJson(byte[] json) throws InvalidPayloadException {
+        return parsed.fromJson(MessagePath.FIRST, new String(json, UTF_8));
+    }
+
+    /** JSON is its own payload, so printing it gives what {@link #fromJson} would without the schema's defaults. */
+    private byte[] withoutDefaults(byte[] json) throws InvalidPayloadException {
+        byte[] payload = parsed.toJson(MessagePath.FIRST, ByteBuffer.wrap(json)).getBytes(UTF_8);
+        Optional<PayloadError> error = parsed.validate(MessagePath.FIRST, ByteBuffer.wrap(payload));
+        if (error.isPresent()) {
+            throw new InvalidPayloadException(error.get());
+        }
+        return payload;
     }
 
     /** The value of a schema id header, which holds the GUID. */

@@ -87,6 +87,19 @@ public final class Fetcher implements AutoCloseable {
         return lookup.listOffsets(topic, partitions, timestamp, isolation);
     }
 
+    /** The offset of each partition's first record with this timestamp or a later one; its end if there is none. */
+    public Map<Integer, Long> offsetsAtTime(String topic, Collection<Integer> partitions, long epochMs)
+            throws InterruptedException {
+        // The end comes first, so that a record that is written between the two requests is not skipped.
+        Map<Integer, Long> offsets = new HashMap<>(listOffsets(topic, partitions, ClientLibrary.LATEST));
+        listOffsets(topic, partitions, epochMs).forEach((partition, offset) -> {
+            if (offset >= 0) {
+                offsets.put(partition, offset);
+            }
+        });
+        return offsets;
+    }
+
     /** Adds a partition, or moves its position. */
     public void seek(TopicPartition partition, long offset) {
         cursors.put(partition, new Cursor(partition, offset));

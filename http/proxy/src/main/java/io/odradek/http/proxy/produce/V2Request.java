@@ -5,6 +5,7 @@ import io.odradek.http.proxy.codec.EmbeddedFormat;
 import io.odradek.http.proxy.codec.SchemaResolver;
 import io.odradek.http.proxy.codec.SchemaSelector;
 import io.odradek.http.proxy.codec.WriterSchema;
+import io.odradek.http.proxy.compat.ProduceDialect;
 import io.odradek.http.server.HttpError;
 import io.odradek.schemas.format.InvalidPayloadException;
 import io.odradek.schemas.format.framing.RecordPart;
@@ -71,7 +72,9 @@ final class V2Request {
                         id == null ? text : null));
             } catch (HttpError e) {
                 throw e.code() == SchemaResolver.UNUSABLE_SCHEMA
-                        ? new HttpError(e.code(), "Failed to use the " + field + " schema: " + e.getMessage())
+                        ? new HttpError(
+                                dialect.unusableSchemaCode(),
+                                "Failed to use the " + field + " schema: " + e.getMessage())
                         : e;
             }
         }
@@ -83,12 +86,14 @@ final class V2Request {
             try {
                 if (schema == null) {
                     memory.need(data.encodingBytes(format, part));
-                    return data.encode(format, part);
+                    return data.encode(format, part, dialect);
                 }
                 memory.need(data.conversionBytes());
                 return schema.encode(data);
             } catch (InvalidPayloadException e) {
-                throw new HttpError(400, "Invalid " + field + " in records[" + index + "]: " + e.getMessage() + ".");
+                throw new HttpError(
+                        format.hasSchema() ? dialect.schemaMismatchCode() : 400,
+                        "Invalid " + field + " in records[" + index + "]: " + e.getMessage() + ".");
             }
         }
 
@@ -99,6 +104,7 @@ final class V2Request {
     }
 
     private final EmbeddedFormat format;
+    private final ProduceDialect dialect;
     private final @Nullable Integer defaultPartition;
     private final RequestMemory memory;
     private final Side keys = new Side(RecordPart.KEY);
@@ -109,8 +115,9 @@ final class V2Request {
 
     private final List<OutgoingRecord> records = new ArrayList<>();
 
-    V2Request(EmbeddedFormat format, @Nullable Integer defaultPartition, RequestMemory memory) {
+    V2Request(EmbeddedFormat format, ProduceDialect dialect, @Nullable Integer defaultPartition, RequestMemory memory) {
         this.format = format;
+        this.dialect = dialect;
         this.defaultPartition = defaultPartition;
         this.memory = memory;
     }

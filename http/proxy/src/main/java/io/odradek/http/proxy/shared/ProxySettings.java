@@ -1,5 +1,6 @@
 package io.odradek.http.proxy.shared;
 
+import io.odradek.http.proxy.compat.ProduceDialect;
 import java.time.Duration;
 
 /**
@@ -20,7 +21,8 @@ public record ProxySettings(
         int maxStreams,
         boolean autoCreateTopics,
         String advertisedUrl,
-        Duration consumerIdleTimeout) {
+        Duration consumerIdleTimeout,
+        ProduceDialect dialect) {
     public ProxySettings {
         advertisedUrl = advertisedUrl.strip().replaceAll("/+$", "");
     }

@@ -266,10 +266,12 @@ public final class ConsumerRoutes {
         return Reply.json(json);
     }
 
-    private static Reply seek(Exchange exchange, ConsumerSession session, JsonNode body) {
+    private static Reply seek(Exchange exchange, ConsumerSession session, JsonNode body) throws InterruptedException {
         Map<TopicPartition, Long> positions = RequestBodies.positions(body);
+        Map<TopicPartition, Long> timestamps = RequestBodies.timestamps(body);
         requireRead(exchange, positions.keySet());
-        session.seek(positions);
+        requireRead(exchange, timestamps.keySet());
+        session.seek(positions, timestamps);
         return Reply.noContent();
     }
 

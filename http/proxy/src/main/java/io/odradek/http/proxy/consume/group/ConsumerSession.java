@@ -12,6 +12,7 @@ import io.odradek.http.proxy.fetch.RecordSink;
 import io.odradek.http.server.HttpError;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -36,6 +37,10 @@ final class ConsumerSession {
         TOPICS,
         PATTERN,
         ASSIGNED
+    }
+
+    private interface OffsetLookup {
+        Map<Integer, Long> offsets(String topic, List<Integer> partitions) throws InterruptedException;
     }
 
     private final GroupMember member;
@@ -171,8 +176,18 @@ final class ConsumerSession {
                 uncommitted.computeIfPresent(partition, (_, next) -> next > committed.offset() ? next : null));
     }
 
-    void seek(Map<TopicPartition, Long> positions) {
-        requireAssigned(positions.keySet());
+    /** A timestamp overrides an offset of the same partition. A request that fails moves no position. */
+    void seek(Map<TopicPartition, Long> offsets, Map<TopicPartition, Long> timestamps) throws InterruptedException {
+        requireAssigned(offsets.keySet());
+        requireAssigned(timestamps.keySet());
+        Map<Long, List<TopicPartition>> byTime = new HashMap<>();
+        timestamps.forEach((partition, time) ->
+                byTime.computeIfAbsent(time, _ -> new ArrayList<>()).add(partition));
+        Map<TopicPartition, Long> positions = new HashMap<>(offsets);
+        for (Map.Entry<Long, List<TopicPartition>> each : byTime.entrySet()) {
+            positions.putAll(
+                    lookUp(each.getValue(), (topic, numbers) -> fetcher.offsetsAtTime(topic, numbers, each.getKey())));
+        }
         positions.forEach(member::seek);
     }
 
@@ -180,6 +195,13 @@ final class ConsumerSession {
     void seekToEdge(Set<TopicPartition> named, long timestamp) throws InterruptedException {
         requireAssigned(named);
         Set<TopicPartition> partitions = named.isEmpty() ? member.assignment() : named;
+        lookUp(partitions, (topic, numbers) -> fetcher.listOffsets(topic, numbers, timestamp))
+                .forEach(member::seek);
+    }
+
+    private Map<TopicPartition, Long> lookUp(Collection<TopicPartition> partitions, OffsetLookup lookup)
+            throws InterruptedException {
+        Map<TopicPartition, Long> offsets = new HashMap<>();
         for (String topic : topicsOf(partitions)) {
             int count = fetcher.describe(topic)
                     .orElseThrow(() -> KafkaErrors.topicNotFound(topic))
@@ -191,9 +213,10 @@ final class ConsumerSession {
             numbers.stream().filter(each -> each >= count).findFirst().ifPresent(missing -> {
                 throw KafkaErrors.partitionNotFound(topic, missing, count);
             });
-            fetcher.listOffsets(topic, numbers, timestamp)
-                    .forEach((partition, offset) -> member.seek(new TopicPartition(topic, partition), offset));
+            lookup.offsets(topic, numbers)
+                    .forEach((partition, offset) -> offsets.put(new TopicPartition(topic, partition), offset));
         }
+        return offsets;
     }
 
     static Set<String> topicsOf(Collection<TopicPartition> partitions) {

@@ -12,6 +12,7 @@ import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.ToLongFunction;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 
@@ -40,17 +41,33 @@ final class RequestBodies {
         return partitions;
     }
 
+    /** Empty if the body has only {@code timestamps}. */
     static Map<TopicPartition, Long> positions(JsonNode body) {
-        if (body.hasNonNull("timestamps") && !array(body, "timestamps").isEmpty()) {
-            throw invalid(
-                    "The field timestamps is not supported; find the offset with GET /topics/T/partitions/P/records?timestamp=.");
+        if (body.hasNonNull("timestamps") && !body.hasNonNull("offsets")) {
+            return Map.of();
         }
-        Map<TopicPartition, Long> positions = new LinkedHashMap<>();
-        for (JsonNode entry : array(body, "offsets")) {
+        return targets(array(body, "offsets"), entry -> number(entry, "offset", 0, Long.MAX_VALUE));
+    }
+
+    /** In milliseconds since 1970. */
+    static Map<TopicPartition, Long> timestamps(JsonNode body) {
+        if (!body.hasNonNull("timestamps")) {
+            return Map.of();
+        }
+        return targets(
+                array(body, "timestamps"),
+                entry -> QueryValues.parseTime(entry.path("timestamp").asText(""))
+                        .orElseThrow(() ->
+                                invalid("Each entry needs the field timestamp: " + QueryValues.TIME_FORMS + ".")));
+    }
+
+    private static Map<TopicPartition, Long> targets(JsonNode entries, ToLongFunction<JsonNode> target) {
+        Map<TopicPartition, Long> targets = new LinkedHashMap<>();
+        for (JsonNode entry : entries) {
             var _ = metadata(entry); // Only a commit stores it.
-            positions.put(partition(entry), number(entry, "offset", 0, Long.MAX_VALUE));
+            targets.put(partition(entry), target.applyAsLong(entry));
         }
-        return positions;
+        return targets;
     }
 
     /** A client names the last record that it processed, and Kafka stores the next one. The highest offset wins. */

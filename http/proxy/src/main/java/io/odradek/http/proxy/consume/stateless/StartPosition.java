@@ -5,9 +5,6 @@ import io.odradek.http.proxy.consume.support.QueryValues;
 import io.odradek.http.proxy.fetch.Fetcher;
 import io.odradek.http.server.Exchange;
 import io.odradek.http.server.HttpError;
-import java.time.OffsetDateTime;
-import java.time.format.DateTimeParseException;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -41,16 +38,7 @@ sealed interface StartPosition {
             case Earliest _ -> fetcher.listOffsets(topic, partitions, ClientLibrary.EARLIEST);
             case Latest _ -> fetcher.listOffsets(topic, partitions, ClientLibrary.LATEST);
             case AtOffset at -> partitions.stream().collect(Collectors.toMap(each -> each, _ -> at.offset()));
-            case AtTime at -> {
-                // The end comes first, so that a record that is written between the two requests is not skipped.
-                Map<Integer, Long> offsets = new HashMap<>(new Latest().resolve(fetcher, topic, partitions));
-                fetcher.listOffsets(topic, partitions, at.epochMs()).forEach((partition, offset) -> {
-                    if (offset >= 0) {
-                        offsets.put(partition, offset);
-                    }
-                });
-                yield offsets;
-            }
+            case AtTime at -> fetcher.offsetsAtTime(topic, partitions, at.epochMs());
         };
     }
 
@@ -66,20 +54,7 @@ sealed interface StartPosition {
     }
 
     private static StartPosition parseTime(String text) {
-        return new AtTime(QueryValues.parse(text)
-                .or(() -> parseDate(text))
-                .filter(epochMs -> epochMs >= 0)
-                .orElseThrow(() -> QueryValues.invalid(
-                        "timestamp", text, "milliseconds since 1970, or a time such as 2026-01-31T12:00:00Z")));
-    }
-
-    private static Optional<Long> parseDate(String text) {
-        // In a query, the plus sign of a zone offset that was not escaped arrives as a space.
-        String iso = text.strip().replaceFirst(" (\\d\\d:\\d\\d)$", "+$1").replace(' ', 'T');
-        try {
-            return Optional.of(OffsetDateTime.parse(iso).toInstant().toEpochMilli());
-        } catch (DateTimeParseException | ArithmeticException e) {
-            return Optional.empty();
-        }
+        return new AtTime(QueryValues.parseTime(text)
+                .orElseThrow(() -> QueryValues.invalid("timestamp", text, QueryValues.TIME_FORMS)));
     }
 }

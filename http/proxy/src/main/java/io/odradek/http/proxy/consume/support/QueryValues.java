@@ -2,10 +2,14 @@ package io.odradek.http.proxy.consume.support;
 
 import io.odradek.http.server.Exchange;
 import io.odradek.http.server.HttpError;
+import java.time.OffsetDateTime;
+import java.time.format.DateTimeParseException;
 import java.util.Optional;
 
-/** Reads numbers from a query. */
+/** Reads numbers and times from a query. */
 public final class QueryValues {
+    public static final String TIME_FORMS = "milliseconds since 1970, or a time such as 2026-01-31T12:00:00Z";
+
     private QueryValues() {}
 
     public static Optional<Long> number(Exchange exchange, String name, long min, long max) {
@@ -23,6 +27,21 @@ public final class QueryValues {
         try {
             return Optional.of(Long.parseLong(text.strip()));
         } catch (NumberFormatException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** Milliseconds since 1970, from one of the {@link #TIME_FORMS}. */
+    public static Optional<Long> parseTime(String text) {
+        return parse(text).or(() -> parseDate(text)).filter(epochMs -> epochMs >= 0);
+    }
+
+    private static Optional<Long> parseDate(String text) {
+        // In a query, the plus sign of a zone offset that was not escaped arrives as a space.
+        String iso = text.strip().replaceFirst(" (\\d\\d:\\d\\d)$", "+$1").replace(' ', 'T');
+        try {
+            return Optional.of(OffsetDateTime.parse(iso).toInstant().toEpochMilli());
+        } catch (DateTimeParseException | ArithmeticException e) {
             return Optional.empty();
         }
     }
