@@ -40,10 +40,6 @@ fi
 added=$(ODRADEK_USERS_FILE=$config.users "$here/settings.sh" "$config" $alone)
 echo "$added" >> "$config"
 
-# A new cluster retains deleted topics for 24 hours; an existing one ignores this key.
-retention_is_set=$'\n[ \t]*deleted\\.topic\\.initial\\.retention\\.ms'
-if ! [[ $'\n'$(< "$config") =~ $retention_is_set ]]; then echo deleted.topic.initial.retention.ms=86400000 >> "$config"; fi
-
 # Where other images leave what they wrote. Nobody needs it to start.
 for place in /opt/kafka/config/server.properties /etc/kafka/kafka.properties; do
   if ! [ -e "$place" ] || is_ours "$place"; then ln -sf "$config" "$place" 2> /dev/null || true; fi

@@ -16,7 +16,6 @@
   "controller.listener.names" "CONTROLLER"
   "log.dirs" "/var/lib/kafka/data/log"
   "initial.broker.registration.timeout.ms" (mul 1000 .Values.startupSeconds)
-  "deleted.topic.initial.retention.ms" "86400000"
   "default.replication.factor" $replicas
   "offsets.topic.replication.factor" $replicas
   "transaction.state.log.replication.factor" $replicas

@@ -18,7 +18,7 @@ public final class DeletedTopicKeys {
             .with(ConfigKey.Trait.ODRADEK_ONLY);
     public static final ConfigKey<Long> INITIAL_RETENTION_MS = ConfigKey.ofLong(
                     "deleted.topic.initial.retention.ms",
-                    0,
+                    24 * 60 * 60 * 1000,
                     0,
                     "The default of deleted.topic.retention.ms for a new cluster. The first active controller stores"
                             + " it in the metadata; it has no effect on an existing or imported cluster.")

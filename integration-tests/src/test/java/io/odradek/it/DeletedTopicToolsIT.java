@@ -35,7 +35,6 @@ final class DeletedTopicToolsIT {
     private final ProcessCluster cluster = ProcessCluster.start(ClusterSpec.combined("deleted-topic-tools", 1)
             .withFastCoordinators()
             .with("auto.create.topics.enable", "true")
-            .with("deleted.topic.initial.retention.ms", "86400000")
             .with("offsets.topic.replication.factor", "1")
             .with("share.coordinator.state.topic.replication.factor", "1")
             .with("share.coordinator.state.topic.min.isr", "1"));

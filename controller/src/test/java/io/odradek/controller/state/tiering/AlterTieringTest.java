@@ -52,7 +52,7 @@ import org.junit.jupiter.api.Test;
 /** The controller's rules for heads, the store's identity, purge tasks and the backup pin. */
 final class AlterTieringTest {
 
-    private final TieringHarness cluster = new TieringHarness(Map.of());
+    private final TieringHarness cluster = new TieringHarness(Map.of("deleted.topic.retention.ms", "0"));
     private final ControllerHarness controller = cluster.controller;
 
     @BeforeEach

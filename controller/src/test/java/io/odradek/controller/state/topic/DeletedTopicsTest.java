@@ -121,8 +121,15 @@ final class DeletedTopicsTest {
     }
 
     @Test
-    void aDeletionIsFinalUnlessARetentionIsSet() {
+    void aNewClusterRetainsDeletedTopicsForADay() {
         harness = cluster(Map.of());
+        assertEquals(86_400_000, DeletedTopics.retentionMs(harness.image()));
+        assertEquals(ErrorCode.NONE, restore(createAndDelete("t"), "t", Map.of()));
+    }
+
+    @Test
+    void aDeletionIsFinalWithoutARetention() {
+        harness = cluster(Map.of(RETENTION, "0"));
         DeletedTopicAddress topic = createAndDelete("t");
         assertEquals(List.of(), retained());
         assertEquals(ErrorCode.UNKNOWN_TOPIC_ID, restore(topic, "t", Map.of()));
@@ -134,7 +141,8 @@ final class DeletedTopicsTest {
         assertEquals(7, DeletedTopics.retentionMs(cluster(shipped).image()));
         assertEquals(0, DeletedTopics.retentionMs(cluster(shipped).image(), OptionalLong.of(0)));
 
-        ClusterImage existing = cluster(Map.of()).image();
+        ClusterImage existing =
+                cluster(Map.of("deleted.topic.initial.retention.ms", "0")).image();
         var upgraded = new ControllerState(
                 existing, ControllerSettings.of(ControllerHarness.CLUSTER_ID, shipped), new SplittableRandom(1), 0);
         assertEquals(

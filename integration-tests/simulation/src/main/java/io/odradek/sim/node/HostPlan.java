@@ -1,5 +1,6 @@
 package io.odradek.sim.node;
 
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -22,4 +23,10 @@ public record HostPlan(
         double clockDrift,
         long ioNanosMax,
         int shards,
-        int logDirs) {}
+        int logDirs) {
+    /** Deletions are final, as in an upgraded cluster, unless a seed or a script sets a retention. */
+    public HostPlan {
+        properties = new LinkedHashMap<>(properties);
+        properties.putIfAbsent("deleted.topic.initial.retention.ms", "0");
+    }
+}
