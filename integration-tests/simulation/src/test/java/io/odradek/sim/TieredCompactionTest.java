@@ -9,9 +9,11 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.broker.remote.RemoteCleaner;
+import io.odradek.broker.remote.TieringProblem;
 import io.odradek.log.io.SimObjectStore;
 import io.odradek.log.remote.ObjectEntry;
 import io.odradek.testing.VirtualTime;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +22,8 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The compaction of tiered topics, as consumers see it. */
 @VirtualTime
@@ -55,6 +59,36 @@ final class TieredCompactionTest {
         script.run(1_000);
         table.produce("tick", "tock");
         awaitCompacted(script, table);
+    }
+
+    /** Without {@code remote.log.storage.url}, the store is on the disk of the broker that wrote the marker. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void aStoreThatIsNotSharedNeverHasTheOnlyReadableCopy(int replaced) {
+        var script = new TieredScript();
+        for (int broker : List.of(2, 3)) {
+            script.kill(broker);
+            script.store.misdirect(broker, true);
+            script.start(broker);
+        }
+        ScriptedPartition table = compacted(script, Map.of());
+        List<String> written = new ArrayList<>();
+        for (int key = 0; key < 100; key++) {
+            table.produce("key" + key, "1");
+            written.add("key" + key + "=1");
+        }
+        table.awaitUploaded();
+        script.run(3_000);
+        assertEquals(List.of(TieringProblem.Kind.REPLICA_UNVERIFIED), TieredUploadTest.problems(script, 1));
+
+        script.wipe(replaced);
+        script.store.misdirect(replaced, true);
+        script.start(replaced);
+        script.cluster.awaitInSync();
+        for (int leader : List.of(1, 2, 3)) {
+            table.moveLeaderTo(leader);
+            assertEquals(written, records(table));
+        }
     }
 
     @Test

@@ -178,7 +178,7 @@ public final class PartitionTier {
         return settings.enabled() ? seen.head().nextUploadOffset() : seen.head().startOffset();
     }
 
-    /** The assigned replicas whose brokers have not verified the store. Local retention must wait while there are any. */
+    /** The assigned replicas whose brokers have not verified the store. Local retention and compaction must wait for them. */
     public List<Integer> unverifiedReplicas() {
         ClusterImage current = image();
         return partition().stream()

@@ -19,7 +19,7 @@ public record TieringProblem(Kind kind, @Nullable PartitionKey partition, String
         STORE_MISCONFIGURED("The object store is misconfigured"),
         STORE_UNAVAILABLE("The object store is unavailable"),
         STORE_UNVERIFIED("Failed to verify the object store"),
-        REPLICA_UNVERIFIED("Local retention waits for a replica to verify the object store"),
+        REPLICA_UNVERIFIED("Local retention or compaction waits for a replica to verify the object store"),
         COMMIT_FAILED("Failed to commit tiered storage metadata"),
         UPLOAD_FAILED("Failed to upload records"),
         UPLOAD_BLOCKED("Uploads are blocked"),

@@ -94,7 +94,9 @@ public final class StoreVerifier {
         if (!StoreMarker.isOf(id, content)) {
             throw new ObjectStoreException(
                     ObjectStoreException.Kind.CORRUPT,
-                    key + " in " + services.store().location() + " is not this cluster's marker.");
+                    key + " in " + services.store().location()
+                            + " does not have the content of this cluster's marker: the object or its"
+                            + " download is damaged, or the endpoint is not that of the store.");
         }
     }
 

@@ -203,7 +203,9 @@ public final class TieredRetention implements LogStartKeeper, TierListener {
         }
         mayDemandUpload = false;
         long target = Math.max(expired.uploadedEnd(), head.cleanedTo());
-        List<Integer> unverified = target > log.logStartOffset() ? tier.unverifiedReplicas() : List.of();
+        boolean mayCompact =
+                tier.settings().compaction() != null && head.hasRecords() && head.endOffset() > head.cleanedTo();
+        List<Integer> unverified = target > log.logStartOffset() || mayCompact ? tier.unverifiedReplicas() : List.of();
         if (!unverified.isEmpty()) {
             tier.report(TieringProblem.Kind.REPLICA_UNVERIFIED, "it is not verified on brokers " + unverified);
             return;

@@ -89,6 +89,8 @@ final class RemoteLogCleaner implements RemoteCleaner, TierListener {
                         && RemoteLogAlignment.of(tier) == RemoteLogAlignment.ALIGNED
                         && !backoff.isWaiting()
                         && tier.services().isStoreWritable()
+                        // What is compacted is read only from the bucket, so this gives up the local copies.
+                        && tier.unverifiedReplicas().isEmpty()
                 ? new CleanPlan.Clean(from, head.endOffset(), 0)
                 : new CleanPlan.NotYet(nowMs);
     }
