@@ -62,7 +62,8 @@ public final class ObjectStoreKeys {
                     "A PEM file with the CA certificates of the S3 server; empty for those of the JVM."),
             text(
                     StoreSetting.STORAGE_CLASS,
-                    "The storage class of new objects, such as INTELLIGENT_TIERING; empty for the bucket's default."),
+                    "The storage class of new objects, such as INTELLIGENT_TIERING; empty for the bucket's default. A class with a"
+                            + " minimum charge, such as STANDARD_IA, applies only to objects with at least 128 KiB of records."),
             text(
                     StoreSetting.ENCRYPTION,
                     "The server-side encryption of new objects: AES256, aws:kms or aws:kms:dsse; empty for the bucket's"

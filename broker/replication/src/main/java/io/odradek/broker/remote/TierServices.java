@@ -5,6 +5,7 @@ import io.odradek.broker.metadata.MetadataListener;
 import io.odradek.broker.metadata.MetadataView;
 import io.odradek.broker.remote.cache.RemoteCache;
 import io.odradek.common.objectstore.ObjectStore;
+import io.odradek.common.objectstore.StoreRetries;
 import io.odradek.controller.image.BrokerImage;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.ImageDelta;
@@ -215,6 +216,19 @@ public final class TierServices implements MetadataListener {
     public boolean isPinnedByBackup(long metadataOffset) {
         @Nullable BackupPin pin = view().current().tiering().backup();
         return settings.backupsEnabled() && (pin == null || pin.keptFrom() < metadataOffset);
+    }
+
+    /** For work that one failed request must not undo. It does not wait for an outage to end. Results complete on the control event loop. */
+    public StoreRetries retries() {
+        return new StoreRetries(this::scheduleRetry, control()::nanoTime, this::retryDelayNanos, 0, _ -> {});
+    }
+
+    private void scheduleRetry(Runnable task, long delayNanos) {
+        if (delayNanos == 0) {
+            control().execute(task);
+        } else {
+            Shard.Timer _ = control().schedule(task, delayNanos);
+        }
     }
 
     /** Stops sending operations. The store belongs to the node, which closes it. */

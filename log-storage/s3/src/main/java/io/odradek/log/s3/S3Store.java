@@ -13,6 +13,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +31,13 @@ import software.amazon.awssdk.services.s3.model.PutObjectResponse;
  * directly into the returned one. Thread-safe.
  */
 public final class S3Store implements BlockingStore {
+    /** Amazon and Google bill an object of these classes for at least 30 days, and Amazon for at least 128 KiB. */
+    private static final Set<String> CLASSES_WITH_MINIMUM_CHARGE =
+            Set.of("STANDARD_IA", "ONEZONE_IA", "GLACIER_IR", "NEARLINE", "COLDLINE", "ARCHIVE");
+
+    private static final long BILLED_BYTES_MIN = 128 << 10;
+    private static final String RECORDS_SUFFIX = ".data";
+
     private final ObjectStoreConfig config;
     private final StoreLocation.S3 location;
     private final S3Errors errors;
@@ -50,7 +58,7 @@ public final class S3Store implements BlockingStore {
         PutObjectRequest.Builder request = PutObjectRequest.builder()
                 .bucket(location.bucket())
                 .key(location.prefix() + key)
-                .storageClass(optional(StoreSetting.STORAGE_CLASS))
+                .storageClass(storageClassOf(key, content))
                 .serverSideEncryption(optional(StoreSetting.ENCRYPTION))
                 .ssekmsKeyId(optional(StoreSetting.KMS_KEY_ID));
         // One checksum per upload. Not every server knows CRC32C, and without TLS the signature covers the body.
@@ -86,6 +94,15 @@ public final class S3Store implements BlockingStore {
             }
         }
         return errors.of("PutObject", key, failure);
+    }
+
+    /** Manifests and backups are replaced within minutes, and are usually tiny. */
+    private @Nullable String storageClassOf(String key, List<ByteBuffer> content) {
+        boolean paysOff = key.endsWith(RECORDS_SUFFIX)
+                && content.stream().mapToLong(ByteBuffer::remaining).sum() >= BILLED_BYTES_MIN;
+        return paysOff || !CLASSES_WITH_MINIMUM_CHARGE.contains(config.get(StoreSetting.STORAGE_CLASS))
+                ? optional(StoreSetting.STORAGE_CLASS)
+                : null;
     }
 
     private @Nullable String optional(StoreSetting setting) {

@@ -18,6 +18,7 @@ import io.odradek.common.objectstore.ObjectStore;
 import io.odradek.common.objectstore.ObjectStoreException;
 import io.odradek.common.objectstore.ObjectStoreException.Kind;
 import io.odradek.common.objectstore.StoreSetting;
+import io.odradek.common.objectstore.runtime.RetryingStore;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -31,6 +32,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
@@ -137,7 +139,7 @@ final class S3FaultsTest {
                         Map.of(
                                 StoreSetting.TRUSTSTORE, pem.toString(),
                                 StoreSetting.KMS_KEY_ID, "alias/kafka",
-                                StoreSetting.STORAGE_CLASS, "standard_ia"))) {
+                                StoreSetting.STORAGE_CLASS, "intelligent_tiering"))) {
             assertNames(StoreSetting.TRUSTSTORE, untrusting.put("a", text("a")));
             store.put("a", text("a")).join();
             store.put("b", text("b".repeat(100_000))).join();
@@ -147,12 +149,52 @@ final class S3FaultsTest {
                 requests.stream().map(r -> String.valueOf(r.getFirst("Expect"))).toList());
         Map.of(
                         "Content-MD5", "DMF1ucDxtqgxw5niaXcmYQ==",
-                        "x-amz-storage-class", "STANDARD_IA",
+                        "x-amz-storage-class", "INTELLIGENT_TIERING",
                         "x-amz-server-side-encryption", "aws:kms",
                         "x-amz-server-side-encryption-aws-kms-key-id", "alias/kafka")
                 .forEach(
                         (name, value) -> assertEquals(value, requests.getFirst().getFirst(name)));
         assertEquals("4waSgw==", new UploadBody(text("123456789")).crc32c());
+    }
+
+    @Test
+    void onlyLargeObjectsWithRecordsGetAClassWithAMinimumCharge() throws IOException {
+        String endpoint = serve(false, exchange -> respondAsS3(exchange, 200, ""));
+        try (ObjectStore store = TestStores.open(endpoint, Map.of(StoreSetting.STORAGE_CLASS, "standard_ia"))) {
+            String large = "x".repeat(128 << 10);
+            store.put("t/0.data", text(large)).join();
+            store.put("t/1.data", text(large.substring(1))).join();
+            store.put("t/0.root", text("manifest")).join();
+            store.put("backups/1/complete", text(large)).join();
+        }
+        assertEquals(
+                List.of("STANDARD_IA", "null", "null", "null"),
+                requests.stream()
+                        .map(r -> String.valueOf(r.getFirst("x-amz-storage-class")))
+                        .toList());
+    }
+
+    @Test
+    void aRetryingStoreOutlastsThrottlingButNotARefusal() throws IOException {
+        String endpoint = serve(false, exchange -> {
+            if (exchange.getRequestURI().getPath().endsWith("denied")) {
+                respond(exchange, 403, "<Error><Code>AccessDenied</Code></Error>");
+            } else if (requests.size() <= 7) {
+                respond(exchange, 503, "<Error><Code>SlowDown</Code></Error>");
+            } else {
+                respondAsS3(exchange, 200, "content");
+            }
+        });
+        List<String> notices = new CopyOnWriteArrayList<>();
+        try (var store = new RetryingStore(TestStores.open(endpoint, Map.of()), notices::add)) {
+            assertEquals("content", UTF_8.decode(store.getAll("a", 100).join()).toString());
+            assertEquals(1, notices.size(), notices::toString);
+            assertTrue(notices.getFirst().contains("503 SlowDown"), notices::toString);
+
+            requests.clear();
+            assertThrows(CompletionException.class, store.getAll("denied", 100)::join);
+            assertEquals(1, requests.size());
+        }
     }
 
     @Test

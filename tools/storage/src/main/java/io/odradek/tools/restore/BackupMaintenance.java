@@ -1,7 +1,6 @@
 package io.odradek.tools.restore;
 
 import io.odradek.common.objectstore.ObjectStoreException;
-import io.odradek.common.objectstore.runtime.ObjectStores;
 import io.odradek.tools.cli.CommandException;
 import io.odradek.wire.backup.BackupKey;
 import java.io.PrintWriter;
@@ -19,7 +18,7 @@ public final class BackupMaintenance implements AutoCloseable {
 
     /** @param source as for {@link BackupCatalog#backupsOf} */
     public BackupMaintenance(Path config, String source, PrintWriter out) {
-        this.catalog = new BackupCatalog(ObjectStores.open(TargetNode.of(config).properties()));
+        this.catalog = new BackupCatalog(TargetNode.of(config).openStore(out));
         this.source = source;
         this.out = out;
     }

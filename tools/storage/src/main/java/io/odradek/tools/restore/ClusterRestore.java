@@ -2,7 +2,6 @@ package io.odradek.tools.restore;
 
 import io.odradek.common.objectstore.ObjectStore;
 import io.odradek.common.objectstore.ObjectStoreConfig;
-import io.odradek.common.objectstore.runtime.ObjectStores;
 import io.odradek.log.io.Disk;
 import io.odradek.log.remote.ManifestRef;
 import io.odradek.log.remote.RemoteKey;
@@ -54,7 +53,7 @@ public final class ClusterRestore implements AutoCloseable {
                 .orElseThrow(() -> new CommandException(
                         "%s: set remote.log.storage.system.enable=true and the settings of the object store, as on the brokers."
                                 .formatted(configs.getFirst())));
-        this.store = ObjectStores.open(first.properties());
+        this.store = first.openStore(out);
         this.catalog = new BackupCatalog(store);
     }
 

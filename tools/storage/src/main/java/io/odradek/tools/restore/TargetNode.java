@@ -1,10 +1,14 @@
 package io.odradek.tools.restore;
 
+import io.odradek.common.objectstore.ObjectStore;
+import io.odradek.common.objectstore.runtime.ObjectStores;
+import io.odradek.common.objectstore.runtime.RetryingStore;
 import io.odradek.common.text.ConfigProviders;
 import io.odradek.tools.cli.CommandException;
 import io.odradek.tools.cli.PropertyArguments;
 import io.odradek.tools.cli.StorageSettings;
 import java.io.IOException;
+import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
@@ -53,5 +57,13 @@ record TargetNode(Path config, StorageSettings storage, Map<String, String> prop
     @Override
     public String toString() {
         return config.toString();
+    }
+
+    /** @param out is told when requests are retried */
+    ObjectStore openStore(PrintWriter out) {
+        return new RetryingStore(ObjectStores.open(properties), line -> {
+            out.println(line);
+            out.flush();
+        });
     }
 }

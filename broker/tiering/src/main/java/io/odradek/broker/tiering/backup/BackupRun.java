@@ -154,11 +154,10 @@ final class BackupRun {
         }
         String key = BackupKey.part(current.directory(), attempt.getId(), attempt.getParticipants(index))
                 .toString();
-        CompletableFuture<Optional<BackupDraft.Part>> part = StoreRetries.run(
-                        services,
-                        () -> services.store()
-                                .getAll(key, BackupFormat.MAX_BYTES)
-                                .thenApplyAsync(bytes -> BackupDraft.Part.decode(key, bytes), services.io()))
+        CompletableFuture<Optional<BackupDraft.Part>> part = services.retries()
+                .run(() -> services.store()
+                        .getAll(key, BackupFormat.MAX_BYTES)
+                        .thenApplyAsync(bytes -> BackupDraft.Part.decode(key, bytes), services.io()))
                 .thenApply(Optional::of);
         // A broker that could not store its part has reported that.
         then(attempt.getProblem().isEmpty() ? part : part.exceptionally(_ -> Optional.empty()), read -> {
@@ -228,12 +227,12 @@ final class BackupRun {
         var key = new BackupKey(
                 current.directory(), cut.getId(), current.isComplete() ? BackupKey.COMPLETE : BackupKey.PARTIAL);
         long intervalMs = services.settings().backupIntervalMs();
-        then(StoreRetries.run(services, () -> new BackupRotation(services, key).plan()), plan -> {
+        then(services.retries().run(() -> new BackupRotation(services, key).plan()), plan -> {
             CompletableFuture<Void> stored = CompletableFuture.supplyAsync(
                             () -> BackupFormat.encode(indexes.build(current, cut, plan.held(), intervalMs)),
                             services.io())
                     .thenCompose(bytes ->
-                            StoreRetries.run(services, () -> services.store().put(key.toString(), List.of(bytes))));
+                            services.retries().run(() -> services.store().put(key.toString(), List.of(bytes))));
             then(stored.thenApply(_ -> key), _ -> onPublished(current, key, plan));
         });
     }
@@ -248,7 +247,7 @@ final class BackupRun {
         // The pin releases the objects of the expired backups, which must no longer be listed by then.
         CompletableFuture<Void> expired = plan.expired().isEmpty()
                 ? CompletableFuture.allOf()
-                : StoreRetries.run(services, () -> services.store().delete(plan.expired()));
+                : services.retries().run(() -> services.store().delete(plan.expired()));
         then(expired.thenApply(_ -> key), _ -> pin(current, key, plan));
     }
 

@@ -173,7 +173,7 @@ final class BackupSampling {
                 .toString();
         return CompletableFuture.supplyAsync(this::encode, services.io())
                 .thenCompose(bytes ->
-                        StoreRetries.run(services, () -> services.store().put(key, List.of(bytes))))
+                        services.retries().run(() -> services.store().put(key, List.of(bytes))))
                 .thenApply(_ -> OK);
     }
 

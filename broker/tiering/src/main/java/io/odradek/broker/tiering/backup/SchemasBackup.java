@@ -94,7 +94,7 @@ final class SchemasBackup {
                     .setPath(key)
                     .setChecksum(BackupFormat.checksum(bytes))
                     .build());
-            then(StoreRetries.run(services, () -> services.store().put(key, List.of(bytes))), _ -> next.run());
+            then(services.retries().run(() -> services.store().put(key, List.of(bytes))), _ -> next.run());
         });
     }
 
