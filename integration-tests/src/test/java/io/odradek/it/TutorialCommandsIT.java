@@ -8,10 +8,12 @@ import io.odradek.it.cluster.Command.Result;
 import io.odradek.it.cluster.Distribution;
 import io.odradek.it.cluster.Ports;
 import java.io.IOException;
+import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Properties;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -40,7 +42,7 @@ final class TutorialCommandsIT {
     void unpack() throws IOException {
         Distribution dist = Distribution.underTest();
         home = directory.resolve("my kafka");
-        for (String part : List.of("bin", "config", "config/kraft", "config/cluster")) {
+        for (String part : List.of("bin", "config", "config/kraft", "config/cluster", "config/systemd")) {
             Files.createDirectories(home.resolve(part));
             for (Path file : list(dist.home().resolve(part))) {
                 Path copy = Files.copy(file, home.resolve(part).resolve(file.getFileName()));
@@ -73,7 +75,7 @@ final class TutorialCommandsIT {
     }
 
     private Result shell(String line) {
-        return Command.of("bash", "-c", "cd \"$1\" && " + line, "bash", home.toString())
+        return Command.of("bash", "-c", "cd \"$1\" || exit; " + line, "bash", home.toString())
                 .within(Duration.ofMinutes(3))
                 .run();
     }
@@ -110,6 +112,32 @@ final class TutorialCommandsIT {
             container.start();
             session.check(
                     container.execInContainer("bash", "-c", session.script()).getStdout());
+        }
+    }
+
+    /** Does what systemd does with the unit, but with a low limit on open files. */
+    @Test
+    void theServiceUnitRunsANodeThatRetainsTopicsAndNamesWhatIsUnfitForProduction() throws IOException {
+        var unit = new Properties();
+        unit.load(new StringReader(Files.readString(home.resolve("config/systemd/odradek.service"))));
+        String start =
+                unit.getProperty("ExecStart").replace("/opt/odradek", ".").replace("/etc/odradek", "config");
+        String out = shell(localized("""
+                        (ulimit -n 4096; exec %s) > node.out 2>&1 &
+                        node=$!
+                        until grep -q 'Kafka Server started' node.out; do kill -0 $node || exit; sleep 0.1; done
+                        grep Unfit node.out
+                        topics='bin/kafka-topics.sh --bootstrap-server localhost:9092'
+                        $topics --create --topic spool && $topics --delete --topic spool && $topics --list-deleted
+                        bin/kafka-explain.sh --bootstrap-server localhost:9092 --sample-ms 500
+                        kill $node; wait $node; echo "status $?"
+                        """.formatted(start))).ok();
+        for (String expected : List.of(
+                "Unfit for production: The process may open only 4096 files",
+                "restorable",
+                "OK open-files-low",
+                "status " + unit.getProperty("SuccessExitStatus"))) {
+            assertTrue(out.contains(expected), () -> expected + " is not in\n" + out);
         }
     }
 

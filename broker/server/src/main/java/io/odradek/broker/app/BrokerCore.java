@@ -24,6 +24,7 @@ import io.odradek.broker.coordinator.share.ShareCoordinator;
 import io.odradek.broker.coordinator.txn.TransactionCoordinator;
 import io.odradek.broker.coordinator.txn.TransactionSettings;
 import io.odradek.broker.diagnostics.ActivityReporter;
+import io.odradek.broker.diagnostics.ProductionConcern;
 import io.odradek.broker.diagnostics.StatusReporter;
 import io.odradek.broker.fetch.FetchSessionCache;
 import io.odradek.broker.health.BrokerLiveness;
@@ -188,6 +189,7 @@ public final class BrokerCore {
             Executor logins,
             RandomGenerator random,
             HostLimits limits,
+            List<ProductionConcern> concerns,
             HistorySink events,
             Consumer<Throwable> fatal,
             @Nullable ObjectStore objectStore) {}
@@ -502,7 +504,8 @@ public final class BrokerCore {
                         shareCoordinators),
                 this::schemaStatus,
                 LimitKeys.SCHEMAS.in(config.given(), env.limits().heapBytes()),
-                rackTraffic);
+                rackTraffic,
+                env.concerns());
         var activity = new ActivityReporter(
                 env.control(), env.io(), view, fetchSessions, groups, transactions, sharePartitions);
         List<OwnApi<?>> apis = new ArrayList<>(List.of(

@@ -1,6 +1,5 @@
 package io.odradek.broker.app;
 
-import com.sun.management.UnixOperatingSystemMXBean;
 import io.odradek.broker.api.OwnApi;
 import io.odradek.broker.api.StaleMetadataHandler;
 import io.odradek.broker.app.hosted.HostedTools;
@@ -9,6 +8,7 @@ import io.odradek.broker.app.security.KeystoreChangeHandler;
 import io.odradek.broker.app.security.KeystoreRotation;
 import io.odradek.broker.app.security.NodeTls;
 import io.odradek.broker.app.security.SaslFactory;
+import io.odradek.broker.app.startup.HostProbe;
 import io.odradek.broker.app.startup.NodeDirectories;
 import io.odradek.broker.app.startup.StartupException;
 import io.odradek.broker.compat.EarlierReleases;
@@ -60,7 +60,6 @@ import io.odradek.controller.image.secret.TokenSecret;
 import io.odradek.log.io.Disk;
 import io.odradek.log.shard.Turn;
 import java.io.IOException;
-import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.ArrayList;
@@ -179,7 +178,7 @@ final class BrokerRole implements AutoCloseable {
         io = IoPool.of(config.get(NetKeys.IO_THREADS));
         ioPools.add(io);
         port = new SocketServer(shards, socketServerSettings(config), networkMetrics);
-        Optional<HostLimits> limits = embedding == null ? limits() : Optional.empty();
+        Optional<HostLimits> limits = embedding == null ? HostProbe.limits() : Optional.empty();
         limits.ifPresent(known -> port.limitOpenFiles(known.openFiles()));
         try {
             core = BrokerCore.open(
@@ -208,6 +207,7 @@ final class BrokerRole implements AutoCloseable {
                             sasl.mirrorLogins(),
                             random,
                             limits.orElse(DEFAULT_LIMITS),
+                            embedding == null ? HostProbe.concerns(plan) : List.of(),
                             events,
                             fatal,
                             objectStore));
@@ -285,15 +285,6 @@ final class BrokerRole implements AutoCloseable {
     private static QuotaTrackers quotaTrackers(BrokerConfig config) {
         return new QuotaTrackers(
                 config.get(QuotaKeys.WINDOWS), TimeUnit.SECONDS.toNanos(config.get(QuotaKeys.WINDOW_SECONDS)));
-    }
-
-    private static Optional<HostLimits> limits() {
-        return ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean os
-                ? Optional.of(new HostLimits(
-                        os.getMaxFileDescriptorCount(),
-                        os.getTotalMemorySize(),
-                        Runtime.getRuntime().maxMemory()))
-                : Optional.empty();
     }
 
     /** A broker that has only just registered is not in service yet, but has caught up. */

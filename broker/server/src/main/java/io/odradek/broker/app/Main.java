@@ -6,6 +6,7 @@ import io.odradek.broker.app.logging.AsyncStdout;
 import io.odradek.broker.app.logging.DeferredLog4jProvider;
 import io.odradek.broker.app.logging.JulLogBridge;
 import io.odradek.broker.app.security.PluginLoader;
+import io.odradek.broker.app.startup.HostProbe;
 import io.odradek.broker.app.startup.ServerArguments;
 import io.odradek.broker.app.startup.StartupException;
 import io.odradek.broker.logging.OneLineLogEventFactory;
@@ -14,6 +15,7 @@ import io.odradek.common.version.BuildInfo;
 import io.odradek.config.NodeKeys;
 import io.odradek.config.key.ConfigException;
 import io.odradek.config.node.BrokerConfig;
+import io.odradek.config.node.NodeTopology;
 import io.odradek.wire.plugin.PluginException;
 import io.odradek.wire.plugin.Plugins;
 import java.security.Security;
@@ -101,6 +103,8 @@ public final class Main {
             DeferredLog4jProvider.await();
         }
         config.warnings().forEach(log::warn);
+        HostProbe.concerns(NodeTopology.of(config))
+                .forEach(concern -> log.warn("Unfit for production: {} {}", concern.text(), concern.remedy()));
         // Local startup errors would have ended the process by now. kafka-server-start.sh -daemon waits for this line.
         log.info("Node {} runs and joins its cluster.", node.nodeId());
         try {

@@ -20,6 +20,7 @@ import io.odradek.wire.api.ApiKey;
 import io.odradek.wire.message.DescribeBrokerStatusRequest;
 import io.odradek.wire.message.DescribeBrokerStatusResponse;
 import io.odradek.wire.message.DescribeBrokerStatusResponse.Broker;
+import io.odradek.wire.message.DescribeBrokerStatusResponse.Concern;
 import io.odradek.wire.message.DescribeBrokerStatusResponse.CoordinatorFailed;
 import io.odradek.wire.message.DescribeBrokerStatusResponse.Damage;
 import io.odradek.wire.message.DescribeBrokerStatusResponse.Incident;
@@ -36,7 +37,8 @@ import java.util.stream.Stream;
 
 /**
  * Reports a broker's health: demotion, broken links, damaged replicas, recent repairs and losses, exhausted limits,
- * coordinators that failed to load, the schema registry, tiered storage, and reads by rack. Reads no file. Thread-safe.
+ * coordinators that failed to load, the schema registry, tiered storage, reads by rack, and what is unfit for
+ * production. Reads no file. Thread-safe.
  *
  * @param inService whether a controller has recently acknowledged a heartbeat
  * @param coordinators by the name of their topic
@@ -51,7 +53,8 @@ public record StatusReporter(
         Map<String, HostedCoordinators<?>> coordinators,
         Supplier<SchemaServiceStatus> schemas,
         long schemaBytesMax,
-        RackTraffic traffic) {
+        RackTraffic traffic,
+        List<ProductionConcern> concerns) {
     public OwnApi<DescribeBrokerStatusRequest> api() {
         return new OwnApi<>(
                 ApiKey.DESCRIBE_BROKER_STATUS,
@@ -94,6 +97,9 @@ public record StatusReporter(
                 .fetched(traffic.totals().entrySet().stream()
                         .filter(flow -> flow.getKey().kind() == RackTraffic.Kind.FETCH)
                         .map(flow -> new RackBytes(flow.getKey().peerRack(), flow.getValue()))
+                        .toList())
+                .concerns(concerns.stream()
+                        .map(one -> new Concern(one.cause(), one.text(), one.remedy()))
                         .toList())
                 .failedCoordinators(failed.stream().map(CoordinatorFailed::new).toList())
                 .limits(limits.get().stream()

@@ -559,6 +559,7 @@ public final class SimHost {
                             Runnable::run,
                             random.split(),
                             new HostLimits(LIMITS.openFiles(), LIMITS.memoryBytes(), LIMITS.heapBytes(), idle),
+                            List.of(),
                             HistorySink.NONE,
                             this::fatal,
                             config.get(TieredStorageKeys.SYSTEM_ENABLE) ? openStore() : null));

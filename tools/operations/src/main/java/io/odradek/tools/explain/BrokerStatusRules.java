@@ -5,6 +5,7 @@ import io.odradek.tools.explain.facts.BrokerStatus;
 import io.odradek.tools.explain.facts.ClusterFacts;
 import io.odradek.tools.state.LogDirView;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -43,6 +44,7 @@ record BrokerStatusRules(ClusterFacts facts, SuggestedCommands commands) {
         if (clusterWide) {
             facts.brokers().forEach(broker -> partitionLimit(broker).ifPresent(findings::add));
             notFsynced().ifPresent(findings::add);
+            findings.addAll(unfitForProduction(reports));
             findings.addAll(new SchemaRegistryRules(facts, commands).findings());
         }
         Set<Integer> unsupported = facts.after().reports().unsupported();
@@ -179,5 +181,22 @@ record BrokerStatusRules(ClusterFacts facts, SuggestedCommands commands) {
                         "not-fsynced",
                         "With log.flush.policy=page-cache on %s, a power failure of all replicas can lose acknowledged records."
                                 .formatted(FindingFormat.ids("broker", brokers))));
+    }
+
+    /** Informational, like {@link #notFsynced}: a cluster for development works as it was meant to. */
+    private static List<Finding> unfitForProduction(Map<Integer, BrokerStatus> reports) {
+        Map<BrokerStatus.Concern, List<Integer>> brokers = new LinkedHashMap<>();
+        reports.forEach((id, status) -> status.concerns()
+                .forEach(concern ->
+                        brokers.computeIfAbsent(concern, _ -> new ArrayList<>()).add(id)));
+        return brokers.entrySet().stream()
+                .map(one -> Finding.ok(
+                        one.getKey().cause(),
+                        "Unfit for production on %s: %s"
+                                .formatted(
+                                        FindingFormat.ids("broker", one.getValue()),
+                                        one.getKey().text()),
+                        one.getKey().remedy()))
+                .toList();
     }
 }

@@ -54,7 +54,8 @@ final class BrokerStatusRulesTest {
                                         List.of(),
                                         List.of("__consumer_offsets"),
                                         null,
-                                        Map.of()),
+                                        Map.of(),
+                                        List.of()),
                         "schema-registry-loading", registry(false, "", 0, 0, 0),
                         "schema-registry-unavailable!", registry(true, "_schemas has 3 partitions", 0, 0, 0))
                 .forEach((expected, status) -> {
@@ -83,7 +84,8 @@ final class BrokerStatusRulesTest {
                 List.of(),
                 List.of(),
                 registry,
-                Map.of());
+                Map.of(),
+                List.of());
     }
 
     @Test
@@ -101,7 +103,17 @@ final class BrokerStatusRulesTest {
 
     private static BrokerStatus fetched(Map<String, Long> bytes) {
         return new BrokerStatus(
-                true, Demotion.NOT_DEMOTED, 1, Set.of(), List.of(), List.of(), List.of(), List.of(), null, bytes);
+                true,
+                Demotion.NOT_DEMOTED,
+                1,
+                Set.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                null,
+                bytes,
+                List.of());
     }
 
     @Test
@@ -150,7 +162,8 @@ final class BrokerStatusRulesTest {
                 List.of(),
                 List.of(),
                 null,
-                Map.of());
+                Map.of(),
+                List.of());
     }
 
     @Test

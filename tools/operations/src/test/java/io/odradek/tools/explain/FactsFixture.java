@@ -110,7 +110,8 @@ final class FactsFixture {
                 List.of(),
                 List.of(),
                 null,
-                Map.of());
+                Map.of(),
+                List.of());
     }
 
     static BrokerStatus damaged(DamagedReplica... replicas) {

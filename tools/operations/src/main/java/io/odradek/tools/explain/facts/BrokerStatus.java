@@ -26,7 +26,8 @@ public record BrokerStatus(
         List<Limit> limits,
         List<String> failedCoordinators,
         @Nullable SchemaRegistry schemaRegistry,
-        Map<String, Long> fetchedBytes) {
+        Map<String, Long> fetchedBytes,
+        List<Concern> concerns) {
 
     public BrokerStatus {
         unreachable = Set.copyOf(unreachable);
@@ -35,6 +36,7 @@ public record BrokerStatus(
         limits = List.copyOf(limits);
         failedCoordinators = List.copyOf(failedCoordinators);
         fetchedBytes = Map.copyOf(fetchedBytes);
+        concerns = List.copyOf(concerns);
     }
 
     public enum Demotion {
@@ -63,4 +65,7 @@ public record BrokerStatus(
 
     /** A heap limit at which the broker rejects new state. */
     public record Limit(String setting, long usedBytes, long limitBytes) {}
+
+    /** What makes the broker's machine unfit for production, in its own words. */
+    public record Concern(String cause, String text, String remedy) {}
 }

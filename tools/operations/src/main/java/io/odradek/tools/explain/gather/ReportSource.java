@@ -178,7 +178,10 @@ record ReportSource(Map<String, ?> settings, Collection<Node> nodes, HedgedAdmin
                                 registry.ambiguous(),
                                 registry.used(),
                                 registry.limit()),
-                report.fetched().stream().collect(Collectors.toMap(one -> one.rack(), one -> one.bytes(), Long::sum)));
+                report.fetched().stream().collect(Collectors.toMap(one -> one.rack(), one -> one.bytes(), Long::sum)),
+                report.concerns().stream()
+                        .map(one -> new BrokerStatus.Concern(one.cause(), one.text(), one.remedy()))
+                        .toList());
     }
 
     /**
