@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A server under test. It runs with its defaults, except for the flush policy, the retention check interval, and Apache
- * Kafka's socket settings, which are set to Odradek's defaults.
+ * A server under test. It runs with its defaults, except for the flush policy, the retention check interval, final
+ * deletions, and Apache Kafka's socket settings, which are set to Odradek's defaults.
  */
 enum Contender {
     /** Leaves flushing to the page cache. */
@@ -94,6 +94,9 @@ enum Contender {
             for (ConfigKey<Integer> socketKey : SOCKET_KEYS) {
                 spec = spec.with(socketKey.name(), socketKey.byDefault().toString());
             }
+        } else {
+            // Workloads delete their topics to free the disk.
+            spec = spec.with("deleted.topic.retention.ms", "0");
         }
         return with(spec, flushSettings);
     }

@@ -1,9 +1,9 @@
 package io.odradek.sim;
 
-import io.odradek.wire.api.ErrorCode;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.odradek.testing.VirtualTime;
+import io.odradek.wire.api.ErrorCode;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

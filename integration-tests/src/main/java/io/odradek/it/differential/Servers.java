@@ -31,6 +31,8 @@ final class Servers implements AutoCloseable {
         return ApacheKafka.spec(name, 1)
                 .with("num.network.threads", "2")
                 .with("num.partitions", "2")
+                // Otherwise a topic that is created again continues the leader epochs of the deleted one.
+                .with("deleted.topic.retention.ms", "0")
                 .with("offset.metadata.max.bytes", Integer.toString(OFFSET_METADATA_BYTES))
                 .with("max.incremental.fetch.session.cache.slots", "100000")
                 .with("share.coordinator.state.topic.num.partitions", "1")

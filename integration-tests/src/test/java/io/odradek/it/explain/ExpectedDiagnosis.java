@@ -1,6 +1,7 @@
 package io.odradek.it.explain;
 
 import io.odradek.tools.explain.Finding;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -14,6 +15,11 @@ import java.util.Set;
  */
 record ExpectedDiagnosis(int status, String cause, String text, String next, Set<String> alsoAllowed) {
     private static final String NO_ALARM = "no alarm";
+
+    /** Whether nothing was found, except that the tests' directory may be a temporary one. */
+    static boolean isQuiet(List<Finding> findings) {
+        return findings.stream().allMatch(one -> one.cause().equals("temporary-directory"));
+    }
 
     static ExpectedDiagnosis nothing() {
         return passing("", "", "");
@@ -43,7 +49,7 @@ record ExpectedDiagnosis(int status, String cause, String text, String next, Set
     boolean isMetBy(ExplainResult result) {
         return result.status() == status
                 && (!alsoAllowed.contains(NO_ALARM) || result.alarms().isEmpty())
-                && (cause.isEmpty() ? result.findings().isEmpty() : in(result).isPresent())
+                && (cause.isEmpty() ? isQuiet(result.findings()) : in(result).isPresent())
                 && result.alarms().stream().allMatch(one -> one.equals(cause) || alsoAllowed.contains(one));
     }
 }

@@ -16,10 +16,10 @@ record NodeScenarios(ExplainFixture fixture, ScenarioClients clients, DiagnosisC
         clients.awaitCommit("steady", "calm", 0, 1);
         Await.until("no finding for the console", ExplainFixture.TIMEOUT, () -> {
             fixture.awaitBalanced();
-            return new Explainer(fixture.admin(), null, fixture.cluster().client(Map.of()))
-                    .cluster()
-                    .findings()
-                    .isEmpty();
+            return ExpectedDiagnosis.isQuiet(
+                    new Explainer(fixture.admin(), null, fixture.cluster().client(Map.of()))
+                            .cluster()
+                            .findings());
         });
         checker.check("Control: a healthy cluster with a producer and a consumer", ExpectedDiagnosis.nothing());
         checker.check(

@@ -119,8 +119,9 @@ final class HttpConsumeIT {
         post(consumer, "/positions", both.formatted(first, "4000", second, "4000"));
         assertEquals(numbers(4, 6), poll(consumer, 2));
 
-        String unassigned = "{'offsets':[%s,'offset':0}],'timestamps':[{'topic':'timed','partition':2,'timestamp':0}]}";
-        assertError(40903, "not assigned", consumer.post("/positions", json(unassigned.formatted(first))));
+        String unassigned = "{'offsets':[%s,'offset':0}],'timestamps':[{'topic':'timed','partition':2,'timestamp':0}]}"
+                .formatted(first);
+        assertError(40903, "not assigned", consumer.post("/positions", json(unassigned)));
         assertError(422, "timestamp", consumer.post("/positions", json(both.formatted(first, "0", second, "-2"))));
         assertJson("[]", consumer.get("/records?timeout=0"));
     }

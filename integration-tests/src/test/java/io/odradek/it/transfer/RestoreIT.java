@@ -79,6 +79,7 @@ final class RestoreIT {
                 .with("remote.log.backup.interval.ms", "500")
                 .with("remote.log.backup.secret", "correct horse")
                 .with("remote.log.delete.grace.ms", "0")
+                .with("deleted.topic.retention.ms", "0")
                 .with("remote.log.manager.task.interval.ms", "200")
                 .with("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer")
                 .with("super.users", "User:ANONYMOUS")
