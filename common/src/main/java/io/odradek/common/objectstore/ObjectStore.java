@@ -62,7 +62,7 @@ public interface ObjectStore extends AutoCloseable {
      */
     CompletableFuture<List<String>> listDirectories(String directory);
 
-    /** Deletes up to {@link #MAX_KEYS} objects. A missing object is not an error. */
+    /** Deletes up to {@link #MAX_KEYS} objects. A missing object is not an error, and a refused one keeps no other. */
     CompletableFuture<Void> delete(List<String> keys);
 
     /** How many reads run at a time. Further ones wait, and that time counts towards their timeout. */

@@ -9,7 +9,7 @@ import java.util.function.Supplier;
 /**
  * Decides which failed requests to the object store are repeated, and repeats them. A missing object and a wrong setting
  * are final. Wrong content gets a few attempts, because a download can be damaged. An unavailable store gets those, and
- * more until {@code outageNanos} have passed.
+ * more until {@code outageNanos} have passed. {@link RetryingReads} applies it to reads.
  *
  * @param delayNanos the backoff, by the number of failures so far
  * @param onRetry is told of each failure that will be retried
@@ -21,7 +21,7 @@ public record StoreRetries(
         long outageNanos,
         Consumer<ObjectStoreException> onRetry) {
 
-    private static final int ATTEMPTS_MIN = 3;
+    static final int ATTEMPTS_MIN = 3;
 
     /** Runs tasks on the thread on which results complete. It may be called on any thread with a delay of 0. */
     public interface Timer {
@@ -53,9 +53,9 @@ public record StoreRetries(
                         task -> timer.schedule(task, 0));
     }
 
-    private boolean isRetried(ObjectStoreException failure, int attempt, long startNanos) {
+    boolean isRetried(ObjectStoreException failure, int attempt, long startNanos) {
         return switch (failure.kind()) {
-            case NOT_FOUND, MISCONFIGURED -> false;
+            case NOT_FOUND, UNREADABLE, MISCONFIGURED -> false;
             case CORRUPT -> attempt < ATTEMPTS_MIN;
             case UNAVAILABLE -> attempt < ATTEMPTS_MIN || nanoTime.getAsLong() - startNanos < outageNanos;
         };

@@ -49,6 +49,11 @@ public class WrappedStore implements ObjectStore {
     }
 
     @Override
+    public int concurrentReads() {
+        return delegate.concurrentReads();
+    }
+
+    @Override
     public String location() {
         return delegate.location();
     }

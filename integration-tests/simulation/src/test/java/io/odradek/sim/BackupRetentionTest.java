@@ -1,16 +1,22 @@
 package io.odradek.sim;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.controller.image.BucketLayout;
+import io.odradek.log.io.ObjectState;
 import io.odradek.log.remote.RemoteKey;
+import io.odradek.sim.client.SimPartition;
 import io.odradek.sim.tier.RestoredBackup;
 import io.odradek.testing.VirtualTime;
 import io.odradek.wire.backup.BackupKey;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Which backups a cluster keeps, and that it keeps their objects. */
 @VirtualTime
@@ -95,5 +101,74 @@ final class BackupRetentionTest {
         script.awaitNoOrphans();
         assertEquals(List.of(), held());
         assertEquals(List.of(), script.bucket.keys(RemoteKey.directoryOf(key.toString())));
+    }
+
+    @Test
+    void deletedRecordsLeaveTheBucketAlthoughNoLeaderOutlastsTheBackups() {
+        script.configureBrokers(Map.of("remote.log.backup.retention.count", "10"));
+        ScriptedPartition topic = script.createTopic("t", Map.of());
+        for (int term = 1; term <= 12; term++) {
+            churn(topic, 12);
+            topic.moveLeaderTo(1 + term % 3);
+        }
+
+        long needed = startInOldestBackup();
+        assertTrue(needed > 300, "only " + needed + " records have expired");
+        long stored = script.orphans().stream()
+                .mapToLong(key -> RemoteKey.parse(key).orElseThrow().offset())
+                .min()
+                .orElseThrow();
+        assertTrue(stored > needed - 200, "the bucket starts at %d, and the backups at %d".formatted(stored, needed));
+    }
+
+    private long startInOldestBackup() {
+        return new RestoredBackup(script.bucket, listed().getFirst().toString())
+                .partition(new SimPartition("t", 0))
+                .orElseThrow()
+                .getHead()
+                .getStartOffset();
+    }
+
+    @Test
+    void anObjectThatARepairHasPutBackStaysForTheLaterBackups() {
+        script.configureBrokers(Map.of("remote.log.backup.retention.count", "20"));
+        ScriptedPartition topic = script.createTopic("t", Map.of("local.retention.ms", "-2"));
+        topic.fill(5);
+        topic.awaitUploaded();
+        String original = topic.objects().getFirst().key();
+        ByteBuffer content = script.bucket.read(original).orElseThrow();
+        script.bucket.remove(original);
+        topic.configure(Map.of("local.retention.ms", "0"));
+        topic.awaitOffloaded();
+        script.run(25_000);
+
+        // It is garbage in all backups so far.
+        script.bucket.write(original, content);
+        script.bucket.remove(topic.objects().getFirst().key());
+        topic.fetch(0, false);
+        script.await("it is put back", () -> topic.objects().getFirst().key().equals(original));
+        script.run(3_000);
+        topic.deleteRecords(5);
+        script.await("the manifest is pruned", () -> topic.head().manifest().isEmpty());
+        topic.moveLeaderTo(2);
+        script.run(5_000);
+        assertTrue(script.bucket.contains(original));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"ARCHIVED", "ROTTEN"})
+    void aBackupWhoseIndexCannotBeReadStaysForItsTime(ObjectState state) {
+        script.configureBrokers(
+                Map.of("remote.log.backup.retention.ms", "40000", "remote.log.backup.interval.ms", "5000"));
+        ScriptedPartition topic = script.createTopic("t", Map.of());
+        topic.fill(5);
+        script.await("two are listed", () -> listed().size() == 2);
+        BackupKey first = listed().getFirst();
+        script.bucket.setState(first.toString(), state);
+
+        script.run(25_000);
+        assertEquals(first, listed().getFirst());
+        assertTrue(listed().size() > 3, "backups go on");
+        script.await("it has expired", () -> !listed().contains(first));
     }
 }

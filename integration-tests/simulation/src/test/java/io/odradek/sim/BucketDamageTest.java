@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.broker.remote.TieringProblem.Kind;
+import io.odradek.log.io.ObjectState;
+import io.odradek.log.io.SimObjectStore.Fault;
 import io.odradek.log.io.SimObjectStore.Operation;
 import io.odradek.log.remote.ManifestNode;
 import io.odradek.log.remote.ObjectEntry;
@@ -27,6 +29,7 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A store that loses, corrupts and rolls back objects, under a running cluster. */
@@ -82,22 +85,23 @@ final class BucketDamageTest {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void eachObjectInTurnCostsOnlyTheRecordsThatNothingElseHas(boolean corrupts) {
+    @ValueSource(strings = {"MISSING", "FLIPPED", "ARCHIVED", "ROTTEN", "FORBIDDEN", "HUNG", "ONLY_LISTED"})
+    void eachObjectInTurnCostsOnlyTheRecordsThatNothingElseHas(String damage) {
         Set<String> kinds = new TreeSet<>();
         for (int index = 0, count = 1; index < count; index++) {
             // Small objects give the manifest pages.
             script = new TieredScript(Map.of("remote.log.object.bytes", "800"));
+            script.store.faults().timeout(100);
             ScriptedPartition topic = halfOffloaded();
             script.awaitNoOrphans();
             List<ManifestNode> nodes = script.inspector.nodes(topic.head().manifest());
             count = nodes.size();
             ManifestNode node = nodes.get(index);
             kinds.add(node.key().substring(node.key().lastIndexOf('.')));
-            if (corrupts) {
-                flip(node.key());
-            } else {
-                script.bucket.remove(node.key());
+            switch (damage) {
+                case "MISSING" -> script.bucket.remove(node.key());
+                case "FLIPPED" -> flip(node.key());
+                default -> script.bucket.setState(node.key(), ObjectState.valueOf(damage));
             }
 
             topic.fill(5);
@@ -119,6 +123,95 @@ final class BucketDamageTest {
             assertEquals(expected, topic.values(false), node.key());
         }
         assertEquals(Set.of(".data", ".page", ".root"), kinds);
+    }
+
+    @Test
+    void anObjectWithOneBadBlockIsReplacedFromTheDisks() {
+        ScriptedPartition topic = halfOffloaded();
+        String bad = topic.objects().getLast().key();
+        script.bucket.setState(bad, ObjectState.BAD_BLOCK);
+
+        topic.configure(OFFLOAD);
+        topic.awaitOffloaded();
+        assertEquals(valuesAt(0, 24), topic.values(false));
+        script.awaitNoOrphans();
+        assertFalse(script.bucket.contains(bad));
+    }
+
+    @Test
+    void anObjectThatIsOnlyMissingFromTheListingIsNotGivenUp() {
+        ScriptedPartition topic = halfOffloaded();
+        script.awaitNoOrphans();
+        script.bucket.setState(topic.objects().getFirst().key(), ObjectState.UNLISTED);
+        topic.configure(ACCEPT_LOSS);
+        script.configureBrokers(Map.of("remote.log.audit.interval.ms", "1000"));
+
+        script.run(5_000);
+        assertEquals(valuesAt(0, 24), topic.values(false));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"THROTTLED", "DENIED", "STALL", "CUT_BODY"})
+    void anOutageIsNotTakenForALoss(Fault fault) {
+        ScriptedPartition topic = halfOffloaded();
+        topic.configure(ACCEPT_LOSS);
+        script.store.faults().outage(fault);
+        topic.configure(OFFLOAD);
+        for (int i = 0; i < 30; i++) {
+            topic.fetch(0, false);
+            script.run(1_000);
+            assertFalse(reports(Kind.RECORDS_LOST));
+        }
+
+        script.store.heal();
+        topic.awaitOffloaded();
+        assertEquals(valuesAt(0, 24), topic.values(false));
+    }
+
+    @Test
+    void aLockedObjectKeepsNoOtherGarbageInTheBucket() {
+        ScriptedPartition topic = halfOffloaded();
+        script.awaitNoOrphans();
+        String locked = topic.objects().getFirst().key();
+        script.bucket.setState(locked, ObjectState.LOCKED);
+        script.store.faults().pageSize(2);
+        topic.deleteRecords(12);
+        script.await("the refusal is reported", () -> reports(Kind.DELETE_FAILED));
+        topic.deleteRecords(24);
+        script.await("the manifest is pruned", () -> topic.head().manifest().isEmpty());
+
+        script.await("only the locked one is left", () -> script.orphans().equals(List.of(locked)));
+        script.bucket.clear(ObjectState.LOCKED);
+        script.awaitNoOrphans();
+    }
+
+    @Test
+    void anArchivedObjectOutlivesItsPartialReplacement() {
+        script = new TieredScript(Map.of("remote.log.object.bytes", "100000"));
+        ScriptedPartition topic =
+                script.createTopic("t", Map.of("segment.ms", "1000000000", "local.retention.bytes", "0"));
+        topic.fill(1);
+        topic.awaitUploaded();
+        ObjectEntry first = topic.objects().getFirst();
+        ByteBuffer content = script.bucket.read(first.key()).orElseThrow();
+        for (int i = 1; i < 20; i++) {
+            topic.fill(1);
+            topic.awaitUploaded();
+        }
+        script.await("they are merged", () -> topic.objects().getFirst().endOffset() > 1);
+        topic.configure(Map.of("local.retention.ms", "0", "segment.ms", "100"));
+        topic.awaitOffloaded();
+        script.awaitNoOrphans();
+
+        script.bucket.write(first.key(), content);
+        script.bucket.setState(topic.objects().getFirst().key(), ObjectState.ARCHIVED);
+        topic.fetch(0, false);
+        script.await("the loss is reported", () -> reports(Kind.RECORDS_LOST));
+        script.run(20_000);
+
+        script.bucket.clear(ObjectState.ARCHIVED);
+        script.await("it is resolved", () -> !reports(Kind.RECORDS_LOST));
+        assertEquals(valuesAt(0, 20), topic.values(false));
     }
 
     @Test

@@ -102,14 +102,12 @@ public final class RemoteLogCheck {
             case ManifestRef page -> reads.page(page).thenApply(ManifestPage::nodes);
             case ObjectEntry object ->
                 sizeOf(object).thenCompose(size -> {
-                    if (size.isEmpty()) {
-                        throw new ObjectStoreException(
-                                ObjectStoreException.Kind.NOT_FOUND, object.key() + " is missing");
-                    } else if (size.getAsLong() != object.size()) {
+                    if (size.isPresent() && size.getAsLong() != object.size()) {
                         throw Frame.corrupt(
                                 object.key(), "it has " + size.getAsLong() + " bytes instead of " + object.size());
                     }
-                    return read.test(object.summary())
+                    // A store's index can lack an object that a GET returns.
+                    return size.isEmpty() || read.test(object.summary())
                             ? reads.object(object).thenApply(_ -> List.of())
                             : completedFuture(List.of());
                 });

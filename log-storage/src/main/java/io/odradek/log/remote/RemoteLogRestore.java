@@ -43,9 +43,15 @@ public final class RemoteLogRestore {
      *
      * @param directories those of its objects
      * @param losses the offsets that no object has, each with its cause; they are restored without records
+     * @param replaced the causes of the damaged pages and objects whose records all exist in other objects
      */
     public record Survey(
-            long objects, long bytes, int abortedTransactions, SortedSet<String> directories, List<String> losses) {}
+            long objects,
+            long bytes,
+            int abortedTransactions,
+            SortedSet<String> directories,
+            List<String> losses,
+            List<String> replaced) {}
 
     /**
      * @param leaderEpoch of the abort markers; above every epoch of the source
@@ -60,6 +66,7 @@ public final class RemoteLogRestore {
     private final Set<String> directories;
     private final Map<String, ByteBuffer> salvaged = new ConcurrentHashMap<>();
     private final List<String> losses = new ArrayList<>();
+    private final List<String> replaced = new ArrayList<>();
 
     /** Those with offsets from the log start up to the cut. */
     private final List<ObjectEntry> objects = new ArrayList<>();
@@ -107,7 +114,8 @@ public final class RemoteLogRestore {
                         .filter(object -> !isSalvaged(object))
                         .map(object -> RemoteKey.directoryOf(object.key()))
                         .collect(Collectors.toCollection(TreeSet::new)),
-                List.copyOf(losses));
+                List.copyOf(losses),
+                List.copyOf(replaced));
     }
 
     /** Returns the number of transactions that are open at the cut. */
@@ -151,6 +159,7 @@ public final class RemoteLogRestore {
     private void findObjects(Predicate<RangeSummary> read) {
         objects.clear();
         losses.clear();
+        replaced.clear();
         salvaged.clear();
         if (source.logStartOffset() == cut) {
             return;
@@ -179,9 +188,13 @@ public final class RemoteLogRestore {
         var keys = new KeyAllocator(SALVAGED, 0, 0, salvaged.size());
         RemoteLogSalvage.Result found =
                 new RemoteLogSalvage(store, source, loss, keys, true).run().join();
-        found.gaps().stream()
+        List<RemoteLogSalvage.Gap> gaps = found.gaps().stream()
                 .filter(gap -> gap.to() > source.logStartOffset())
-                .forEach(gap -> losses.add(gap + ": " + cause.getMessage()));
+                .toList();
+        gaps.forEach(gap -> losses.add(gap + ": " + cause.getMessage()));
+        if (gaps.isEmpty()) {
+            replaced.add(String.valueOf(cause.getMessage()));
+        }
         for (ObjectEntry object : found.objects()) {
             try {
                 // The objects of a lost page have not been read yet.

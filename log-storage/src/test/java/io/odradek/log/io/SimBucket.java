@@ -22,6 +22,7 @@ public final class SimBucket {
     /** The size and CRC of every key that was ever sent, including failed PUTs and deleted objects. */
     private final Map<String, Long> fingerprints = new HashMap<>();
 
+    private final Map<String, ObjectState> states = new HashMap<>();
     private final List<String> violations = new ArrayList<>();
     private Consumer<String> deletionListener = _ -> {};
     private Consumer<String> storeListener = _ -> {};
@@ -53,10 +54,27 @@ public final class SimBucket {
         byte[] bytes = new byte[content.remaining()];
         content.duplicate().get(bytes);
         objects.put(key, bytes);
+        states.remove(key);
     }
 
     public void remove(String key) {
         objects.remove(key);
+        states.remove(key);
+    }
+
+    /** Changes how the store treats a stored object. The methods of this class still see it. */
+    public void setState(String key, ObjectState state) {
+        var _ = existing(key);
+        states.put(key, state);
+    }
+
+    public Optional<ObjectState> stateOf(String key) {
+        return Optional.ofNullable(states.get(key));
+    }
+
+    /** Returns every object in {@code state} to normal. */
+    public void clear(ObjectState state) {
+        states.values().removeIf(state::equals);
     }
 
     /** Flips one bit of a stored object; a second call with the same arguments repairs it. */
@@ -110,13 +128,14 @@ public final class SimBucket {
 
     void put(String key, byte[] content) {
         objects.put(key, content);
+        states.remove(key);
         storeListener.accept(key);
     }
 
     void delete(String key) {
         if (objects.containsKey(key)) {
             deletionListener.accept(key);
-            objects.remove(key);
+            remove(key);
         }
     }
 
@@ -127,6 +146,9 @@ public final class SimBucket {
                 objects.tailMap(fromPrefix ? prefix : startAfter, fromPrefix).entrySet()) {
             if (!object.getKey().startsWith(prefix)) {
                 break;
+            }
+            if (states.get(object.getKey()) == ObjectState.UNLISTED) {
+                continue;
             }
             if (entries.size() == maxKeys) {
                 return new ObjectStore.Page(List.copyOf(entries), true);

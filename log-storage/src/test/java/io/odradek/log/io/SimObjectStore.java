@@ -11,6 +11,7 @@ import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
@@ -209,7 +210,7 @@ public final class SimObjectStore implements ObjectStore {
         bucket().checkKey(key);
         bucket().require(position >= 0 && length >= 0, "Negative range", key);
         return request(Operation.GET, key, fault -> {
-            ByteBuffer object = stored(key);
+            ByteBuffer object = stored(key, position, length);
             if (position > object.remaining() - length || fault == Fault.CUT_BODY) {
                 throw new ObjectStoreException(Kind.CORRUPT, key + " ends before byte " + (position + length));
             }
@@ -231,7 +232,7 @@ public final class SimObjectStore implements ObjectStore {
     public CompletableFuture<ByteBuffer> getAll(String key, int maxLength) {
         bucket().checkKey(key);
         return request(Operation.GET, key, fault -> {
-            ByteBuffer object = stored(key);
+            ByteBuffer object = stored(key, 0, maxLength);
             if (object.remaining() > maxLength) {
                 throw new ObjectStoreException(Kind.CORRUPT, key + " is larger than " + maxLength + " bytes");
             }
@@ -262,9 +263,13 @@ public final class SimObjectStore implements ObjectStore {
         copy.forEach(bucket()::checkKey);
         return request(Operation.DELETE, copy.size() + " keys", fault -> {
             for (String key : copy) {
-                if (fault != Fault.PARTIAL_DELETE || faults().nextInt(2) == 0) {
+                if (!isIn(key, ObjectState.LOCKED) && (fault != Fault.PARTIAL_DELETE || faults().nextInt(2) == 0)) {
                     bucket().delete(key);
                 }
+            }
+            // Nobody hears the refusal of a late request.
+            if (fault != Fault.LATE && copy.stream().anyMatch(key -> isIn(key, ObjectState.LOCKED))) {
+                throw failure(Fault.DENIED, Operation.DELETE, "a locked object");
             }
             return null;
         });
@@ -292,7 +297,9 @@ public final class SimObjectStore implements ObjectStore {
         service.requests.merge(operation, 1L, Long::sum);
         long id = nextRequestId++;
         pending.put(id, future);
-        Fault fault = faults().next(operation, outage);
+        Fault fault = operation == Operation.GET && isIn(subject, ObjectState.HUNG)
+                ? Fault.STALL
+                : faults().next(operation, outage);
         long latencyMs = faults().nextLatencyMs();
         if (fault == Fault.LATE) {
             service.unfinished++;
@@ -314,7 +321,7 @@ public final class SimObjectStore implements ObjectStore {
                 T result = effect.apply(fault);
                 response = () -> future.complete(result);
             } catch (ObjectStoreException e) {
-                response = () -> future.completeExceptionally(e);
+                response = () -> future.completeExceptionally(operation == Operation.GET ? e.inReadOf(subject) : e);
             }
             if (fault == Fault.LOST_RESPONSE || fault == Fault.PARTIAL_DELETE) {
                 response = () -> future.completeExceptionally(failure(fault, operation, subject));
@@ -332,8 +339,24 @@ public final class SimObjectStore implements ObjectStore {
         });
     }
 
-    private ByteBuffer stored(String key) {
-        return bucket().read(key).orElseThrow(() -> new ObjectStoreException(Kind.NOT_FOUND, key + " does not exist"));
+    private boolean isIn(String key, ObjectState state) {
+        return bucket().stateOf(key).equals(Optional.of(state));
+    }
+
+    private ByteBuffer stored(String key, long position, int length) {
+        ByteBuffer object = bucket().read(key)
+                .filter(_ -> !isIn(key, ObjectState.ONLY_LISTED))
+                .orElseThrow(() -> new ObjectStoreException(Kind.NOT_FOUND, key + " does not exist"));
+        long middle = object.remaining() / 2;
+        if (isIn(key, ObjectState.ARCHIVED)) {
+            throw new ObjectStoreException(Kind.UNREADABLE, key + " is archived");
+        } else if (isIn(key, ObjectState.FORBIDDEN)) {
+            throw failure(Fault.DENIED, Operation.GET, key);
+        } else if (isIn(key, ObjectState.ROTTEN)
+                || (isIn(key, ObjectState.BAD_BLOCK) && position <= middle && middle < position + length)) {
+            throw failure(Fault.THROTTLED, Operation.GET, key);
+        }
+        return object;
     }
 
     private ByteBuffer body(ByteBuffer range, @Nullable Fault fault) {
@@ -346,8 +369,13 @@ public final class SimObjectStore implements ObjectStore {
     }
 
     private static ObjectStoreException failure(Fault fault, Operation operation, String subject) {
-        Kind kind = fault == Fault.DENIED ? Kind.MISCONFIGURED : Kind.UNAVAILABLE;
-        return new ObjectStoreException(kind, operation + " of " + subject + " failed: simulated " + fault);
+        String message = operation + " of " + subject + " failed: simulated " + fault;
+        ObjectStoreException failure = switch (fault) {
+            case DENIED -> new ObjectStoreException(Kind.MISCONFIGURED, message);
+            case STALL, LATE -> ObjectStoreException.timeout(message);
+            default -> new ObjectStoreException(Kind.UNAVAILABLE, message);
+        };
+        return operation == Operation.GET ? failure.inReadOf(subject) : failure;
     }
 
     private static ObjectStoreException closedException() {

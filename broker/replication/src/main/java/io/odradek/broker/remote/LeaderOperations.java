@@ -70,11 +70,13 @@ final class LeaderOperations {
             long expectedGeneration,
             ManifestRef manifest,
             RemoteCompaction compaction,
+            boolean repair,
             Runnable onRejected) {
         CommitManifest.Builder commit = CommitManifest.newBuilder()
                 .setExpectedGeneration(expectedGeneration)
                 .setManifest(ByteString.copyFrom(manifest.toBytes()))
-                .setCompaction(compaction.toProto());
+                .setCompaction(compaction.toProto())
+                .setOnlyNewKeys(!repair);
         send(operation(epoch).setCommit(commit), result -> {
             if (result.error() == ErrorCode.INVALID_REQUEST || result.error() == ErrorCode.THROTTLING_QUOTA_EXCEEDED) {
                 services.problems().report(TieringProblem.Kind.COMMIT_FAILED, key, topic, result.message());

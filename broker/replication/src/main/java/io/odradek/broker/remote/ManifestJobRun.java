@@ -70,6 +70,15 @@ public final class ManifestJobRun {
      * callback runs exactly once, and not before this method returns.
      */
     public void commit(ManifestRef manifest, RemoteCompaction compaction, Consumer<Outcome> callback) {
+        commit(manifest, compaction, false, callback);
+    }
+
+    /** Like {@code commit}, for a manifest that may list objects that were garbage. */
+    public void commitRepair(ManifestRef manifest, Consumer<Outcome> callback) {
+        commit(manifest, head().compaction(), true, callback);
+    }
+
+    private void commit(ManifestRef manifest, RemoteCompaction compaction, boolean repair, Consumer<Outcome> callback) {
         if (cancelled) {
             operations.loop().execute(() -> callback.accept(Outcome.CANCELLED));
             return;
@@ -79,7 +88,8 @@ public final class ManifestJobRun {
         if (latest.head().generation() > head().generation()) {
             operations.loop().execute(() -> onHead(latest));
         } else {
-            operations.commit(leaderEpoch, head().generation(), manifest, compaction, () -> end(Outcome.REJECTED));
+            operations.commit(
+                    leaderEpoch, head().generation(), manifest, compaction, repair, () -> end(Outcome.REJECTED));
         }
     }
 

@@ -215,12 +215,13 @@ public final class PartitionTier {
         return Objects.requireNonNull(part(RemoteLogAudit.class));
     }
 
-    /** Has a leader audit the remote log, if a read has failed because an object is missing or corrupt. */
+    /** Has a leader audit the remote log if an object is damaged, or check the object if the cause is not known. */
     public void onReadFailed(ObjectStoreException cause) {
+        long offset = RemoteKey.parse(cause.key()).map(RemoteKey::offset).orElse(-1L);
         if (cause.isDamage()) {
-            long offset =
-                    RemoteKey.parse(cause.corruptKey()).map(RemoteKey::offset).orElse(-1L);
             notifyListeners(listener -> listener.onSuspected(offset));
+        } else if (offset >= 0) {
+            notifyListeners(listener -> listener.onUnread(offset));
         }
     }
 

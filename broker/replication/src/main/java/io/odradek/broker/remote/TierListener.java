@@ -31,6 +31,9 @@ public interface TierListener {
      */
     default void onSuspected(long offset) {}
 
+    /** A read of the object or page with that offset in its key has failed, which may be the fault of the store. */
+    default void onUnread(long offset) {}
+
     /** See {@link PartitionTier#onFollowerRefused}. */
     default void onFollowerRefused() {}
 }

@@ -5,8 +5,10 @@ import io.odradek.broker.metadata.MetadataListener;
 import io.odradek.broker.metadata.MetadataView;
 import io.odradek.broker.remote.cache.RemoteCache;
 import io.odradek.common.objectstore.ObjectStore;
+import io.odradek.common.objectstore.RetryingReads;
 import io.odradek.common.objectstore.StoreRetries;
 import io.odradek.controller.image.BrokerImage;
+import io.odradek.controller.image.BucketLayout;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.ImageDelta;
 import io.odradek.controller.image.config.TopicConfigs;
@@ -49,6 +51,7 @@ public final class TierServices implements MetadataListener {
     private final Context context;
     private final TieringProblems problems;
     private final TieringCommitClient commits;
+    private final ObjectStore store;
     private final RemoteCache cache;
     private final List<Consumer<BrokerTierSettings>> settingsListeners = new CopyOnWriteArrayList<>();
     private final TierCounters counters = new TierCounters();
@@ -70,6 +73,7 @@ public final class TierServices implements MetadataListener {
                 context.incarnationId(),
                 problems);
         this.settings = BrokerTierSettings.of(context.configs(), ClusterImage.EMPTY, context.heapBytes());
+        this.store = new RetryingReads(context.store(), retries(), this::witnessOf);
         this.cache = new RemoteCache(
                 context.store(),
                 context.control(),
@@ -91,8 +95,20 @@ public final class TierServices implements MetadataListener {
         return context.brokerId();
     }
 
+    /** For background jobs: a read that fails only for its object is repeated, and then ends as unreadable. */
     public ObjectStore store() {
-        return context.store();
+        return store;
+    }
+
+    /** The marker vouches for every other object, and the last backup for the marker. */
+    private String witnessOf(String key) {
+        ClusterImage image = view().current();
+        if (image.tiering().storeId().isEmpty()) {
+            return key;
+        }
+        String marker = BucketLayout.of(image).marker();
+        @Nullable BackupPin pin = image.tiering().backup();
+        return key.equals(marker) && pin != null ? pin.key() : marker;
     }
 
     public Shard control() {

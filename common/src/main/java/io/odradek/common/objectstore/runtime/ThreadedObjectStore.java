@@ -112,12 +112,25 @@ final class ThreadedObjectStore implements ObjectStore {
 
     private CompletableFuture<ByteBuffer> read(String key, long position, int length, byte @Nullable [] target) {
         boolean valid = ObjectKeys.isKey(key) && position >= 0 && length >= 0 && position + length >= 0;
-        return submit(reads, "read", valid, store -> store.get(key, position, length, target));
+        return read(key, valid, store -> store.get(key, position, length, target));
     }
 
     @Override
     public CompletableFuture<ByteBuffer> getAll(String key, int maxLength) {
-        return submit(reads, "read", ObjectKeys.isKey(key), store -> store.getAll(key, maxLength));
+        return read(key, ObjectKeys.isKey(key), store -> store.getAll(key, maxLength));
+    }
+
+    private CompletableFuture<ByteBuffer> read(
+            String key, boolean valid, Function<BlockingStore, @Nullable ByteBuffer> call) {
+        var result = new CompletableFuture<ByteBuffer>();
+        var _ = submit(reads, "read", valid, call).whenComplete((bytes, failure) -> {
+            if (failure == null) {
+                result.complete(bytes);
+            } else {
+                result.completeExceptionally(ObjectStoreException.of(failure).inReadOf(key));
+            }
+        });
+        return result;
     }
 
     @Override
@@ -219,15 +232,13 @@ final class ThreadedObjectStore implements ObjectStore {
         String address = config.location() instanceof StoreLocation.S3
                 ? config.keyOf(StoreSetting.ENDPOINT)
                 : config.location().configKey();
-        return new ObjectStoreException(
-                Kind.UNAVAILABLE,
-                "A %s in %s timed out after %d ms: check the store, %s and %s"
-                        .formatted(
-                                what,
-                                location(),
-                                config.requestTimeoutMs(),
-                                address,
-                                config.keyOf(StoreSetting.REQUEST_TIMEOUT_MS)));
+        return ObjectStoreException.timeout("A %s in %s timed out after %d ms: check the store, %s and %s"
+                .formatted(
+                        what,
+                        location(),
+                        config.requestTimeoutMs(),
+                        address,
+                        config.keyOf(StoreSetting.REQUEST_TIMEOUT_MS)));
     }
 
     private static ObjectStoreException closedException() {

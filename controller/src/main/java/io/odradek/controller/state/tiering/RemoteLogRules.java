@@ -108,7 +108,8 @@ public final class RemoteLogRules {
         require(
                 manifest.isEmpty() || isOwn(current, manifest.key()),
                 "The manifest is not in a directory of this log.");
-        return set(current.afterUncleanElection(partition.uncleanLeaderEpoch()).next(manifest, compaction));
+        return set(current.afterUncleanElection(partition.uncleanLeaderEpoch())
+                .next(manifest, compaction, !request.getOnlyNewKeys()));
     }
 
     private static ManifestRef manifest(CommitManifest request) throws ItemRejectedException {

@@ -1,6 +1,7 @@
 package io.odradek.sim.tier;
 
 import io.odradek.broker.remote.RemoteLogs;
+import io.odradek.log.io.ObjectState;
 import io.odradek.log.io.SimBucket;
 import io.odradek.log.remote.Footer;
 import io.odradek.log.remote.RemoteKey;
@@ -14,6 +15,7 @@ import java.util.BitSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -24,7 +26,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes the store lose and corrupt the objects of the {@link FragileTopics}, rolls them back, and gives one node a store of
+ * Makes the store lose, corrupt and withhold the objects of the {@link FragileTopics}, rolls them back, and gives one node a store of
  * its own for them. It notes which records a fault has taken the last copy of; the cluster must keep all others.
  */
 final class BucketDamage {
@@ -101,7 +103,7 @@ final class BucketDamage {
 
     private String inject() {
         List<String> keys = bucket.keys("").stream().filter(isFragile).toList();
-        int kind = random.nextInt(10);
+        int kind = random.nextInt(14);
         if (kind == 0 || keys.isEmpty()) {
             snapshot = new TreeMap<>();
             keys.forEach(key -> snapshot.put(key, bucket.read(key).orElseThrow()));
@@ -125,6 +127,12 @@ final class BucketDamage {
         String key = random.nextBoolean()
                 ? TierPlan.pick(random, ofTopic)
                 : ofTopic.get(Math.max(0, ofTopic.size() - 1 - random.nextInt(6)));
+        if (kind >= 10) {
+            ObjectState state = TierPlan.pick(random, List.of(ObjectState.values()));
+            world.note("the store's " + key + " becomes " + state);
+            damage(List.of(key), () -> bucket.setState(key, state));
+            return "object " + state.name().toLowerCase(Locale.ROOT).replace('_', ' ');
+        }
         int size = bucket.read(key).orElseThrow().remaining();
         boolean loses = kind < 7 || size == 0;
         world.note("the store " + (loses ? "loses " : "corrupts ") + key);
@@ -162,7 +170,12 @@ final class BucketDamage {
 
     private boolean isIntact(String key) {
         @Nullable Stored stored = objects.get(key);
-        return stored != null && bucket.read(key).equals(Optional.of(stored.bytes));
+        // An object that is not listed cannot be found once its manifest page is lost.
+        return stored != null
+                && bucket.read(key).equals(Optional.of(stored.bytes))
+                && bucket.stateOf(key)
+                        .filter(state -> state != ObjectState.LOCKED)
+                        .isEmpty();
     }
 
     /** The offsets that intact objects of the shared store have. */
@@ -214,6 +227,9 @@ final class BucketDamage {
     void end() {
         ended = true;
         store.share();
+        // Nothing can delete such an object, so it would remain as an orphan.
+        bucket.clear(ObjectState.LOCKED);
+        bucket.clear(ObjectState.UNLISTED);
     }
 
     Map<String, Integer> injected() {

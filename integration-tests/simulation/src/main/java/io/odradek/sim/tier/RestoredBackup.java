@@ -1,5 +1,7 @@
 package io.odradek.sim.tier;
 
+import io.odradek.common.objectstore.RetryingReads;
+import io.odradek.common.objectstore.StoreRetries;
 import io.odradek.controller.image.CoordinatorTopics;
 import io.odradek.controller.image.Uuids;
 import io.odradek.controller.image.tiering.RemoteLogHead;
@@ -111,8 +113,13 @@ public final class RestoredBackup {
 
     private static List<LogRecord> restore(
             SimBucket bucket, BackupPartition entry, List<String> keys, boolean readsAll) {
-        var store = new SimObjectStore();
-        keys.forEach(key -> store.bucket().write(key, bucket.read(key).orElseThrow()));
+        var copy = new SimObjectStore();
+        for (String key : keys) {
+            copy.bucket().write(key, bucket.read(key).orElseThrow());
+            bucket.stateOf(key).ifPresent(state -> copy.bucket().setState(key, state));
+        }
+        var retries = new StoreRetries((task, _) -> task.run(), () -> 0, _ -> 0, 0, _ -> {});
+        var store = new RetryingReads(copy, retries, _ -> "witness");
         RemoteLogHead head = RemoteLogHead.fromProto(entry.getHead());
         var partition = new RemotePartition(Uuids.fromProto(entry.getTopicId()), entry.getPartition());
         var restore = new RemoteLogRestore(
@@ -128,7 +135,7 @@ public final class RestoredBackup {
                         .isEmpty()) {
             throw new Violation(RestoredBackup.class, "the restored " + partition + " does not end cleanly at its cut");
         }
-        var inspector = new BucketInspector(store.bucket());
+        var inspector = new BucketInspector(copy.bucket());
         List<LogRecord> records = new ArrayList<>();
         for (ObjectEntry object : inspector.objects(manifest)) {
             var listed = inspector.footer(object).aborted().stream()

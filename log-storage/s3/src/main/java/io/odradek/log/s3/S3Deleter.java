@@ -3,8 +3,10 @@ package io.odradek.log.s3;
 import io.odradek.common.objectstore.ObjectStoreException;
 import io.odradek.common.objectstore.ObjectStoreException.Kind;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.DeleteObjectsResponse;
@@ -29,10 +31,11 @@ final class S3Deleter {
 
     /** @param keys including the configured prefix */
     void delete(List<String> keys) {
-        List<String> remaining = keys.size() > 1 ? deleteInBulk(keys) : keys;
+        Optional<List<String>> bulk = keys.size() > 1 ? deleteInBulk(keys) : Optional.empty();
         // A caller that times out lists again, and so continues with the objects that are left.
         long deadline = System.nanoTime() + timeoutNanos;
-        for (String key : remaining) {
+        @Nullable ObjectStoreException refusal = null;
+        for (String key : bulk.orElse(keys)) {
             if (System.nanoTime() - deadline > 0) {
                 throw new ObjectStoreException(Kind.UNAVAILABLE, "Timed out deleting objects from " + bucket);
             }
@@ -40,9 +43,16 @@ final class S3Deleter {
                 client.deleteObject(request -> request.bucket(bucket).key(key));
             } catch (SdkException e) {
                 if (!isMissing(e)) {
-                    throw errors.of("DeleteObject", "", e);
+                    refusal = errors.of("DeleteObject", "", e);
+                    // A hold on one object must not keep those that no bulk request has tried.
+                    if (refusal.kind() != Kind.MISCONFIGURED || bulk.isPresent()) {
+                        break;
+                    }
                 }
             }
+        }
+        if (refusal != null) {
+            throw refusal;
         }
     }
 
@@ -50,8 +60,8 @@ final class S3Deleter {
         return failure instanceof S3Exception s3 && S3Errors.codeOf(s3).equals("NoSuchKey");
     }
 
-    /** Returns the keys to delete one by one, which also yields a complete error response for each. */
-    private List<String> deleteInBulk(List<String> keys) {
+    /** Returns the keys to delete one by one, which also yields a complete error response; empty if the server has no bulk request. */
+    private Optional<List<String>> deleteInBulk(List<String> keys) {
         List<ObjectIdentifier> objects = keys.stream()
                 .map(key -> ObjectIdentifier.builder().key(key).build())
                 .toList();
@@ -61,15 +71,15 @@ final class S3Deleter {
                     .delete(delete -> delete.objects(objects).quiet(true)));
         } catch (SdkException e) {
             if (e instanceof S3Exception s3 && UNSUPPORTED.contains(s3.statusCode())) {
-                return keys;
+                return Optional.empty();
             }
             throw errors.of("DeleteObjects", "", e);
         }
         // The status is 200 even if no object was deleted.
-        return response.errors().stream()
+        return Optional.of(response.errors().stream()
                 .filter(error -> !"NoSuchKey".equals(error.code()))
                 .flatMap(error -> keys.contains(String.valueOf(error.key())) ? Stream.of(error.key()) : keys.stream())
                 .distinct()
-                .toList();
+                .toList());
     }
 }

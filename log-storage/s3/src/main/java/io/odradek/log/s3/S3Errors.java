@@ -10,12 +10,14 @@ import static io.odradek.common.objectstore.StoreSetting.TRUSTSTORE;
 import io.odradek.common.objectstore.ObjectStoreConfig;
 import io.odradek.common.objectstore.ObjectStoreException;
 import io.odradek.common.objectstore.ObjectStoreException.Kind;
+import java.io.InterruptedIOException;
 import java.net.SocketException;
 import java.security.cert.CertificateException;
 import java.util.Locale;
 import java.util.Set;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLPeerUnverifiedException;
+import software.amazon.awssdk.core.exception.ApiCallTimeoutException;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 
 /**
@@ -70,16 +72,16 @@ final class S3Errors {
                         && String.valueOf(root.getMessage()).matches("[A-Za-z ]{1,60}")
                 ? root.getMessage()
                 : root.getClass().getSimpleName();
-        return new ObjectStoreException(
-                Kind.UNAVAILABLE,
-                "%s in %s got no complete response from %s (%s): check the server, and %s"
-                        .formatted(
-                                operation,
-                                config.location(),
-                                server(),
-                                detail,
-                                config.keyOf(config.has(ENDPOINT) ? ENDPOINT : REGION)),
-                failure);
+        String message = "%s in %s got no complete response from %s (%s): check the server, and %s"
+                .formatted(
+                        operation,
+                        config.location(),
+                        server(),
+                        detail,
+                        config.keyOf(config.has(ENDPOINT) ? ENDPOINT : REGION));
+        return root instanceof InterruptedIOException || failure instanceof ApiCallTimeoutException
+                ? ObjectStoreException.timeout(message)
+                : new ObjectStoreException(Kind.UNAVAILABLE, message, failure);
     }
 
     private ObjectStoreException ofResponse(String operation, String key, S3Exception response) {
@@ -87,6 +89,12 @@ final class S3Errors {
         int status = response.statusCode();
         if (code.equals("NoSuchKey") && operation.equals("GetObject")) {
             return new ObjectStoreException(Kind.NOT_FOUND, config.location() + "/" + key + " does not exist");
+        }
+        if (code.equals("InvalidObjectState")) {
+            return new ObjectStoreException(
+                    Kind.UNREADABLE,
+                    "%s/%s is archived (InvalidObjectState): restore it, and check the bucket's lifecycle rules and %s"
+                            .formatted(config.location(), key, config.keyOf(STORAGE_CLASS)));
         }
         if (status == 416) {
             return new ObjectStoreException(
@@ -113,9 +121,6 @@ final class S3Errors {
                     "InvalidRegion" -> "check " + config.keyOf(REGION) + bucketRegion(response);
             case "RequestTimeTooSkewed" -> "correct the clock of this node or of the server";
             case "InvalidStorageClass" -> "check " + config.keyOf(STORAGE_CLASS);
-            case "InvalidObjectState" ->
-                "the object is archived; restore it, and check the bucket's lifecycle rules and "
-                        + config.keyOf(STORAGE_CLASS);
             default -> {
                 if (response.statusCode() == 403 || response.statusCode() == 401) {
                     yield permissionAdvice();

@@ -9,6 +9,7 @@ import io.odradek.common.objectstore.ObjectStoreException.Kind;
 import io.odradek.common.objectstore.StoreLocation;
 import io.odradek.common.objectstore.StoreSetting;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -155,8 +156,10 @@ public final class S3Store implements BlockingStore {
                 byte[] bytes = target == null ? new byte[length] : target;
                 for (int filled = 0; filled < length; ) {
                     int count = body.read(bytes, filled, length - filled);
-                    if (count < 0 || System.nanoTime() - deadline > 0) {
-                        throw new IOException(count < 0 ? "the response ended early" : "the response is too slow");
+                    if (count < 0) {
+                        throw new IOException("the response ended early");
+                    } else if (System.nanoTime() - deadline > 0) {
+                        throw new InterruptedIOException("the response is too slow");
                     }
                     filled += count;
                 }

@@ -177,7 +177,7 @@ final class S3FaultsTest {
     @Test
     void aRetryingStoreOutlastsThrottlingButNotARefusal() throws IOException {
         String endpoint = serve(false, exchange -> {
-            if (exchange.getRequestURI().getPath().endsWith("denied")) {
+            if (exchange.getRequestURI().getPath().contains("denied")) {
                 respond(exchange, 403, "<Error><Code>AccessDenied</Code></Error>");
             } else if (requests.size() <= 7) {
                 respond(exchange, 503, "<Error><Code>SlowDown</Code></Error>");
@@ -186,15 +186,47 @@ final class S3FaultsTest {
             }
         });
         List<String> notices = new CopyOnWriteArrayList<>();
-        try (var store = new RetryingStore(TestStores.open(endpoint, Map.of()), notices::add)) {
+        try (var store =
+                new RetryingStore(TestStores.open(endpoint, Map.of()), key -> key + ".witness", notices::add)) {
             assertEquals("content", UTF_8.decode(store.getAll("a", 100).join()).toString());
             assertEquals(1, notices.size(), notices::toString);
             assertTrue(notices.getFirst().contains("503 SlowDown"), notices::toString);
 
             requests.clear();
             assertThrows(CompletionException.class, store.getAll("denied", 100)::join);
-            assertEquals(1, requests.size());
+            assertEquals(2, requests.size());
         }
+    }
+
+    @Test
+    void anArchivedObjectIsUnreadableAndNamesItsKey() throws IOException {
+        String endpoint =
+                serve(false, exchange -> respond(exchange, 403, "<Error><Code>InvalidObjectState</Code></Error>"));
+        try (ObjectStore store = TestStores.open(endpoint, Map.of())) {
+            assertEquals(
+                    "t/a",
+                    assertFails(Kind.UNREADABLE, store.getAll("t/a", 100)).key());
+        }
+    }
+
+    @Test
+    void withoutBulkDeletionsARefusedObjectKeepsNoOther() throws IOException {
+        List<String> deleted = new CopyOnWriteArrayList<>();
+        String endpoint = serve(false, exchange -> {
+            String path = exchange.getRequestURI().getPath();
+            if (exchange.getRequestMethod().equals("POST")) {
+                respond(exchange, 501, "<Error><Code>NotImplemented</Code></Error>");
+            } else if (path.endsWith("held")) {
+                respond(exchange, 403, "<Error><Code>AccessDenied</Code></Error>");
+            } else {
+                deleted.add(path);
+                respond(exchange, 204, "");
+            }
+        });
+        try (ObjectStore store = TestStores.open(endpoint, Map.of())) {
+            assertFails(Kind.MISCONFIGURED, store.delete(List.of("held", "other")));
+        }
+        assertEquals(List.of("/bucket/other"), deleted);
     }
 
     @Test

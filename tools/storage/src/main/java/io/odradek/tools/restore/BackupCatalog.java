@@ -193,6 +193,11 @@ record BackupCatalog(ObjectStore store) {
         return root + "cluster.json";
     }
 
+    /** The marker of the cluster that has written {@code key}. */
+    static String markerFor(String key) {
+        return marker(key.substring(0, key.indexOf('/') + 1));
+    }
+
     private ByteBuffer get(String key) {
         return store.getAll(key, BackupFormat.MAX_BYTES).join();
     }

@@ -30,6 +30,9 @@ public final class BackupMaintenance implements AutoCloseable {
             BackupKey key =
                     id == null ? newestComplete(backups).orElse(backups.getFirst()) : BackupCatalog.find(backups, id);
             VerifiedBackup backup = VerifiedBackup.verify(catalog, catalog.index(key), true);
+            backup.logs().stream()
+                    .flatMap(log -> log.survey().replaced().stream())
+                    .forEach(cause -> out.println("Damaged, but other objects have its records: " + cause));
             if (!backup.losses().isEmpty()) {
                 throw new CommandException("Backup %d is damaged. restore --allow-partial restores all but:\n  %s"
                         .formatted(key.id(), String.join("\n  ", backup.losses())));

@@ -155,6 +155,7 @@ final class RestoredMetadata {
                     .setGeneration(RemoteLogRestore.GENERATION)
                     .setManifest(ByteString.copyFrom(manifests.get(i).toBytes()))
                     .setUntieredEnd(UNKNOWN_END)
+                    .clearRepairedGeneration()
                     .clearInheritedDirectories()
                     .addAllInheritedDirectories(SourceHandover.inherited(log, plan.options()))
                     .build();

@@ -61,7 +61,7 @@ record TargetNode(Path config, StorageSettings storage, Map<String, String> prop
 
     /** @param out is told when requests are retried */
     ObjectStore openStore(PrintWriter out) {
-        return new RetryingStore(ObjectStores.open(properties), line -> {
+        return new RetryingStore(ObjectStores.open(properties), BackupCatalog::markerFor, line -> {
             out.println(line);
             out.flush();
         });

@@ -23,7 +23,7 @@ final class ReadProblems {
     void onFailure(ObjectStoreException failure, long offset) {
         Kind kind = switch (failure.kind()) {
             case NOT_FOUND -> Kind.OBJECT_MISSING;
-            case CORRUPT -> Kind.OBJECT_CORRUPT;
+            case CORRUPT, UNREADABLE -> Kind.OBJECT_CORRUPT;
             case UNAVAILABLE, MISCONFIGURED -> Kind.READ_FAILED;
         };
         failedOffsets.put(kind, offset);

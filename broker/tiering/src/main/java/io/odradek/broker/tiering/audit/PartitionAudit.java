@@ -44,10 +44,14 @@ public final class PartitionAudit implements RemoteLogAudit, TierListener {
     private final DeletionGate removalGate;
     private final Wakeup wakeup;
     private final Wakeup refusals;
+    private final Wakeup probe;
     private final Map<Object, AuditPass> passes = new LinkedHashMap<>(0);
 
     /** Offsets whose objects the next audit reads. */
     private NavigableSet<Long> suspects = new TreeSet<>();
+
+    /** The offset whose object is about to be checked, or is being checked, after a read that failed; -1 if none. */
+    private long unread = -1;
 
     private int epoch = -1;
     private boolean running;
@@ -65,6 +69,7 @@ public final class PartitionAudit implements RemoteLogAudit, TierListener {
         this.removalGate = new DeletionGate(tier, this, false, reader.hosted()::tick);
         this.wakeup = new Wakeup(tier.loop(), this::audit);
         this.refusals = new Wakeup(tier.loop(), this::checkEndIfUnderReplicated);
+        this.probe = new Wakeup(tier.loop(), this::checkUnread);
     }
 
     @Override
@@ -131,6 +136,28 @@ public final class PartitionAudit implements RemoteLogAudit, TierListener {
         }
     }
 
+    /** One object at a time, after a delay, so that throttling causes few additional requests. */
+    @Override
+    public void onUnread(long offset) {
+        if (tier.replica().isLeader() && unread < 0) {
+            unread = offset;
+            probe.within(
+                    TimeUnit.MILLISECONDS.toNanos(tier.services().settings().taskIntervalMs()));
+        }
+    }
+
+    /** A root's key has its end offset. */
+    private void checkUnread() {
+        @Nullable RemoteLogHead head = tier.head();
+        if (head == null || head.isRecovered()) {
+            unread = -1;
+            return;
+        }
+        long offset = Math.min(unread, head.endOffset() - 1);
+        var object = Scope.between(offset, offset + 1);
+        Shard.Timer _ = check(new Scope(object, object, _ -> {}), _ -> unread = -1);
+    }
+
     /** The follower needs the last object, and cannot tell the leader if that is lost. */
     @Override
     public void onFollowerRefused() {
@@ -186,6 +213,8 @@ public final class PartitionAudit implements RemoteLogAudit, TierListener {
         removalGate.reset();
         wakeup.cancel();
         refusals.cancel();
+        probe.cancel();
+        unread = -1;
         suspects.clear();
         running = false;
         requested = false;

@@ -113,7 +113,7 @@ final class RepairJob implements ManifestJob {
                 String outcome = found.gaps().isEmpty()
                         ? "all records were found"
                         : (accepts ? "remote.log.accept.loss gives up " : "still missing: ") + found.gaps();
-                run.commit(manifest, commit -> onCommit(commit, damage, outcome));
+                run.commitRepair(manifest, commit -> onCommit(commit, damage, outcome));
             });
         });
     }

@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
  * Deletes the parts of expired and abandoned backups, and the partial backups that a newer one has replaced. Whatever it
  * fails to delete is deleted after the next backup.
  */
-final class BackupCleaner {
+public final class BackupCleaner {
     private static final Logger LOG = LoggerFactory.getLogger(BackupCleaner.class);
 
     /** Bounds the memory; the oldest are listed first. */
@@ -42,7 +42,7 @@ final class BackupCleaner {
     }
 
     /** Every index, and the parts of backups that are not complete. A complete index precedes its parts. */
-    static CompletableFuture<List<BackupKey>> list(ObjectStore store, String directory) {
+    public static CompletableFuture<List<BackupKey>> list(ObjectStore store, String directory) {
         List<BackupKey> listed = new ArrayList<>();
         String[] listedTo = {""};
         return AsyncLoop.untilPresent(() -> store.list(directory, listedTo[0]).thenApply(page -> {

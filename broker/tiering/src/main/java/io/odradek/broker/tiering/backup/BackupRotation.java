@@ -83,7 +83,7 @@ final class BackupRotation {
                 .anyMatch(partition -> partition.uncleanLeaderEpoch() > 0);
         return AsyncLoop.untilPresent(() -> !possible || !newestFirst.hasNext()
                 ? AsyncLoop.done(true)
-                : BackupIndexes.read(services, newestFirst.next())
+                : AsyncLoop.unlessDamaged(BackupIndexes.read(services, newestFirst.next()))
                         .thenApply(found -> found.map(index -> {
                             // Its pin may have failed.
                             held.addAll(index.getHeldBackupsList());
@@ -131,9 +131,12 @@ final class BackupRotation {
         long nowMs = services.control().wallClockMs();
         CompletableFuture<Optional<BackupIndex>> index = settings.backupRetentionMs() == 0
                 ? CompletableFuture.completedFuture(Optional.empty())
-                : BackupIndexes.read(services, oldest);
+                : AsyncLoop.unlessDamaged(BackupIndexes.read(services, oldest));
         return index.thenApply(found -> {
-            if (found.isPresent() && nowMs - found.get().getTimeMs() < settings.backupRetentionMs()) {
+            // An index that is archived can be brought back, so its age is estimated from the number of later backups.
+            double ageMs = found.map(one -> (double) (nowMs - one.getTimeMs()))
+                    .orElse((double) older.size() * settings.backupIntervalMs());
+            if (settings.backupRetentionMs() > 0 && ageMs < (double) settings.backupRetentionMs()) {
                 return Optional.of(true);
             }
             expired.add(older.pollFirstEntry().getValue().toString());

@@ -11,9 +11,12 @@ import io.odradek.controller.image.ClusterImage;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Verifies that this broker's object store has the cluster's marker, and reports the result to the controller. It reads
@@ -21,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * to the control event loop.
  */
 public final class StoreVerifier {
+    private static final Logger LOG = LoggerFactory.getLogger(StoreVerifier.class);
 
     /** The marker is read again after this many task intervals, to notice a bucket that was emptied while idle. */
     private static final int INTERVALS_BETWEEN_CHECKS = 10;
@@ -111,26 +115,55 @@ public final class StoreVerifier {
             long intervalNanos =
                     TimeUnit.MILLISECONDS.toNanos(services.settings().taskIntervalMs());
             wakeup.within(Math.max(PERIOD_MIN_NANOS, (long) ((double) intervalNanos * INTERVALS_BETWEEN_CHECKS)));
+        } else if (failure.isDamage() && failures > 0) {
+            repair(id, key, failure);
         } else {
-            onFailure(key, failure);
-            wakeup.within(services.retryDelayNanos(++failures));
+            onFailure(key, failure, "");
         }
     }
 
-    private void onFailure(String key, ObjectStoreException failure) {
+    /** Only after a second failure, because a download can be damaged. */
+    private void repair(String id, String key, ObjectStoreException damage) {
+        reading = true;
+        StoreCalls.await(
+                new MarkerRepair(services).run(),
+                services.control(),
+                obstacle -> onRepair(id, key, damage, obstacle),
+                failure -> onRepair(id, key, damage, Optional.of(StoreCalls.describe(failure))));
+    }
+
+    private void onRepair(String id, String key, ObjectStoreException damage, Optional<String> obstacle) {
+        reading = false;
+        if (closed || !id.equals(storeId)) {
+            readMarker();
+        } else if (obstacle.isPresent()) {
+            onFailure(
+                    key,
+                    damage,
+                    " It is not written again (%s); see docs/operate/tiered-storage.md.".formatted(obstacle.get()));
+        } else {
+            LOG.warn(
+                    "Wrote the cluster's marker again. If a lifecycle rule has removed or archived it, delete that rule, because it also destroys records: {}",
+                    damage.getMessage());
+            wakeup.within(services.retryDelayNanos(failures++));
+        }
+    }
+
+    private void onFailure(String key, ObjectStoreException failure, String sequel) {
+        wakeup.within(services.retryDelayNanos(++failures));
         String message = StoreCalls.describe(failure);
         switch (failure.kind()) {
             case NOT_FOUND -> {
                 String reason = services.store().location() + " lacks the cluster's marker " + key
                         + ". Set remote.log.storage.url to the same bucket and prefix, or shared directory, on all brokers.";
-                showOnly(TieringProblem.Kind.STORE_UNVERIFIED, reason);
+                showOnly(TieringProblem.Kind.STORE_UNVERIFIED, reason + sequel);
                 report(reason);
             }
             case MISCONFIGURED -> {
                 showOnly(TieringProblem.Kind.STORE_MISCONFIGURED, message);
                 report(message);
             }
-            case CORRUPT -> showOnly(TieringProblem.Kind.STORE_UNVERIFIED, message);
+            case CORRUPT, UNREADABLE -> showOnly(TieringProblem.Kind.STORE_UNVERIFIED, message + sequel);
             case UNAVAILABLE -> showOnly(TieringProblem.Kind.STORE_UNAVAILABLE, message);
         }
     }

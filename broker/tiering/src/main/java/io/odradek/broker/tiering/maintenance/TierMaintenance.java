@@ -11,6 +11,7 @@ import io.odradek.broker.tiering.identity.StoreIdProposer;
 import io.odradek.broker.tiering.identity.StoreVerifier;
 import io.odradek.broker.tiering.retention.TieredRetention;
 import io.odradek.broker.tiering.sweep.HeldBackups;
+import io.odradek.broker.tiering.sweep.OldestBackup;
 import io.odradek.broker.tiering.sweep.PurgeRunner;
 import io.odradek.broker.tiering.sweep.RemoteSweeper;
 import io.odradek.broker.tiering.sweep.SweepContext;
@@ -55,6 +56,7 @@ public final class TierMaintenance implements MetadataListener {
                 services,
                 new WorkBudget(services.control(), () -> ObjectStoreConfig.CONCURRENT_MAINTENANCE / 2),
                 new HeldBackups(services),
+                new OldestBackup(services),
                 verifier::onRequestFailed);
         this.audits = new AuditContext(services, verifier::onRequestFailed);
         this.lookups = new WorkBudget(services.control(), () -> LOOKUPS_MAX);

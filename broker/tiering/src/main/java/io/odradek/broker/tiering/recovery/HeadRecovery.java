@@ -197,7 +197,7 @@ public final class HeadRecovery implements ManifestJob, TierListener {
                 backOff(run);
                 return;
             }
-            run.commit(manifest, outcome -> {
+            run.commitRepair(manifest, outcome -> {
                 if (outcome == ManifestJobRun.Outcome.COMMITTED) {
                     LOG.info(
                             "Verified the remote log of {}-{} after a quorum recovery: it ends at offset {}; the"

@@ -40,7 +40,7 @@ final class RewriteBackoff {
         long nanos = TimeUnit.MILLISECONDS.toNanos(Math.min(settings.retryBackoffMaxMs(), 3_600_000));
         switch (cause.kind()) {
             case UNAVAILABLE, MISCONFIGURED -> outageEndNanos.set(now + nanos);
-            case NOT_FOUND, CORRUPT ->
+            case NOT_FOUND, CORRUPT, UNREADABLE ->
                 endNanos = now + (long) Math.min(Math.scalb((double) nanos, failures++), (double) DAMAGED_MAX_NANOS);
         }
     }

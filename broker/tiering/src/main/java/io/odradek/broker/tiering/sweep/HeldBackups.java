@@ -2,6 +2,8 @@ package io.odradek.broker.tiering.sweep;
 
 import io.odradek.broker.remote.TierServices;
 import io.odradek.broker.tiering.BackupIndexes;
+import io.odradek.common.objectstore.ObjectStoreException;
+import io.odradek.common.objectstore.ObjectStoreException.Kind;
 import io.odradek.controller.image.BucketLayout;
 import io.odradek.controller.image.tiering.BackupPin;
 import io.odradek.controller.image.tiering.RemoteLogHead;
@@ -61,9 +63,19 @@ public final class HeldBackups {
         return roots;
     }
 
+    /** An index that is missing or corrupt holds nothing. One that is unreadable may come back, and may need any key. */
     private CompletableFuture<?> read(long id, Map<String, RemoteKey> found) {
         var key = new BackupKey(BucketLayout.of(services.view().current()).backups(), id, BackupKey.COMPLETE);
-        return BackupIndexes.read(services, key)
+        return AsyncLoop.unlessDamaged(BackupIndexes.read(services, key).exceptionally(failure -> {
+                    ObjectStoreException cause = ObjectStoreException.of(failure);
+                    throw cause.kind() != Kind.UNREADABLE
+                            ? cause
+                            : new ObjectStoreException(
+                                    Kind.UNAVAILABLE,
+                                    "Nothing is deleted until the held backup %d is readable or dropped: %s"
+                                            .formatted(id, cause.getMessage()),
+                                    cause);
+                }))
                 .thenAccept(index -> index.stream()
                         .flatMap(one -> one.getPartitionsList().stream())
                         .forEach(partition -> add(RemoteLogHead.fromProto(partition.getHead()), found)));

@@ -13,13 +13,15 @@ import io.odradek.common.objectstore.ObjectStoreException;
 import io.odradek.controller.image.tiering.RemoteLogHead;
 import io.odradek.log.remote.ManifestRef;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Schedules the sweeps of one partition's leader. A sweep follows every event that can leave garbage: a commit, a failed
  * attempt at one, and a new leader epoch. It waits for the grace time and for a backup, and covers all events before it
- * was scheduled. An idle partition causes no request. Confined to the partition's event loop.
+ * was scheduled. A leader may not outlast the backups, so it first sweeps what the oldest one does not need. An idle
+ * partition causes no request. Confined to the partition's event loop.
  */
 public final class RemoteSweeper implements TierListener {
 
@@ -45,6 +47,13 @@ public final class RemoteSweeper implements TierListener {
     private @Nullable SweepTarget target;
     private @Nullable Sweep running;
     private Backlog targetBacklog = Backlog.NONE;
+
+    /** Whether this leader has swept against the oldest backup, or found that it cannot. */
+    private boolean caughtUp;
+
+    /** The read of that backup's heads; null if none is in flight. */
+    private @Nullable CompletableFuture<?> oldestBackup;
+
     private int failures;
     private long retryNanos;
 
@@ -149,6 +158,8 @@ public final class RemoteSweeper implements TierListener {
         }
         target = null;
         changed = false;
+        caughtUp = false;
+        oldestBackup = null;
         failures = 0;
         backlog = Backlog.NONE;
         targetBacklog = Backlog.NONE;
@@ -166,7 +177,7 @@ public final class RemoteSweeper implements TierListener {
 
     private void check() {
         @Nullable RemoteLogHead head = tier.head();
-        if (running != null || head == null) {
+        if (running != null || oldestBackup != null || head == null) {
             return;
         }
         if (RemoteLogAlignment.of(tier) != RemoteLogAlignment.ALIGNED) {
@@ -189,7 +200,49 @@ public final class RemoteSweeper implements TierListener {
             wakeup.within(waitNanos);
         } else if (Sweep.isAllowed(tier, next)) {
             running = new Sweep(tier, context, next, result -> onSwept(next, result));
+        } else if (!caughtUp && tier.services().isStoreWritable()) {
+            readOldestBackup();
         }
+    }
+
+    private void readOldestBackup() {
+        var request = context.oldest().targetFor(tier.key());
+        oldestBackup = request;
+        var _ = request.whenComplete((found, failure) -> tier.loop().execute(() -> {
+            if (!request.equals(oldestBackup)) {
+                return;
+            }
+            oldestBackup = null;
+            @Nullable RemoteLogHead head = tier.head();
+            if (failure != null) {
+                onFailed(ObjectStoreException.of(failure));
+            } else if (head != null
+                    && found.filter(old -> head.onlyDroppedKeysSince(old.head()))
+                            .isPresent()) {
+                running = new Sweep(tier, context, found.orElseThrow(), this::onCaughtUp);
+            } else {
+                caughtUp = true;
+            }
+            wake();
+        }));
+    }
+
+    /** The backup's manifest is an old one, so damage to it is no reason for an audit. */
+    private void onCaughtUp(Sweep.Result result) {
+        running = null;
+        if (result instanceof Sweep.Failed(ObjectStoreException cause) && !cause.isDamage()) {
+            onFailed(cause);
+        } else if (!(result instanceof Sweep.Suspended)) {
+            caughtUp = true;
+            failures = 0;
+            tier.resolve(TieringProblem.Kind.DELETE_FAILED);
+        }
+        wake();
+    }
+
+    private void onFailed(ObjectStoreException cause) {
+        tier.report(TieringProblem.Kind.DELETE_FAILED, StoreCalls.describe(cause));
+        retryNanos = tier.loop().nanoTime() + context.onFailure(tier.topic(), ++failures);
     }
 
     private void chooseTarget(RemoteLogHead head) {
@@ -233,11 +286,16 @@ public final class RemoteSweeper implements TierListener {
                 }
             }
             case Sweep.Failed(ObjectStoreException cause) -> {
-                tier.report(TieringProblem.Kind.DELETE_FAILED, StoreCalls.describe(cause));
-                retryNanos = tier.loop().nanoTime() + context.onFailure(tier.topic(), ++failures);
+                onFailed(cause);
                 tier.onReadFailed(cause);
                 if (cause.isDamage()) {
                     dropTarget(); // A later manifest may not need the damaged page.
+                }
+            }
+            case Sweep.Refused(ObjectStoreException cause) -> {
+                onFailed(cause);
+                if (changed) {
+                    dropTarget(); // The later garbage must not wait for it.
                 }
             }
             case Sweep.Suspended() -> {}

@@ -13,6 +13,7 @@ import io.odradek.controller.image.tiering.RemoteLogHead;
 import io.odradek.log.remote.ConfirmedReads;
 import io.odradek.log.remote.GarbageScan;
 import io.odradek.log.remote.ObjectEntry;
+import io.odradek.log.remote.RangeSummary;
 import io.odradek.log.remote.RemoteKey;
 import io.odradek.log.shard.Shard;
 import java.util.ArrayDeque;
@@ -25,6 +26,9 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** One pass that lists a remote log's keys and deletes the garbage, a page at a time. Confined to the partition's event loop. */
 final class Sweep {
@@ -37,6 +41,9 @@ final class Sweep {
 
     record Failed(ObjectStoreException cause) implements Result {}
 
+    /** It has deleted all that it could, but the store keeps some of the garbage. */
+    record Refused(ObjectStoreException cause) implements Result {}
+
     /** Deleting is no longer allowed for the moment. */
     record Suspended() implements Result {}
 
@@ -47,6 +54,7 @@ final class Sweep {
     private final Deque<GarbageScan> scans;
     private final WorkBudget.Permit slot;
     private Shard.Timer check = () -> {};
+    private @Nullable ObjectStoreException refusal;
     private boolean undecided;
     private boolean ended;
 
@@ -74,7 +82,7 @@ final class Sweep {
             undecided |= scans.removeFirst().undecided() > 0;
         }
         if (scans.isEmpty()) {
-            end(new Completed(undecided));
+            end(refusal == null ? new Completed(undecided) : new Refused(refusal));
         } else if (continues()) {
             StoreCalls.await(scans.getFirst().next(), tier.loop(), this::keepHeld, this::fail);
         }
@@ -128,12 +136,20 @@ final class Sweep {
             return;
         }
         Set<String> kept = new HashSet<>();
+        Predicate<RangeSummary> replacements = Scope.holdingAny(new TreeSet<>(replaced.values()))
+                .or(range -> objects.stream()
+                        .anyMatch(old ->
+                                Scope.between(old.baseOffset(), old.endOffset()).test(range)));
+        // An object without a readable footer may end anywhere, and may become readable again.
+        Set<String> described = objects.stream().map(ObjectEntry::key).collect(Collectors.toSet());
+        long unknownFrom = replaced.entrySet().stream()
+                .filter(old -> !described.contains(old.getKey()))
+                .mapToLong(Map.Entry::getValue)
+                .min()
+                .orElse(Long.MAX_VALUE);
         var scope = new Scope(
-                Scope.holdingAny(new TreeSet<>(replaced.values()))
-                        .or(range -> objects.stream()
-                                .anyMatch(old -> Scope.between(old.baseOffset(), old.endOffset())
-                                        .test(range))),
-                _ -> true,
+                replacements.or(Scope.between(unknownFrom, Long.MAX_VALUE)),
+                replacements,
                 object -> kept.add(object.key()));
         check = tier.audit().check(scope, outcome -> {
             if (outcome.failure() != null) {
@@ -149,7 +165,17 @@ final class Sweep {
             List<ObjectStore.Entry> deleted = garbage.stream()
                     .filter(entry -> !kept.contains(entry.key()))
                     .toList();
-            StoreCalls.await(context.delete(tier.topic(), deleted), tier.loop(), _ -> listNext(), this::fail);
+            StoreCalls.await(context.delete(tier.topic(), deleted), tier.loop(), _ -> listNext(), this::onNotDeleted);
+        }
+    }
+
+    /** A legal hold or a lease can protect a single object. */
+    private void onNotDeleted(ObjectStoreException cause) {
+        if (cause.kind() == ObjectStoreException.Kind.MISCONFIGURED) {
+            refusal = cause;
+            listNext();
+        } else {
+            fail(cause);
         }
     }
 

@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
  * @param slots limits how many directories are worked on at a time
  * @param onStoreFailure may be called on any thread
  */
-public record SweepContext(TierServices services, WorkBudget slots, HeldBackups held, Runnable onStoreFailure) {
+public record SweepContext(
+        TierServices services, WorkBudget slots, HeldBackups held, OldestBackup oldest, Runnable onStoreFailure) {
 
     long graceNanos() {
         return TimeUnit.MILLISECONDS.toNanos(services.settings().deleteGraceMs());

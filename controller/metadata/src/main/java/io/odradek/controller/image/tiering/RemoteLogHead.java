@@ -17,6 +17,7 @@ import java.util.List;
  * @param inheritedDirectories the directories of other clusters that a restored log has taken over, and may delete in
  * @param uncleanOffset the end offset at the last unclean election before the last commit; -1 if unknown. From there on,
  *     the objects of earlier leaders may have records that the election has given up
+ * @param repairedGeneration that of the last commit that may have put back keys that were garbage
  */
 public record RemoteLogHead(
         String directory,
@@ -26,7 +27,8 @@ public record RemoteLogHead(
         RemoteCompaction compaction,
         long untieredEnd,
         List<String> inheritedDirectories,
-        long uncleanOffset) {
+        long uncleanOffset,
+        long repairedGeneration) {
 
     public static final long UNKNOWN_END = -1;
     public static final long RECOVERED = -2;
@@ -45,7 +47,8 @@ public record RemoteLogHead(
                 RemoteCompaction.NONE,
                 untieredEnd,
                 List.of(),
-                -1);
+                -1,
+                0);
     }
 
     /** Exclusive; never falls. */
@@ -82,7 +85,15 @@ public record RemoteLogHead(
 
     public RemoteLogHead withStartOffset(long offset) {
         return new RemoteLogHead(
-                directory, offset, generation, manifest, compaction, untieredEnd, inheritedDirectories, uncleanOffset);
+                directory,
+                offset,
+                generation,
+                manifest,
+                compaction,
+                untieredEnd,
+                inheritedDirectories,
+                uncleanOffset,
+                repairedGeneration);
     }
 
     /** Sets {@link #uncleanOffset} if no leader from that epoch on has changed the manifest. */
@@ -97,11 +108,24 @@ public record RemoteLogHead(
                 compaction,
                 untieredEnd,
                 inheritedDirectories,
-                isFirst ? endOffset() : uncleanOffset);
+                isFirst ? endOffset() : uncleanOffset,
+                repairedGeneration);
     }
 
-    /** The next generation. */
+    /** Whether every key that was garbage for {@code earlier} has been garbage ever since. */
+    public boolean onlyDroppedKeysSince(RemoteLogHead earlier) {
+        return directory.equals(earlier.directory)
+                && !earlier.isRecovered()
+                && repairedGeneration <= earlier.generation
+                && earlier.generation <= generation;
+    }
+
+    /** The next generation, after a commit that is no repair. */
     public RemoteLogHead next(ManifestRef newManifest, RemoteCompaction newCompaction) {
+        return next(newManifest, newCompaction, false);
+    }
+
+    public RemoteLogHead next(ManifestRef newManifest, RemoteCompaction newCompaction, boolean repair) {
         long newUntieredEnd = isRecovered() ? UNKNOWN_END : untieredEnd;
         return new RemoteLogHead(
                 directory,
@@ -111,7 +135,8 @@ public record RemoteLogHead(
                 newCompaction,
                 newUntieredEnd,
                 inheritedDirectories,
-                uncleanOffset);
+                uncleanOffset,
+                repair ? generation + 1 : repairedGeneration);
     }
 
     /** Whether this head resulted from committing these values on {@code expectedGeneration}. */
@@ -131,7 +156,8 @@ public record RemoteLogHead(
                 RemoteCompaction.fromProto(record.getCompaction()),
                 record.getUntieredEnd(),
                 record.getInheritedDirectoriesList(),
-                record.hasUncleanOffset() ? record.getUncleanOffset() : -1);
+                record.hasUncleanOffset() ? record.getUncleanOffset() : -1,
+                record.hasRepairedGeneration() ? record.getRepairedGeneration() : record.getGeneration());
     }
 
     public RemoteLogHeadRecord toProto() {
@@ -144,6 +170,7 @@ public record RemoteLogHead(
                 .setUntieredEnd(untieredEnd)
                 .addAllInheritedDirectories(inheritedDirectories)
                 .setUncleanOffset(uncleanOffset)
+                .setRepairedGeneration(repairedGeneration)
                 .build();
     }
 }

@@ -1,0 +1,77 @@
+package io.odradek.log.io;
+
+import static io.odradek.log.io.ObjectStoreConformance.assertFails;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.odradek.common.objectstore.ObjectStore;
+import io.odradek.common.objectstore.ObjectStoreException;
+import io.odradek.common.objectstore.ObjectStoreException.Kind;
+import io.odradek.common.objectstore.RetryingReads;
+import io.odradek.common.objectstore.StoreRetries;
+import io.odradek.common.objectstore.WrappedStore;
+import io.odradek.log.io.SimObjectStore.Fault;
+import io.odradek.log.io.SimObjectStore.Operation;
+import java.nio.ByteBuffer;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+
+/** Which failed reads are blamed on their object. */
+final class RetryingReadsTest {
+    private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
+
+    private final SimObjectStore store = new SimObjectStore();
+    private long nowNanos;
+
+    RetryingReadsTest() {
+        store.bucket().write("object", ByteBuffer.allocate(100));
+    }
+
+    private ObjectStore retrying(ObjectStore backend, long delaySeconds, long outageSeconds) {
+        StoreRetries.Timer timer = (task, delayNanos) -> {
+            nowNanos += delayNanos;
+            task.run();
+        };
+        var retries =
+                new StoreRetries(timer, () -> nowNanos, _ -> delaySeconds * SECOND, outageSeconds * SECOND, _ -> {});
+        return new RetryingReads(backend, retries, _ -> "witness");
+    }
+
+    @Test
+    void anOutageIsWaitedOutAndNeverBlamedOnTheObject() {
+        store.faults().outage(Fault.THROTTLED);
+        assertFails(Kind.UNAVAILABLE, retrying(store, 1, 60).getAll("object", 100));
+        assertEquals(60 * SECOND, nowNanos);
+    }
+
+    @Test
+    void heavyThrottlingIsNotBlamedOnTheObject() {
+        store.faults().probability(Fault.THROTTLED, 0.5);
+        ObjectStore reads = retrying(store, 1, 60);
+        for (int i = 0; i < 1_000; i++) {
+            assertEquals(100, reads.getAll("object", 100).join().remaining());
+        }
+    }
+
+    @Test
+    void anObjectThatIsTooLargeForTheLinkIsNotUnreadable() {
+        var slowLink = new WrappedStore(store) {
+            @Override
+            public CompletableFuture<ByteBuffer> getAll(String key, int maxLength) {
+                return CompletableFuture.failedFuture(ObjectStoreException.timeout("too slow"));
+            }
+        };
+        assertFails(Kind.UNAVAILABLE, retrying(slowLink, 1, 60).getAll("object", 100));
+    }
+
+    @Test
+    void slowAttemptsEndAfterAMinute() {
+        store.bucket().setState("object", ObjectState.HUNG);
+        assertEquals(
+                "object",
+                assertFails(Kind.UNREADABLE, retrying(store, 30, 0).getAll("object", 100))
+                        .key());
+        // Each attempt also reads the witness, and the object's first byte.
+        assertEquals(3 * 3, store.requests(Operation.GET));
+    }
+}
