@@ -2,8 +2,9 @@ package io.odradek.common.objectstore;
 
 import io.odradek.common.objectstore.ObjectStoreException.Kind;
 import java.nio.ByteBuffer;
+import java.util.LinkedHashSet;
+import java.util.SequencedSet;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
@@ -17,8 +18,8 @@ public class RetryingReads extends WrappedStore {
     /** Chance hardly explains so many failures in a row, if the store has served another object after each. */
     private static final int OBJECT_FAILURES = 10;
 
-    /** Attempts that time out are slow, so a few of them are enough once they have taken this long. */
-    private static final long OBJECT_FAILURE_NANOS = TimeUnit.MINUTES.toNanos(1);
+    /** An object that is forgotten is examined again. */
+    private static final int UNREADABLE_KEYS_MAX = 1_024;
 
     /** The store responds in that case, so the backoff stops growing at this many failures. */
     private static final int OBJECT_BACKOFF_STEPS = 5;
@@ -26,6 +27,9 @@ public class RetryingReads extends WrappedStore {
     private final ObjectStore store;
     private final StoreRetries retries;
     private final UnaryOperator<String> witnessOf;
+
+    /** Several jobs meet the same object. Until a read of it succeeds, one more failure is enough for each. Guarded by itself. */
+    private final SequencedSet<String> unreadable = new LinkedHashSet<>();
 
     /** @param witnessOf by key, a key with the same permissions; its object need not exist */
     public RetryingReads(ObjectStore store, StoreRetries retries, UnaryOperator<String> witnessOf) {
@@ -45,6 +49,22 @@ public class RetryingReads extends WrappedStore {
         return new Read(key, 0, () -> store.getAll(key, maxLength)).start();
     }
 
+    private boolean isUnreadable(String key) {
+        synchronized (unreadable) {
+            return unreadable.contains(key);
+        }
+    }
+
+    private void setUnreadable(String key, boolean value) {
+        synchronized (unreadable) {
+            if (!value) {
+                unreadable.remove(key);
+            } else if (unreadable.add(key) && unreadable.size() > UNREADABLE_KEYS_MAX) {
+                unreadable.removeFirst();
+            }
+        }
+    }
+
     /** Its steps run one after the other, on any thread. */
     private final class Read {
         private final String key;
@@ -54,7 +74,6 @@ public class RetryingReads extends WrappedStore {
         private final long startNanos = retries.nanoTime().getAsLong();
         private int attempts;
         private int objectFailures;
-        private long objectFailingSinceNanos;
 
         Read(String key, long position, Supplier<CompletableFuture<ByteBuffer>> request) {
             this.key = key;
@@ -71,6 +90,7 @@ public class RetryingReads extends WrappedStore {
             attempts++;
             var _ = request.get().whenComplete((bytes, thrown) -> {
                 if (thrown == null) {
+                    setUnreadable(key, false);
                     result.complete(bytes);
                     return;
                 }
@@ -90,7 +110,7 @@ public class RetryingReads extends WrappedStore {
                 return CompletableFuture.completedFuture(false);
             }
             return responds(witness, 0)
-                    .thenCompose(responds -> responds && failure.isTimeout()
+                    .thenCompose(responds -> responds && failure.isTimeout() && !isUnreadable(key)
                             ? responds(key, position).thenApply(arrives -> !arrives)
                             : CompletableFuture.completedFuture(responds));
         }
@@ -103,20 +123,18 @@ public class RetryingReads extends WrappedStore {
 
         /** A broker's jobs have their own backoff for an outage, so they get no minimum of attempts. */
         private void onFailure(ObjectStoreException failure, boolean objectAtFault) {
-            long now = retries.nanoTime().getAsLong();
             if (!objectAtFault) {
                 objectFailures = 0;
-                boolean waits = now - startNanos < retries.outageNanos();
+                boolean waits = retries.nanoTime().getAsLong() - startNanos < retries.outageNanos();
                 retryIf(waits && retries.isRetried(failure, attempts, startNanos), failure, attempts);
                 return;
             }
-            if (objectFailures++ == 0) {
-                objectFailingSinceNanos = now;
-            }
-            boolean lasting = now - objectFailingSinceNanos >= OBJECT_FAILURE_NANOS;
-            if (objectFailures < (lasting ? StoreRetries.ATTEMPTS_MIN : OBJECT_FAILURES)) {
+            // After a timeout, the read of the first byte has failed too.
+            objectFailures += failure.isTimeout() ? 2 : 1;
+            if (objectFailures < OBJECT_FAILURES && !isUnreadable(key)) {
                 retryIf(true, failure, Math.min(objectFailures, OBJECT_BACKOFF_STEPS));
             } else {
+                setUnreadable(key, true);
                 String message = key + " cannot be read, although the store responds: " + failure.getMessage();
                 result.completeExceptionally(new ObjectStoreException(Kind.UNREADABLE, message, failure).inReadOf(key));
             }

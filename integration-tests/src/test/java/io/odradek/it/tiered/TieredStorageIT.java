@@ -68,7 +68,7 @@ final class TieredStorageIT {
     void historySurvivesKillsAndTheLossOfAllDisks(@TempDir Path bucket) throws Exception {
         Prerequisite.require(MinioServer.isInstalled(), MinioServer.NOT_INSTALLED);
         try (MinioServer minio = MinioServer.start(bucket);
-                ProcessCluster cluster = ProcessCluster.start(minio.configure(spec()))) {
+                ProcessCluster cluster = ProcessCluster.start(minio.configure(spec("tiered-storage", 3)))) {
             try {
                 run(minio, cluster);
             } catch (Exception | AssertionError e) {
@@ -78,8 +78,41 @@ final class TieredStorageIT {
         }
     }
 
-    private static ClusterSpec spec() {
-        ClusterSpec spec = ClusterSpec.combined("tiered-storage", 3)
+    /** MinIO detects the flipped byte, and from then on fails every GET of the object as if it were overloaded. */
+    @Test
+    void bitRotInOneObjectCostsOnlyItsRecords(@TempDir Path bucket) throws Exception {
+        Prerequisite.require(MinioServer.isInstalled(), MinioServer.NOT_INSTALLED);
+        try (MinioServer minio = MinioServer.start(bucket);
+                ProcessCluster cluster = ProcessCluster.start(minio.configure(spec("bit-rot", 1)))) {
+            var topic = new ChecksummedTopic(cluster);
+            cluster.createTopic(ChecksummedTopic.NAME, PARTITIONS, 1, Map.of("remote.storage.enable", "true"));
+            try (var producer = topic.producer()) {
+                topic.send(producer, 4 * MIB);
+                topic.awaitAcknowledged(producer);
+            }
+            awaitBackupAfter(cluster, System.currentTimeMillis());
+            cluster.killAll();
+            Path part;
+            try (Stream<Path> files = Files.walk(bucket.resolve("data/" + MinioServer.BUCKET))) {
+                part = files.filter(file -> file.endsWith("part.1")).findFirst().orElseThrow();
+            }
+            byte[] content = Files.readAllBytes(part);
+            content[content.length / 2] ^= 1;
+            Files.write(part, content);
+
+            String report = restore(cluster, "--copy", "--allow-partial");
+            String object = part.getName(part.getNameCount() - 3).toString();
+            assertEquals(
+                    1,
+                    report.lines()
+                            .filter(line -> line.contains(object + " cannot be read"))
+                            .count(),
+                    report);
+        }
+    }
+
+    private static ClusterSpec spec(String name, int nodes) {
+        ClusterSpec spec = ClusterSpec.combined(name, nodes)
                 .with("remote.log.object.bytes", Long.toString(Math.min(16 * MIB, SEGMENT_BYTES)))
                 .with("remote.log.backup.interval.ms", LARGE ? "10000" : "1000")
                 .with("remote.log.manager.task.interval.ms", "500")
@@ -176,7 +209,7 @@ final class TieredStorageIT {
     private static void restartNodes(ProcessCluster cluster) {
         cluster.nodes().stream().filter(node -> !node.alive()).forEach(NodeProcess::start);
         cluster.awaitWhole();
-        cluster.awaitInSync(ChecksummedTopic.NAME, 3, DEADLINE);
+        cluster.awaitInSync(ChecksummedTopic.NAME, cluster.brokers().size(), DEADLINE);
     }
 
     private static void awaitDisks(ProcessCluster cluster, long bytes) {
@@ -217,7 +250,7 @@ final class TieredStorageIT {
             Thread.sleep(200);
             long nowMs = System.currentTimeMillis();
             var brokers = statuses(cluster).values();
-            return brokers.size() == 3
+            return brokers.size() == cluster.brokers().size()
                     && brokers.stream()
                             .allMatch(one -> one.problems().isEmpty()
                                     && one.backupAgeMs() >= 0
@@ -238,20 +271,24 @@ final class TieredStorageIT {
                 .tiering();
     }
 
-    private static void restore(ProcessCluster cluster) {
+    /** Returns the command's report. */
+    private static String restore(ProcessCluster cluster, String... options) {
         cluster.killAll();
         cluster.nodes().forEach(ProcessCluster::wipe);
         List<String> args = new ArrayList<>(
                 List.of("restore", "--cluster-id", Uuid.randomUuid().toString()));
+        args.addAll(List.of(options));
         cluster.nodes()
                 .forEach(node ->
                         args.addAll(List.of("--config", node.config().file().toString())));
-        System.out.println(Command.script(cluster.distribution(), "kafka-storage.sh", args.toArray(String[]::new))
+        String report = Command.script(cluster.distribution(), "kafka-storage.sh", args.toArray(String[]::new))
                 .environment(Map.of("AWS_EC2_METADATA_DISABLED", "true"))
                 .within(DEADLINE)
                 .run()
-                .ok());
+                .ok();
+        System.out.println(report);
         restartNodes(cluster);
+        return report;
     }
 
     private static void assertGroupResumesAt(ChecksummedTopic topic, long offset) {

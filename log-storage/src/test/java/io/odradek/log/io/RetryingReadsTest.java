@@ -27,27 +27,26 @@ final class RetryingReadsTest {
         store.bucket().write("object", ByteBuffer.allocate(100));
     }
 
-    private ObjectStore retrying(ObjectStore backend, long delaySeconds, long outageSeconds) {
+    private ObjectStore retrying(ObjectStore backend, long outageSeconds) {
         StoreRetries.Timer timer = (task, delayNanos) -> {
             nowNanos += delayNanos;
             task.run();
         };
-        var retries =
-                new StoreRetries(timer, () -> nowNanos, _ -> delaySeconds * SECOND, outageSeconds * SECOND, _ -> {});
+        var retries = new StoreRetries(timer, () -> nowNanos, _ -> SECOND, outageSeconds * SECOND, _ -> {});
         return new RetryingReads(backend, retries, _ -> "witness");
     }
 
     @Test
     void anOutageIsWaitedOutAndNeverBlamedOnTheObject() {
         store.faults().outage(Fault.THROTTLED);
-        assertFails(Kind.UNAVAILABLE, retrying(store, 1, 60).getAll("object", 100));
+        assertFails(Kind.UNAVAILABLE, retrying(store, 60).getAll("object", 100));
         assertEquals(60 * SECOND, nowNanos);
     }
 
     @Test
     void heavyThrottlingIsNotBlamedOnTheObject() {
         store.faults().probability(Fault.THROTTLED, 0.5);
-        ObjectStore reads = retrying(store, 1, 60);
+        ObjectStore reads = retrying(store, 60);
         for (int i = 0; i < 1_000; i++) {
             assertEquals(100, reads.getAll("object", 100).join().remaining());
         }
@@ -61,17 +60,44 @@ final class RetryingReadsTest {
                 return CompletableFuture.failedFuture(ObjectStoreException.timeout("too slow"));
             }
         };
-        assertFails(Kind.UNAVAILABLE, retrying(slowLink, 1, 60).getAll("object", 100));
+        assertFails(Kind.UNAVAILABLE, retrying(slowLink, 60).getAll("object", 100));
+    }
+
+    private long requestsUntilUnreadable(ObjectStore reads, String key) {
+        long before = store.requests(Operation.GET);
+        assertEquals(key, assertFails(Kind.UNREADABLE, reads.getAll(key, 100)).key());
+        return store.requests(Operation.GET) - before;
     }
 
     @Test
-    void slowAttemptsEndAfterAMinute() {
+    void aKnownObjectIsNotExaminedAgainUntilItHasBeenRead() {
+        ObjectStore reads = retrying(store, 0);
         store.bucket().setState("object", ObjectState.HUNG);
-        assertEquals(
-                "object",
-                assertFails(Kind.UNREADABLE, retrying(store, 30, 0).getAll("object", 100))
-                        .key());
         // Each attempt also reads the witness, and the object's first byte.
-        assertEquals(3 * 3, store.requests(Operation.GET));
+        assertEquals(5 * 3, requestsUntilUnreadable(reads, "object"));
+        assertEquals(2, requestsUntilUnreadable(reads, "object"));
+
+        store.bucket().clear(ObjectState.HUNG);
+        assertEquals(100, reads.getAll("object", 100).join().remaining());
+        store.bucket().setState("object", ObjectState.ROTTEN);
+        assertEquals(10 * 2, requestsUntilUnreadable(reads, "object"));
+    }
+
+    @Test
+    void theFirstOfManyUnreadableObjectsIsForgotten() {
+        var refusal = new ObjectStoreException(Kind.MISCONFIGURED, "forbidden");
+        store.bucket().write("witness", ByteBuffer.allocate(1));
+        var forbidding = new WrappedStore(store) {
+            @Override
+            public CompletableFuture<ByteBuffer> getAll(String key, int maxLength) {
+                return CompletableFuture.failedFuture(refusal);
+            }
+        };
+        ObjectStore reads = retrying(forbidding, 0);
+        for (int i = 0; i < 10_240; i++) {
+            assertEquals(10, requestsUntilUnreadable(reads, "bad" + i));
+        }
+        assertEquals(1, requestsUntilUnreadable(reads, "bad10239"));
+        assertEquals(10, requestsUntilUnreadable(reads, "bad0"));
     }
 }
