@@ -32,6 +32,7 @@
     <module>common</module>
     <module>log-storage</module>
     <module>log-storage/s3</module>
+    <module>log-storage/azure</module>
     <module>wire/generator</module>
     <module>wire</module>
     <module>raft</module>

@@ -77,6 +77,18 @@
       <includes><include>sbom.json</include></includes>
       <fileMode>0644</fileMode>
     </fileSet>
+    <!-- Loaded by a class loader of its own, at the first request to Azure. -->
+    <fileSet>
+      <directory>${project.basedir}/../log-storage/azure/target/libs</directory>
+      <outputDirectory>libs/azure</outputDirectory>
+      <fileMode>0644</fileMode>
+    </fileSet>
+    <fileSet>
+      <directory>${project.basedir}/../log-storage/azure/target</directory>
+      <outputDirectory>libs/azure</outputDirectory>
+      <includes><include>sbom.json</include></includes>
+      <fileMode>0644</fileMode>
+    </fileSet>
     <!-- Loaded by a class loader of its own, which takes the two clients from libs. -->
     <fileSet>
       <directory>${project.basedir}/../http/service/target/libs</directory>

@@ -20,7 +20,7 @@ public final class ObjectStoreKeys {
     public static final List<ConfigKey<?>> ALL = List.of(
             text(
                     StoreSetting.URL,
-                    "The object store: s3://BUCKET/PREFIX, or the absolute path of a directory that all brokers share."
+                    "The object store: s3://BUCKET/PREFIX, azure://CONTAINER/PREFIX, or the absolute path of a directory that all brokers share."
                             + " If it is empty, the store is .tiered-storage in the first log directory, which suits"
                             + " only a cluster with one broker."),
             number(
@@ -69,6 +69,15 @@ public final class ObjectStoreKeys {
                     "The server-side encryption of new objects: AES256, aws:kms or aws:kms:dsse; empty for the bucket's"
                             + " default. An upload fails unless the server confirms it."),
             text(StoreSetting.KMS_KEY_ID, "The KMS key for server-side encryption. It implies aws:kms."),
+            text(StoreSetting.AZURE_ACCOUNT_NAME, "The Azure storage account."),
+            secret(StoreSetting.AZURE_ACCOUNT_KEY, "An access key of the Azure storage account."),
+            secret(
+                    StoreSetting.AZURE_SAS_TOKEN,
+                    "Instead of an access key, a shared access signature that permits reading, writing, deleting and listing in the container."),
+            secret(StoreSetting.AZURE_CONNECTION_STRING, "A connection string, instead of all other Azure settings."),
+            text(
+                    StoreSetting.AZURE_ENDPOINT,
+                    "The URL of the Blob service; empty for https://ACCOUNT.blob.core.windows.net."),
             ConfigKey.ofString(
                     StoreProperties.MANAGER_CLASS,
                     null,

@@ -7,17 +7,21 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.odradek.common.objectstore.ObjectStore;
 import io.odradek.common.objectstore.ObjectStoreConfig;
 import io.odradek.common.objectstore.ObjectStoreException;
+import io.odradek.common.objectstore.StoreSetting;
 import io.odradek.common.objectstore.runtime.ObjectStores;
 import io.odradek.it.cluster.Await;
 import io.odradek.it.cluster.DelayProxy;
 import io.odradek.it.cluster.Distribution;
 import io.odradek.it.cluster.MinioServer;
 import io.odradek.log.io.NioDisk;
+import io.odradek.testing.FreePort;
 import io.odradek.testing.Prerequisite;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -25,7 +29,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the distribution's S3 client, in its class loader, against MinIO. */
+/** Runs the distribution's clients in their class loaders, that for S3 against MinIO. */
 @SideBySide
 final class ObjectStoreIT {
     private static final int BLOCK = 256 << 10;
@@ -83,6 +87,19 @@ final class ObjectStoreIT {
             assertEquals(
                     ByteBuffer.wrap(content, block * BLOCK, BLOCK),
                     reads.get(block).join());
+        }
+    }
+
+    @Test
+    void theDistributionHasAllThatTheAzureClientNeeds() throws IOException {
+        var config = new ObjectStoreConfig(Map.of(
+                StoreSetting.URL.key(), "azure://container",
+                StoreSetting.AZURE_ENDPOINT.key(), "http://127.0.0.1:" + FreePort.next() + "/account",
+                StoreSetting.AZURE_SAS_TOKEN.key(), "sv=2025-01-05&sig=a"));
+        try (ObjectStore store = ObjectStores.open(config, new NioDisk(), home)) {
+            String message = assertThrows(CompletionException.class, store.list("", "")::join)
+                    .toString();
+            assertTrue(message.contains("List Blobs in azure://container got no complete response"), message);
         }
     }
 }

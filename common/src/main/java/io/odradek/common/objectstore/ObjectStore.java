@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * A bucket of immutable objects: S3 or a directory in production, a simulated store in tests. Thread-safe.
+ * A bucket of immutable objects: S3, Azure Blob Storage or a directory in production, a simulated store in tests. Thread-safe.
  *
  * <p>No method blocks. Every future completes within the store's request timeout, on any thread, and fails only with an
  * {@link ObjectStoreException}. A failed write or deletion may still take effect, even much later. There are no

@@ -15,8 +15,6 @@ import static io.odradek.common.objectstore.StoreSetting.SECRET_ACCESS_KEY;
 import static io.odradek.common.objectstore.StoreSetting.SESSION_TOKEN;
 import static io.odradek.common.objectstore.StoreSetting.STORAGE_CLASS;
 
-import java.net.URI;
-import java.net.URISyntaxException;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
@@ -52,12 +50,20 @@ public final class ObjectStoreConfig {
         }
         requestTimeoutMs = number(REQUEST_TIMEOUT_MS, DEFAULT_REQUEST_TIMEOUT_MS, Integer.MAX_VALUE);
         concurrentReads = number(MAX_CONCURRENT_READS, DEFAULT_CONCURRENT_READS, CONCURRENT_READS_LIMIT);
-        if (location instanceof StoreLocation.S3 s3) {
-            normalizeAddress(s3.bucket());
-            checkCredentials();
-            normalizeObjectSettings();
-        } else {
-            refuseS3Settings();
+        if (!(location instanceof StoreLocation.S3)) {
+            refuseSettings(StoreSetting.S3_PREFIX, "s3://BUCKET/PREFIX");
+        }
+        if (!(location instanceof StoreLocation.Azure)) {
+            refuseSettings(StoreSetting.AZURE_PREFIX, "azure://CONTAINER/PREFIX");
+        }
+        switch (location) {
+            case StoreLocation.S3 s3 -> {
+                normalizeAddress(s3.bucket());
+                checkCredentials();
+                normalizeObjectSettings();
+            }
+            case StoreLocation.Azure azure -> values.putAll(AzureSettings.normalize(properties, azure.container()));
+            case StoreLocation.Directory _ -> {}
         }
     }
 
@@ -98,19 +104,19 @@ public final class ObjectStoreConfig {
         return (int) value;
     }
 
-    private void refuseS3Settings() {
+    private void refuseSettings(String keyPrefix, String url) {
         for (StoreSetting setting : StoreSetting.values()) {
-            if (has(setting) && setting.key().startsWith(StoreSetting.S3_PREFIX)) {
-                throw refusal(
-                        "%s is set, but the object store is the directory %s: set %s=s3://BUCKET/PREFIX, or remove it."
-                                .formatted(keyOf(setting), location, StoreSetting.URL.key()));
+            if (has(setting) && setting.key().startsWith(keyPrefix)) {
+                String directory = location instanceof StoreLocation.Directory ? "the directory " : "";
+                throw refusal("%s is set, but the object store is %s: set %s=%s, or remove it."
+                        .formatted(keyOf(setting), directory + location, StoreSetting.URL.key(), url));
             }
         }
     }
 
     private void normalizeAddress(String bucket) {
         if (has(ENDPOINT)) {
-            values.put(ENDPOINT, endpoint(bucket));
+            values.put(ENDPOINT, properties.endpoint(keyOf(ENDPOINT), bucket));
         }
         // The region is part of each signature, and other vendors have names such as RegionOne.
         boolean lowerCase = !has(ENDPOINT) || get(REGION).matches("(?i)auto|[a-z]{2}(-[a-z]+)+-\\d");
@@ -120,39 +126,13 @@ public final class ObjectStoreConfig {
         normalize(PATH_STYLE, pathStyle.toLowerCase(Locale.ROOT), "true|false", "true or false");
     }
 
-    private String endpoint(String bucket) {
-        String rule = "it must be https://HOST[:PORT] or http://HOST[:PORT], with no credentials and no '_' in HOST";
-        try {
-            URI uri = new URI(get(ENDPOINT).contains("://") ? get(ENDPOINT) : "https://" + get(ENDPOINT));
-            String scheme = String.valueOf(uri.getScheme()).toLowerCase(Locale.ROOT);
-            if (!scheme.matches("https?")
-                    || uri.getHost() == null
-                    || uri.getPort() > 65_535
-                    || uri.getUserInfo() != null
-                    || uri.getQuery() != null
-                    || uri.getFragment() != null) {
-                throw invalid(ENDPOINT, rule);
-            }
-            // Some providers display the endpoint with the bucket appended.
-            String path = uri.getRawPath().replaceFirst("/+$", "");
-            return scheme + "://" + uri.getRawAuthority() + (path.equals("/" + bucket) ? "" : path);
-        } catch (URISyntaxException e) {
-            throw invalid(ENDPOINT, rule);
-        }
-    }
-
     private void checkCredentials() {
         if (has(ACCESS_KEY_ID) != has(SECRET_ACCESS_KEY) || (has(SESSION_TOKEN) && !has(ACCESS_KEY_ID))) {
             throw refusal("The object store's credentials are incomplete: set both %s and %s, or no static credentials."
                     .formatted(keyOf(ACCESS_KEY_ID), keyOf(SECRET_ACCESS_KEY)));
         }
         for (StoreSetting secret : List.of(ACCESS_KEY_ID, SECRET_ACCESS_KEY, SESSION_TOKEN)) {
-            if (get(secret).matches("\\$\\{.*:.*}")) {
-                throw refusal(keyOf(secret) + " refers to a config provider that config.providers does not list.");
-            }
-            if (get(secret).chars().anyMatch(Character::isISOControl)) {
-                throw refusal(keyOf(secret) + " contains a line break or another control character.");
-            }
+            properties.checkSecret(keyOf(secret));
         }
         List<String> sources = Stream.of(ACCESS_KEY_ID, CREDENTIALS_FILE, CREDENTIALS_PROVIDER)
                 .filter(this::has)

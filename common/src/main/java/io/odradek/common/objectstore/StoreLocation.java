@@ -2,6 +2,7 @@ package io.odradek.common.objectstore;
 
 import static io.odradek.common.objectstore.StoreProperties.BACKEND;
 import static io.odradek.common.objectstore.StoreProperties.BUCKET;
+import static io.odradek.common.objectstore.StoreProperties.CONTAINER;
 import static io.odradek.common.objectstore.StoreProperties.DIR;
 import static io.odradek.common.objectstore.StoreProperties.KEY_PREFIX;
 import static io.odradek.common.objectstore.StoreProperties.ROOT;
@@ -40,6 +41,14 @@ public sealed interface StoreLocation {
         }
     }
 
+    /** @param prefix empty, or ends with {@code /} */
+    record Azure(String container, String prefix, String configKey) implements StoreLocation {
+        @Override
+        public String toString() {
+            return ("azure://" + container + "/" + prefix).replaceFirst("/$", "");
+        }
+    }
+
     /** @throws ObjectStoreException if the properties name no valid location */
     static StoreLocation of(StoreProperties properties) {
         String url = StoreSetting.URL.key();
@@ -48,10 +57,13 @@ public sealed interface StoreLocation {
         }
         String backendKey = properties.pluginKey(BACKEND);
         List<String> names = switch (properties.get(backendKey)) {
-            case "" -> List.of(BUCKET, ROOT, DIR);
+            case "" -> List.of(BUCKET, CONTAINER, ROOT, DIR);
             case "io.aiven.kafka.tieredstorage.storage.s3.S3Storage" -> List.of(BUCKET);
+            case "io.aiven.kafka.tieredstorage.storage.azure.AzureBlobStorage" -> List.of(CONTAINER);
             case "io.aiven.kafka.tieredstorage.storage.filesystem.FileSystemStorage" -> List.of(ROOT);
-            default -> throw properties.invalid(backendKey, "the object store is S3 or a directory; set " + url);
+            default ->
+                throw properties.invalid(
+                        backendKey, "the object store is S3, Azure Blob Storage or a directory; set " + url);
         };
         List<String> given = names.stream()
                 .map(properties::pluginKey)
@@ -69,6 +81,9 @@ public sealed interface StoreLocation {
         String key = given.getFirst();
         String prefixKey = properties.pluginKey(KEY_PREFIX);
         String prefix = prefix(properties, prefixKey, properties.get(prefixKey));
+        if (key.equals(properties.pluginKey(CONTAINER))) {
+            return azure(properties, key, prefix);
+        }
         return key.equals(properties.pluginKey(BUCKET))
                 ? s3(properties, key, prefix)
                 : directory(properties, key, prefix);
@@ -79,6 +94,15 @@ public sealed interface StoreLocation {
         if (url.matches("(?s)s3[an]?://.*")) {
             return s3(properties, key, "");
         }
+        if (url.matches("(?s)az(ure)?://.*")) {
+            return azure(properties, key, "");
+        }
+        if (url.matches("(?s)(abfs|wasb)s?://.*|https?://[^/]*\\.core\\.windows\\.net.*")) {
+            throw properties.invalid(
+                    key,
+                    "it must be azure://CONTAINER/PREFIX; the storage account belongs in "
+                            + StoreSetting.AZURE_ACCOUNT_NAME.key());
+        }
         // A bare name is more likely a bucket than a directory below wherever the node was started.
         String path = url.replace(File.separatorChar, '/');
         boolean hasDrive = File.separatorChar == '\\' && path.matches("(?s)[a-z]:/.*");
@@ -87,7 +111,7 @@ public sealed interface StoreLocation {
         }
         throw properties.invalid(
                 key,
-                "it must be s3://BUCKET/PREFIX or the absolute path of a directory; the address of an S3 server belongs in "
+                "it must be s3://BUCKET/PREFIX, azure://CONTAINER/PREFIX or the absolute path of a directory; the address of an S3 server belongs in "
                         + StoreSetting.ENDPOINT.key());
     }
 
@@ -103,6 +127,18 @@ public sealed interface StoreLocation {
                     "a directory bucket (S3 Express) does not list its keys in order; use a general purpose bucket");
         }
         return new S3(parts[0], prefix(properties, key, parts.length > 1 ? parts[1] : "") + morePrefix, key);
+    }
+
+    private static Azure azure(StoreProperties properties, String key, String morePrefix) {
+        String[] parts =
+                properties.get(key).replaceFirst("(?i)^az(ure)?://", "").split("/", 2);
+        if (!parts[0].matches("(?=.{3,63}$)[a-z0-9]+(-[a-z0-9]+)*")) {
+            throw properties.invalid(
+                    key,
+                    "a container's name has 3 to 63 lower-case letters, digits and single dashes; the storage account belongs in "
+                            + StoreSetting.AZURE_ACCOUNT_NAME.key());
+        }
+        return new Azure(parts[0], prefix(properties, key, parts.length > 1 ? parts[1] : "") + morePrefix, key);
     }
 
     private static String prefix(StoreProperties properties, String key, String text) {

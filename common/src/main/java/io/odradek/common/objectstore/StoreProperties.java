@@ -1,6 +1,8 @@
 package io.odradek.common.objectstore;
 
 import io.odradek.common.objectstore.ObjectStoreException.Kind;
+import java.net.URI;
+import java.net.URISyntaxException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -21,6 +23,7 @@ public final class StoreProperties {
 
     static final String BACKEND = "storage.backend.class";
     static final String BUCKET = "storage.s3.bucket.name";
+    static final String CONTAINER = "storage.azure.container.name";
     static final String KEY_PREFIX = "key.prefix";
     static final String ROOT = "storage.root";
     static final String DIR = "dir";
@@ -42,7 +45,7 @@ public final class StoreProperties {
 
     private static final Pattern SECURITY = Pattern.compile(
             "crypt|\\bsse|kms|ssl|tls|credential|secret|auth|\\brole|token|cert|truststore|keystore|password|\\bacl|proxy"
-                    + "|access.?key|secur");
+                    + "|(access|account).?key|connection.?string|secur");
 
     private final NavigableMap<String, String> values = new TreeMap<>();
     private final String pluginPrefix;
@@ -67,7 +70,7 @@ public final class StoreProperties {
             return false;
         }
         String name = key.substring(pluginPrefix.length());
-        return Set.of(BACKEND, BUCKET, KEY_PREFIX, ROOT, DIR).contains(name)
+        return Set.of(BACKEND, BUCKET, CONTAINER, KEY_PREFIX, ROOT, DIR).contains(name)
                 || FIXED.containsKey(name)
                 || Arrays.stream(StoreSetting.values())
                         .anyMatch(setting -> setting.pluginNames().contains(name));
@@ -109,11 +112,11 @@ public final class StoreProperties {
             }
         });
         for (String key : values.keySet()) {
-            if (key.startsWith(StoreSetting.S3_PREFIX)) {
+            if (key.startsWith(StoreSetting.S3_PREFIX) || key.startsWith(StoreSetting.AZURE_PREFIX)) {
                 if (Arrays.stream(StoreSetting.values())
                         .noneMatch(setting -> setting.key().equals(key))) {
                     throw refusal(key + " is not a setting of the object store: correct its name. The bucket is set by "
-                            + StoreSetting.URL.key() + "=s3://BUCKET/PREFIX.");
+                            + StoreSetting.URL.key() + "=s3://BUCKET/PREFIX or azure://CONTAINER/PREFIX.");
                 }
             } else if (key.startsWith(pluginPrefix)) {
                 checkPluginKey(key, key.substring(pluginPrefix.length()).toLowerCase(Locale.ROOT));
@@ -129,17 +132,48 @@ public final class StoreProperties {
         if (isPluginSetting(key) || (name.startsWith("encryption.") && has(pluginKey("encryption.enabled")))) {
             return;
         }
-        if (name.startsWith("storage.gcs.") || name.startsWith("storage.azure.")) {
-            throw refusal(key + " configures an unsupported backend: the object store is S3 or a directory.");
+        if (name.startsWith("storage.gcs.")) {
+            throw refusal(key + " configures an unsupported backend: use Google Cloud Storage through its S3 API.");
         }
         if (SECURITY.matcher(name).find()) {
             throw refusal(key + " cannot be enforced: the built-in object store does not implement it; remove it.");
         }
     }
 
+    /** Returns the URL of a server, without a final slash. */
+    String endpoint(String key, String bucket) {
+        String rule = "it must be https://HOST[:PORT] or http://HOST[:PORT], with no credentials and no '_' in HOST";
+        try {
+            URI uri = new URI(get(key).contains("://") ? get(key) : "https://" + get(key));
+            String scheme = String.valueOf(uri.getScheme()).toLowerCase(Locale.ROOT);
+            if (!scheme.matches("https?")
+                    || uri.getHost() == null
+                    || uri.getPort() > 65_535
+                    || uri.getUserInfo() != null
+                    || uri.getQuery() != null
+                    || uri.getFragment() != null) {
+                throw invalid(key, rule);
+            }
+            // Some providers display the endpoint with the bucket appended.
+            String path = uri.getRawPath().replaceFirst("/+$", "");
+            return scheme + "://" + uri.getRawAuthority() + (path.equals("/" + bucket) ? "" : path);
+        } catch (URISyntaxException e) {
+            throw invalid(key, rule);
+        }
+    }
+
+    void checkSecret(String key) {
+        if (get(key).matches("\\$\\{.*:.*}")) {
+            throw refusal(key + " refers to a config provider that config.providers does not list.");
+        }
+        if (get(key).chars().anyMatch(Character::isISOControl)) {
+            throw refusal(key + " contains a line break or another control character.");
+        }
+    }
+
     /** Returns an error that shows the key's value, so it must not be used for secrets. */
     ObjectStoreException invalid(String key, String reason) {
-        String value = get(key).contains("@") ? "[hidden]" : get(key);
+        String value = get(key).matches("(?si).*(@|sig=|key=).*") ? "[hidden]" : get(key);
         return refusal(
                 "%s is '%s': %s.".formatted(key, value.length() > 100 ? value.substring(0, 100) + "…" : value, reason));
     }

@@ -21,7 +21,7 @@ public record StoreRetries(
         long outageNanos,
         Consumer<ObjectStoreException> onRetry) {
 
-    static final int ATTEMPTS_MIN = 3;
+    private static final int ATTEMPTS_MIN = 3;
 
     /** Runs tasks on the thread on which results complete. It may be called on any thread with a delay of 0. */
     public interface Timer {

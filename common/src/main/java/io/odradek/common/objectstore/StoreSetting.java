@@ -21,10 +21,16 @@ public enum StoreSetting {
     TRUSTSTORE("s3.truststore.location"),
     STORAGE_CLASS("s3.storage.class", "storage.s3.storage.class"),
     ENCRYPTION("s3.server.side.encryption"),
-    KMS_KEY_ID("s3.kms.key.id");
+    KMS_KEY_ID("s3.kms.key.id"),
+    AZURE_ACCOUNT_NAME("azure.account.name", "storage.azure.account.name"),
+    AZURE_ACCOUNT_KEY("azure.account.key", "storage.azure.account.key"),
+    AZURE_SAS_TOKEN("azure.sas.token", "storage.azure.sas.token"),
+    AZURE_CONNECTION_STRING("azure.connection.string", "storage.azure.connection.string"),
+    AZURE_ENDPOINT("azure.endpoint", "storage.azure.endpoint.url");
 
     static final String PREFIX = "remote.log.storage.";
     static final String S3_PREFIX = PREFIX + "s3.";
+    static final String AZURE_PREFIX = PREFIX + "azure.";
 
     private final String key;
 

@@ -32,6 +32,8 @@ final class ObjectStoreConfigTest {
             rsm.config.dir=/tmp/remote;rsm.config.delete.on.start=false       | /tmp/remote
             rsm.config.storage.root=/mnt;rsm.config.key.prefix=demo/          | /mnt/demo
             rsm.config.storage.s3.bucket.name=s3://bucket/a/;rsm.config.key.prefix=/b | s3://bucket/a/b
+            ~url=AZ://logs/a/;~azure.account.name=Mine;~azure.account.key="a2V5" | azure://logs/a
+            rsm.config.storage.azure.container.name=logs;rsm.config.storage.azure.account.name=mine;rsm.config.storage.azure.sas.token=?sv=1&sig=x;rsm.config.key.prefix=a | azure://logs/a
             ~manager.impl.prefix=my.;my.storage.s3.bucket.name=bucket         | s3://bucket
             """)
     void understandsLocationsAsPeopleTypeThem(String properties, String location) {
@@ -112,6 +114,20 @@ final class ObjectStoreConfigTest {
             ~url=s3://bucket;~s3.storage.class=glacier                           | storage.class
             ~url=s3://bucket;~s3.server.side.encryption=AES256;~s3.kms.key.id=k  | kms.key.id
             ~url=s3://bucket;~s3.credentials.provider.class=com.example.Mine     | provider.class
+            ~url=azure://logs;~azure.account.name=mine                           | exactly one of
+            ~url=azure://logs;~azure.account.key=hunter2=                        | azure.account.name
+            ~url=azure://logs;~azure.account.name=mine;~azure.account.key=hunter2! | Base64
+            ~url=azure://logs;~azure.account.name=a.b;~azure.account.key=hunter2= | azure.account.name
+            ~url=azure://logs;~azure.account.name=mine;~azure.sas.token=https://h/?sig=hunter2 | after '?'
+            ~url=azure://logs;~azure.connection.string=hunter2                   | connection.string
+            ~url=azure://logs;~azure.connection.string=AccountKey=hunter2;~azure.endpoint=h | remove remote.log.storage.azure.endpoint
+            ~url=azure://logs;~azure.sas.token=sig=a;~azure.endpoint=https://h/?sig=hunter2 | azure.endpoint
+            ~url=azure://logs;~azure.acount.name=mine                            | acount.name
+            ~url=azure://logs;~azure.connection.string=AccountKey=hunter2;~s3.region=auto | s3.region
+            ~url=azure://My_Logs                                                 | lower-case
+            ~url=https://mine.blob.core.windows.net/logs?sig=hunter2             | storage account belongs
+            ~url=abfss://logs@mine.dfs.core.windows.net/a                        | storage account belongs
+            ~url=s3://bucket;~azure.account.key=hunter2                          | azure.account.key
             ~request.timeout.ms=30s                                              | request.timeout.ms
             """)
     void refusesWithTheKeyAndWithoutSecrets(String properties, String expected) {

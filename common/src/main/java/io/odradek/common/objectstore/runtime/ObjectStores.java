@@ -12,12 +12,13 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.function.Supplier;
 
 /** Opens the configured object store. No thread is started, and no file or class of the store is read, until its first request. */
 public final class ObjectStores {
-    private static final Map<Path, IsolatedClassLoader> S3_LOADERS = new HashMap<>();
+    private static final Map<Path, IsolatedClassLoader> LOADERS = new HashMap<>();
 
     private ObjectStores() {}
 
@@ -35,11 +36,12 @@ public final class ObjectStores {
         return open(config, disk, Path.of(System.getProperty("odradek.home", ".")));
     }
 
-    /** @param home the distribution, whose {@code libs/s3} has the S3 client */
+    /** @param home the distribution, whose {@code libs/s3} and {@code libs/azure} have the clients */
     public static ObjectStore open(ObjectStoreConfig config, Disk disk, Path home) {
         return open(config, () -> switch (config.location()) {
             case StoreLocation.Directory directory -> new DirectoryStore(disk, directory, System::currentTimeMillis);
-            case StoreLocation.S3 _ -> newS3Store(disk, home.resolve("libs/s3").toAbsolutePath(), config);
+            case StoreLocation.S3 _ -> newDriver("S3", disk, home, config);
+            case StoreLocation.Azure _ -> newDriver("Azure", disk, home, config);
         });
     }
 
@@ -49,36 +51,38 @@ public final class ObjectStores {
     }
 
     /** Blocks for seconds on the first call. */
-    private static BlockingStore newS3Store(Disk disk, Path libs, ObjectStoreConfig config) {
+    private static BlockingStore newDriver(String name, Disk disk, Path home, ObjectStoreConfig config) {
+        String module = name.toLowerCase(Locale.ROOT);
+        Path libs = home.resolve("libs").resolve(module).toAbsolutePath();
         try {
-            IsolatedClassLoader loader = s3Loader(disk, libs);
+            IsolatedClassLoader loader = loader(module, disk, libs);
             Thread.currentThread().setContextClassLoader(loader);
-            return loader.create("io.odradek.log.s3.S3Store", BlockingStore.class, config);
+            return loader.create("io.odradek.log.%s.%sStore".formatted(module, name), BlockingStore.class, config);
         } catch (IOException e) {
             throw e.getCause() != null
                     ? ObjectStoreException.of(e.getCause())
                     : new ObjectStoreException(
                             ObjectStoreException.Kind.MISCONFIGURED,
-                            "Failed to load the S3 client, which %s needs, from %s: %s"
-                                    .formatted(config.location().configKey(), libs, e.getMessage()),
+                            "Failed to load the %s client, which %s needs, from %s: %s"
+                                    .formatted(name, config.location().configKey(), libs, e.getMessage()),
                             e);
         }
     }
 
-    /** The AWS SDK sees nothing of the node's libraries, and so does not write to its log. */
-    private static synchronized IsolatedClassLoader s3Loader(Disk disk, Path libs) throws IOException {
-        IsolatedClassLoader loader = S3_LOADERS.get(libs);
+    /** A vendor's SDK sees nothing of the node's libraries, and so does not write to its log. */
+    private static synchronized IsolatedClassLoader loader(String name, Disk disk, Path libs) throws IOException {
+        IsolatedClassLoader loader = LOADERS.get(libs);
         if (loader == null) {
             List<Path> jars = IsolatedClassLoader.jars(disk, libs);
             if (jars.isEmpty()) {
                 throw new IOException("the directory has no jars");
             }
             loader = new IsolatedClassLoader(
-                    "s3",
+                    name,
                     IsolatedClassLoader.urls(jars, List.of()),
                     List.of("io.odradek.common.", "io.odradek.log.io."),
                     ClassLoader.getPlatformClassLoader());
-            S3_LOADERS.put(libs, loader);
+            LOADERS.put(libs, loader);
         }
         return loader;
     }

@@ -229,9 +229,11 @@ final class ThreadedObjectStore implements ObjectStore {
     }
 
     private ObjectStoreException timeoutException(String what) {
-        String address = config.location() instanceof StoreLocation.S3
-                ? config.keyOf(StoreSetting.ENDPOINT)
-                : config.location().configKey();
+        String address = switch (config.location()) {
+            case StoreLocation.S3 _ -> config.keyOf(StoreSetting.ENDPOINT);
+            case StoreLocation.Azure _ -> config.keyOf(StoreSetting.AZURE_ENDPOINT);
+            case StoreLocation.Directory directory -> directory.configKey();
+        };
         return ObjectStoreException.timeout("A %s in %s timed out after %d ms: check the store, %s and %s"
                 .formatted(
                         what,

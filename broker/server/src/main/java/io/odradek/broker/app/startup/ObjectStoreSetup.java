@@ -46,7 +46,7 @@ public final class ObjectStoreSetup {
         if (directory.isDefault()) {
             LOG.warn(
                     "No object store is configured, so tiered records stay on this node's disk. For a backup, or for a"
-                            + " cluster with several brokers, set {} to an S3 bucket or a shared directory.",
+                            + " cluster with several brokers, set {} to a bucket or a shared directory.",
                     directory.configKey());
         }
     }
