@@ -52,6 +52,25 @@ final class PagesTest {
     private static final Pattern MENTION =
             Pattern.compile("(?:['\"]([A-Z][\\w ]+)\\\\?['\"] in )?\\b(docs/[\\w/-]+\\.md)");
 
+    /** One of Odradek's past releases, by its number or in words. It does not match within an IP address. */
+    private static final Pattern OLD_RELEASE =
+            Pattern.compile("(?<![\\d.])0\\.[1-4]\\.0(?!\\.?\\d)|(?:earlier|older)\\s+releases?\\b");
+
+    /** The parts of the manual that may name past releases. */
+    private static final List<String> MAY_NAME_OLD_RELEASES = List.of(
+            "docs/operate/upgrade.md",
+            "docs/internals",
+            "docs/reference/benchmarks.md",
+            "docs/reference/configuration.md",
+            "docs/reference/metrics.md",
+            // These have yet to move such statements to the upgrade page.
+            "docs/operate/bucket-costs.md",
+            "docs/operate/containers.md",
+            "docs/operate/kubernetes.md",
+            "docs/operate/move-bucket.md",
+            "docs/operate/restore.md",
+            "docs/operate/tiered-storage.md");
+
     static List<Path> files(String directory, String suffix) throws IOException {
         return files(suffix).stream()
                 .filter(file -> file.startsWith(ROOT.resolve(directory)))
@@ -149,6 +168,19 @@ final class PagesTest {
         unlisted.remove(index);
         matches(LINK, Files.readString(index)).forEach(link -> unlisted.remove(index.resolveSibling(link.group(1))));
         assertEquals(List.of(), unlisted);
+    }
+
+    @Test
+    void onlyTheUpgradePageNamesOldReleases() throws IOException {
+        List<String> offenders = new ArrayList<>();
+        for (Path page : files("docs", ".md")) {
+            if (MAY_NAME_OLD_RELEASES.stream().map(ROOT::resolve).noneMatch(page::startsWith)) {
+                for (MatchResult release : matches(OLD_RELEASE, Files.readString(page))) {
+                    offenders.add(ROOT.relativize(page) + ": " + release.group());
+                }
+            }
+        }
+        assertEquals(List.of(), offenders);
     }
 
     @Test
