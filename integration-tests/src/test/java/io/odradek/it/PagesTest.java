@@ -64,12 +64,7 @@ final class PagesTest {
             "docs/reference/configuration.md",
             "docs/reference/metrics.md",
             // These have yet to move such statements to the upgrade page.
-            "docs/operate/bucket-costs.md",
-            "docs/operate/containers.md",
-            "docs/operate/kubernetes.md",
-            "docs/operate/move-bucket.md",
-            "docs/operate/restore.md",
-            "docs/operate/tiered-storage.md");
+            "docs/operate/kubernetes.md");
 
     static List<Path> files(String directory, String suffix) throws IOException {
         return files(suffix).stream()
