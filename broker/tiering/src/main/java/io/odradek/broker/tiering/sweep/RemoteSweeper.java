@@ -13,7 +13,6 @@ import io.odradek.common.objectstore.ObjectStoreException;
 import io.odradek.controller.image.tiering.RemoteLogHead;
 import io.odradek.log.remote.ManifestRef;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -51,8 +50,8 @@ public final class RemoteSweeper implements TierListener {
     /** Whether this leader has swept against the oldest backup, or found that it cannot. */
     private boolean caughtUp;
 
-    /** The read of that backup's heads; null if none is in flight. */
-    private @Nullable CompletableFuture<?> oldestBackup;
+    /** Identifies the read of that backup's heads; null if none is in flight. */
+    private @Nullable Object oldestBackupRead;
 
     private int failures;
     private long retryNanos;
@@ -159,7 +158,7 @@ public final class RemoteSweeper implements TierListener {
         target = null;
         changed = false;
         caughtUp = false;
-        oldestBackup = null;
+        oldestBackupRead = null;
         failures = 0;
         backlog = Backlog.NONE;
         targetBacklog = Backlog.NONE;
@@ -177,7 +176,7 @@ public final class RemoteSweeper implements TierListener {
 
     private void check() {
         @Nullable RemoteLogHead head = tier.head();
-        if (running != null || oldestBackup != null || head == null) {
+        if (running != null || oldestBackupRead != null || head == null) {
             return;
         }
         if (RemoteLogAlignment.of(tier) != RemoteLogAlignment.ALIGNED) {
@@ -206,25 +205,27 @@ public final class RemoteSweeper implements TierListener {
     }
 
     private void readOldestBackup() {
-        var request = context.oldest().targetFor(tier.key());
-        oldestBackup = request;
-        var _ = request.whenComplete((found, failure) -> tier.loop().execute(() -> {
-            if (!request.equals(oldestBackup)) {
-                return;
-            }
-            oldestBackup = null;
-            @Nullable RemoteLogHead head = tier.head();
-            if (failure != null) {
-                onFailed(ObjectStoreException.of(failure));
-            } else if (head != null
-                    && found.filter(old -> head.onlyDroppedKeysSince(old.head()))
-                            .isPresent()) {
-                running = new Sweep(tier, context, found.orElseThrow(), this::onCaughtUp);
-            } else {
-                caughtUp = true;
-            }
-            wake();
-        }));
+        var read = new Object();
+        oldestBackupRead = read;
+        var _ = context.oldest()
+                .targetFor(tier.key())
+                .whenComplete((found, failure) -> tier.loop().execute(() -> {
+                    if (!read.equals(oldestBackupRead)) {
+                        return;
+                    }
+                    oldestBackupRead = null;
+                    @Nullable RemoteLogHead head = tier.head();
+                    if (failure != null) {
+                        onFailed(ObjectStoreException.of(failure));
+                    } else if (head != null
+                            && found.filter(old -> head.onlyDroppedKeysSince(old.head()))
+                                    .isPresent()) {
+                        running = new Sweep(tier, context, found.orElseThrow(), this::onCaughtUp);
+                    } else {
+                        caughtUp = true;
+                    }
+                    wake();
+                }));
     }
 
     /** The backup's manifest is an old one, so damage to it is no reason for an audit. */
