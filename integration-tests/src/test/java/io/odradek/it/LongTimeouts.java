@@ -8,17 +8,17 @@ import java.util.Map;
  * the fault itself, however slow the machine is. {@code ClientPauseTest} bounds the time that this takes, in virtual
  * time, and {@code chaos --outages} measures it on processes.
  */
-final class LongTimeouts {
+public final class LongTimeouts {
     static final String TIMEOUT_MS = "600000";
 
     /** The client retries a request only after an error or a closed connection. */
-    static final Map<String, String> CLIENT = Map.of(
+    public static final Map<String, String> CLIENT = Map.of(
             "request.timeout.ms", TIMEOUT_MS, "default.api.timeout.ms", TIMEOUT_MS, "delivery.timeout.ms", "1200000");
 
     private LongTimeouts() {}
 
     /** No broker is fenced for missing heartbeats, removed from an ISR for its lag, or demoted. */
-    static ClusterSpec of(ClusterSpec spec) {
+    public static ClusterSpec of(ClusterSpec spec) {
         return spec.with("broker.session.timeout.ms", TIMEOUT_MS)
                 .with("broker.suspect.timeout.ms", TIMEOUT_MS)
                 .with("replica.lag.time.max.ms", TIMEOUT_MS)
