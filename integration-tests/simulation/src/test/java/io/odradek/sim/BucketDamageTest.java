@@ -186,6 +186,22 @@ final class BucketDamageTest {
     }
 
     @Test
+    void aLockedPageKeepsNothingElseOfADeletedTopic() {
+        ScriptedPartition topic = halfOffloaded();
+        String directory = topic.head().directory();
+        script.bucket.keys(directory).stream().limit(2).forEach(key -> script.bucket.setState(key, ObjectState.LOCKED));
+        script.store.faults().pageSize(2);
+        script.deleteTopic("t");
+
+        script.await(
+                "only the locked page is left",
+                () -> script.bucket.keys(directory).size() == 2);
+        script.await("the refusal is reported", () -> reports(Kind.DELETE_FAILED));
+        script.bucket.clear(ObjectState.LOCKED);
+        script.awaitNoOrphans();
+    }
+
+    @Test
     void anArchivedObjectOutlivesItsPartialReplacement() {
         script = new TieredScript(Map.of("remote.log.object.bytes", "100000"));
         ScriptedPartition topic =

@@ -33,6 +33,7 @@ final class Purge {
 
     private WorkBudget.@Nullable Permit slot;
     private TieringCommitClient.@Nullable Call completion;
+    private @Nullable ObjectStoreException refusal;
     private boolean emptied;
     private boolean lastPass;
     private int failures;
@@ -77,6 +78,7 @@ final class Purge {
         if (directories.stream().anyMatch(held::mayNeedAnyIn)) {
             releaseSlot();
         } else {
+            refusal = null;
             list(0, "");
         }
     }
@@ -92,14 +94,16 @@ final class Purge {
     private void list(int directory, String after) {
         if (!isAllowed()) {
             releaseSlot();
-        } else if (directory == directories.size()) {
-            onEmptied();
-        } else {
+        } else if (directory < directories.size()) {
             StoreCalls.await(
                     services.store().list(directories.get(directory), after),
                     loop,
                     page -> delete(directory, page),
                     this::fail);
+        } else if (refusal != null) {
+            fail(refusal);
+        } else {
+            onEmptied();
         }
     }
 
@@ -111,7 +115,8 @@ final class Purge {
         StoreCalls.await(
                 context.delete(null, page.entries()),
                 loop,
-                _ -> {
+                refused -> {
+                    refusal = refused.orElse(refusal);
                     if (page.truncated()) {
                         list(directory, page.entries().getLast().key());
                     } else {

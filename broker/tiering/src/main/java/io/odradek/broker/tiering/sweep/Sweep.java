@@ -23,6 +23,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
@@ -165,18 +166,13 @@ final class Sweep {
             List<ObjectStore.Entry> deleted = garbage.stream()
                     .filter(entry -> !kept.contains(entry.key()))
                     .toList();
-            StoreCalls.await(context.delete(tier.topic(), deleted), tier.loop(), _ -> listNext(), this::onNotDeleted);
+            StoreCalls.await(context.delete(tier.topic(), deleted), tier.loop(), this::onDeleted, this::fail);
         }
     }
 
-    /** A legal hold or a lease can protect a single object. */
-    private void onNotDeleted(ObjectStoreException cause) {
-        if (cause.kind() == ObjectStoreException.Kind.MISCONFIGURED) {
-            refusal = cause;
-            listNext();
-        } else {
-            fail(cause);
-        }
+    private void onDeleted(Optional<ObjectStoreException> refused) {
+        refusal = refused.orElse(refusal);
+        listNext();
     }
 
     private boolean continues() {
