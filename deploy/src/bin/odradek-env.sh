@@ -243,8 +243,8 @@ find_log_configuration() {
 # Runs the command with main class $1 in place of this script.
 run_tool() {
   local java aot_options log_options log_jars; java=$(find_java) || exit 1
-  # The metadata log is read with the controller's own code.
-  case "$*" in *.DumpLogCommand\ *--cluster-metadata-decoder*)
+  # The metadata log and backups are read and written with the controller's own code.
+  case "$*" in *.DumpLogCommand\ *--cluster-metadata-decoder* | *io.odradek.tools.storage.StorageCommand\ *)
     local jar
     for jar in "$ODRADEK_HOME"/libs/{odradek-controller,odradek-config,odradek-raft,protobuf-java,pcollections}-*.jar; do CLASSPATH=$jar${CLASSPATH:+:$CLASSPATH}; done
     KAFKA_OPTS="--sun-misc-unsafe-memory-access=allow ${KAFKA_OPTS:-}" ;;
