@@ -14,6 +14,7 @@ import io.odradek.http.server.HttpError;
 import io.odradek.it.cluster.Await;
 import io.odradek.it.cluster.ClusterSpec;
 import io.odradek.it.cluster.Command;
+import io.odradek.it.cluster.NodeLog;
 import io.odradek.it.cluster.Ports;
 import io.odradek.it.cluster.ProcessCluster;
 import io.odradek.it.cluster.RawConnection;
@@ -23,11 +24,13 @@ import java.io.IOException;
 import java.math.BigInteger;
 import java.net.CookieManager;
 import java.net.InetAddress;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -41,6 +44,7 @@ import java.util.Random;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509TrustManager;
@@ -240,6 +244,24 @@ final class TlsIT {
                     ExecutionException.class, () -> admin.listTopics().names().get());
             assertInstanceOf(SslAuthenticationException.class, failure.getCause());
         }
+    }
+
+    /** A load balancer's health check does that, and so does a client that closes while it connects. */
+    @Test
+    void clientThatLeavesDuringTheHandshakeIsNoError() throws Exception {
+        SSLEngine engine = SSLContext.getDefault().createSSLEngine();
+        engine.setUseClientMode(true);
+        ByteBuffer hello = ByteBuffer.allocate(engine.getSession().getPacketBufferSize());
+        engine.wrap(ByteBuffer.allocate(0), hello);
+        for (int length : List.of(hello.position(), hello.position() / 2, 1, 0)) {
+            try (var socket = new Socket(InetAddress.getLoopbackAddress(), Integer.parseInt(saslPortPrefix + "1"))) {
+                socket.setSoTimeout(30_000);
+                socket.getOutputStream().write(hello.array(), 0, length);
+                socket.shutdownOutput();
+                socket.getInputStream().readAllBytes();
+            }
+        }
+        assertEquals(List.of(), NodeLog.errors(cluster.node(1).logFile()));
     }
 
     /** The bytes that the client sent must not be logged. */

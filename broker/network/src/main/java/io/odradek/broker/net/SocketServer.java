@@ -351,6 +351,7 @@ public final class SocketServer implements AutoCloseable {
             EventLoopAffinity affinity = new EventLoopAffinity(shards.of(channel.eventLoop()), tls != null);
             ClientConnection connection = new ClientConnection(context, peer, dispatcher, affinity, logins);
             if (tls != null) {
+                channel.pipeline().addLast(EndedInputGate.INSTANCE);
                 if (tls.needsSignatureScan()) {
                     channel.pipeline().addLast(new ClientSignatureFilter());
                 }
