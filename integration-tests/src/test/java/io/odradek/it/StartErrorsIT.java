@@ -67,6 +67,26 @@ final class StartErrorsIT {
     }
 
     @Test
+    void interBrokerUserThatIsNotTheNodePrincipalIsNamed() {
+        var spec = ClusterSpec.combined("other-user", 2)
+                .with("node.principal", "User:node-{id}")
+                .with("listener.security.protocol.map", "PLAINTEXT:SASL_PLAINTEXT,CONTROLLER:SASL_PLAINTEXT")
+                .with("sasl.enabled.mechanisms", "PLAIN")
+                .with("sasl.mechanism.inter.broker.protocol", "PLAIN")
+                .with("sasl.mechanism.controller.protocol", "PLAIN")
+                .with("listener.name.controller.plain.sasl.jaas.config", plainLogin("node-{node}"))
+                .with("listener.name.plaintext.plain.sasl.jaas.config", plainLogin("broker"));
+        try (var cluster = ProcessCluster.formatted(spec, DIST)) {
+            assertOneSentence(serve(cluster.node(1).config().file()), "node.principal", "User:node-1", "PLAINTEXT");
+        }
+    }
+
+    private static String plainLogin(String user) {
+        return "org.apache.kafka.common.security.plain.PlainLoginModule required username=\"%1$s\" password=\"p\" user_%1$s=\"p\";"
+                .formatted(user);
+    }
+
+    @Test
     void missingFileIsNamed() {
         assertOneSentence(serve(Path.of("/nowhere/server.properties")), "/nowhere/server.properties");
     }

@@ -17,6 +17,11 @@ public record OAuthBearerLogin(RefreshingCredential<TokenRetriever.Token> token,
     }
 
     @Override
+    public boolean hasFixedUser() {
+        return false;
+    }
+
+    @Override
     public String user() {
         return token.current().user();
     }

@@ -31,6 +31,11 @@ public record PluginLogin(String mechanism, RefreshingCredential<SaslClientPlugi
 
     /** Empty, because only the plug-in knows it. */
     @Override
+    public boolean hasFixedUser() {
+        return false;
+    }
+
+    @Override
     public String user() {
         return "";
     }

@@ -13,6 +13,11 @@ public interface SaslLogin {
     /** The user that other nodes see. */
     String user();
 
+    /** False if only a token or a plug-in determines {@link #user}. */
+    default boolean hasFixedUser() {
+        return true;
+    }
+
     /** For SCRAM, a credential that accepts this login, for controllers that cannot read the metadata yet. */
     default Optional<ScramCredential> credential() {
         return Optional.empty();

@@ -4,6 +4,7 @@ import io.odradek.broker.api.OwnApi;
 import io.odradek.broker.api.StaleMetadataHandler;
 import io.odradek.broker.app.hosted.HostedTools;
 import io.odradek.broker.app.security.AuthorizerSetup;
+import io.odradek.broker.app.security.InterBrokerIdentity;
 import io.odradek.broker.app.security.KeystoreChangeHandler;
 import io.odradek.broker.app.security.KeystoreRotation;
 import io.odradek.broker.app.security.NodeTls;
@@ -34,7 +35,6 @@ import io.odradek.broker.schemas.runtime.SchemaClassLoader;
 import io.odradek.broker.schemas.runtime.SchemaModules;
 import io.odradek.broker.schemas.security.BrokerSecurity;
 import io.odradek.broker.schemas.security.KafkaListener;
-import io.odradek.broker.tls.ListenerTls;
 import io.odradek.broker.validation.SchemaValidation;
 import io.odradek.broker.validation.SchemaValidation.ValidationLimits;
 import io.odradek.common.history.HistorySink;
@@ -50,7 +50,6 @@ import io.odradek.config.ReplicationKeys;
 import io.odradek.config.key.ConfigException;
 import io.odradek.config.key.ConfigKey;
 import io.odradek.config.node.BrokerConfig;
-import io.odradek.config.node.NodePrincipals;
 import io.odradek.config.node.NodeTopology;
 import io.odradek.config.security.SecurityKeys;
 import io.odradek.controller.image.AccessImage;
@@ -75,7 +74,6 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -167,6 +165,8 @@ final class BrokerRole implements AutoCloseable {
             logins.put(listener.name(), sasl.settings(listener.name(), () -> access().credentials(), tokens));
         }
         @Nullable SaslLogin login = sasl.interBrokerLogin();
+        var identity = new InterBrokerIdentity(config, plan, nodeTls, login);
+        identity.check();
         if (embedding == null) {
             shards = new Shards(config.get(NetKeys.SHARDS));
             transport = quorum.connect(shards.control(), config, plan, nodeTls);
@@ -231,7 +231,7 @@ final class BrokerRole implements AutoCloseable {
                     KeystoreChangeHandler.around(core.handlers(), rotation), this::hasCurrentMetadata);
             handlers = OwnApi.addTo(handlers, List.of(new HistoryHandler(history.source(transport)).api()));
             HandlerRegistry authorized =
-                    AuthorizerSetup.forBroker(config, plan, interBrokerUsers(login), core.view(), handlers);
+                    AuthorizerSetup.forBroker(config, plan, identity.isBroker(), core.view(), handlers);
             quotas = new ClientQuotaManager(core.view(), quotaTrackers(config), System::nanoTime);
             open(QuotaEnforcingHandler.around(EarlierReleases.around(authorized, plan.nodeId(), core.view()), quotas));
         } catch (IOException e) {
@@ -268,18 +268,6 @@ final class BrokerRole implements AutoCloseable {
             close();
             throw e;
         }
-    }
-
-    /** Tests whether a user is an inter-broker principal; empty if the inter-broker listener does not authenticate. */
-    private Optional<Predicate<String>> interBrokerUsers(@Nullable SaslLogin login) {
-        Optional<Predicate<String>> isOwnUser = login != null
-                ? Optional.of(user -> user.equals(login.user()))
-                : Optional.ofNullable(nodeTls.of(plan.interBrokerListener()))
-                        .filter(ListenerTls::requiresClientAuth)
-                        .map(tls -> tls.keys()::isOwnPrincipal);
-        Optional<NodePrincipals> names = NodePrincipals.of(config);
-        return isOwnUser.map(
-                fallback -> names.<Predicate<String>>map(all -> all::isNode).orElse(fallback));
     }
 
     private static QuotaTrackers quotaTrackers(BrokerConfig config) {
