@@ -86,7 +86,8 @@ final class AzureSettings {
             throw refusal("%s needs %s.".formatted(properties.keyOf(credential), accountKey));
         }
         if (!account.matches("|[a-z0-9]{3,24}")) {
-            throw properties.invalid(accountKey, "a storage account's name has 3 to 24 letters and digits");
+            // The value may be a key that was pasted into the wrong line.
+            throw refusal(accountKey + " is not a storage account's name, which has 3 to 24 letters and digits.");
         }
         return Map.of(
                 AZURE_ACCOUNT_NAME,

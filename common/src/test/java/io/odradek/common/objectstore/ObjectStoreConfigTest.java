@@ -117,6 +117,7 @@ final class ObjectStoreConfigTest {
             ~url=azure://logs;~azure.account.name=mine                           | exactly one of
             ~url=azure://logs;~azure.account.key=hunter2=                        | azure.account.name
             ~url=azure://logs;~azure.account.name=mine;~azure.account.key=hunter2! | Base64
+            ~url=azure://logs;~azure.account.name=hunter2==;~azure.account.key=mine | azure.account.name
             ~url=azure://logs;~azure.account.name=a.b;~azure.account.key=hunter2= | azure.account.name
             ~url=azure://logs;~azure.account.name=mine;~azure.sas.token=https://h/?sig=hunter2 | after '?'
             ~url=azure://logs;~azure.connection.string=hunter2                   | connection.string
