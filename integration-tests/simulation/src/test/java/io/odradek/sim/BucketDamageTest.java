@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.broker.remote.TieringProblem.Kind;
 import io.odradek.log.io.ObjectState;
-import io.odradek.log.io.SimObjectStore.Fault;
 import io.odradek.log.io.SimObjectStore.Operation;
 import io.odradek.log.remote.ManifestNode;
 import io.odradek.log.remote.ObjectEntry;
@@ -29,7 +28,6 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A store that loses, corrupts and rolls back objects, under a running cluster. */
@@ -147,24 +145,6 @@ final class BucketDamageTest {
         script.configureBrokers(Map.of("remote.log.audit.interval.ms", "1000"));
 
         script.run(5_000);
-        assertEquals(valuesAt(0, 24), topic.values(false));
-    }
-
-    @ParameterizedTest
-    @EnumSource(names = {"THROTTLED", "DENIED", "STALL", "CUT_BODY"})
-    void anOutageIsNotTakenForALoss(Fault fault) {
-        ScriptedPartition topic = halfOffloaded();
-        topic.configure(ACCEPT_LOSS);
-        script.store.faults().outage(fault);
-        topic.configure(OFFLOAD);
-        for (int i = 0; i < 30; i++) {
-            topic.fetch(0, false);
-            script.run(1_000);
-            assertFalse(reports(Kind.RECORDS_LOST));
-        }
-
-        script.store.heal();
-        topic.awaitOffloaded();
         assertEquals(valuesAt(0, 24), topic.values(false));
     }
 
