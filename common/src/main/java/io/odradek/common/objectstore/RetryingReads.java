@@ -10,9 +10,9 @@ import java.util.function.UnaryOperator;
 
 /**
  * A store that tells a read that fails because of its object from one that fails because of the store, which the error
- * does not: MinIO reports bit rot as throttling. After each failure it reads one byte of a witness, another object. If only
- * the object keeps failing, the read ends as {@link Kind#UNREADABLE}. So a read can take longer than the request timeout.
- * Thread-safe.
+ * does not: MinIO reports bit rot as throttling. After each failure it reads one byte of a witness, another object, and asks
+ * for an absent key beside the object, because stores throttle by prefix. If only the object keeps failing, the read ends as
+ * {@link Kind#UNREADABLE}. So a read can take longer than the request timeout. Thread-safe.
  */
 public class RetryingReads extends WrappedStore {
     /** Chance hardly explains so many failures in a row, if the store has served another object after each. */
@@ -109,7 +109,10 @@ public class RetryingReads extends WrappedStore {
             if (witness.equals(key)) {
                 return CompletableFuture.completedFuture(false);
             }
+            String neighbour = key.substring(0, key.lastIndexOf('/') + 1) + "absent";
             return responds(witness, 0)
+                    .thenCompose(
+                            responds -> responds ? responds(neighbour, 0) : CompletableFuture.completedFuture(false))
                     .thenCompose(responds -> responds && failure.isTimeout() && !isUnreadable(key)
                             ? responds(key, position).thenApply(arrives -> !arrives)
                             : CompletableFuture.completedFuture(responds));
@@ -123,15 +126,16 @@ public class RetryingReads extends WrappedStore {
 
         /** A broker's jobs have their own backoff for an outage, so they get no minimum of attempts. */
         private void onFailure(ObjectStoreException failure, boolean objectAtFault) {
+            boolean waits = retries.nanoTime().getAsLong() - startNanos < retries.outageNanos()
+                    && retries.isRetried(failure, attempts, startNanos);
             if (!objectAtFault) {
                 objectFailures = 0;
-                boolean waits = retries.nanoTime().getAsLong() - startNanos < retries.outageNanos();
-                retryIf(waits && retries.isRetried(failure, attempts, startNanos), failure, attempts);
+                retryIf(waits, failure, attempts);
                 return;
             }
             // After a timeout, the read of the first byte has failed too.
             objectFailures += failure.isTimeout() ? 2 : 1;
-            if (objectFailures < OBJECT_FAILURES && !isUnreadable(key)) {
+            if ((waits || objectFailures < OBJECT_FAILURES) && !isUnreadable(key)) {
                 retryIf(true, failure, Math.min(objectFailures, OBJECT_BACKOFF_STEPS));
             } else {
                 setUnreadable(key, true);

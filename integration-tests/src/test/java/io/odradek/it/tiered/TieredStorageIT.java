@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -100,8 +101,16 @@ final class TieredStorageIT {
             content[content.length / 2] ^= 1;
             Files.write(part, content);
 
-            String report = restore(cluster, "--copy", "--allow-partial");
             String object = part.getName(part.getNameCount() - 3).toString();
+            cluster.nodes().forEach(ProcessCluster::wipe);
+            // Side by side, because each retries the object for a minute.
+            Command takeOver = restoreCommand(cluster, "--copy", "--allow-partial", "--take-over", "--dry-run");
+            var refused = CompletableFuture.supplyAsync(
+                    takeOver::run, task -> Thread.ofVirtual().start(task));
+            String report = restore(cluster, "--copy", "--allow-partial");
+
+            String refusal = refused.join().err();
+            assertTrue(refusal.contains("--take-over would delete") && refusal.contains(object), refusal);
             assertEquals(
                     1,
                     report.lines()
@@ -275,20 +284,22 @@ final class TieredStorageIT {
     private static String restore(ProcessCluster cluster, String... options) {
         cluster.killAll();
         cluster.nodes().forEach(ProcessCluster::wipe);
+        String report = restoreCommand(cluster, options).run().ok();
+        System.out.println(report);
+        restartNodes(cluster);
+        return report;
+    }
+
+    private static Command restoreCommand(ProcessCluster cluster, String... options) {
         List<String> args = new ArrayList<>(
                 List.of("restore", "--cluster-id", Uuid.randomUuid().toString()));
         args.addAll(List.of(options));
         cluster.nodes()
                 .forEach(node ->
                         args.addAll(List.of("--config", node.config().file().toString())));
-        String report = Command.script(cluster.distribution(), "kafka-storage.sh", args.toArray(String[]::new))
+        return Command.script(cluster.distribution(), "kafka-storage.sh", args.toArray(String[]::new))
                 .environment(Map.of("AWS_EC2_METADATA_DISABLED", "true"))
-                .within(DEADLINE)
-                .run()
-                .ok();
-        System.out.println(report);
-        restartNodes(cluster);
-        return report;
+                .within(DEADLINE);
     }
 
     private static void assertGroupResumesAt(ChecksummedTopic topic, long offset) {

@@ -257,7 +257,7 @@ final class RestoreTest {
         }
         var _ = restore(0, "t-0 is offline", "--dry-run", "--allow-partial");
         assertFalse(Files.exists(root.resolve("5a")));
-        assertRefused("is missing", "--backup=20");
+        assertRefused("does not exist", "--backup=20");
         assertRefused("has no backup 11", "--backup=11");
         assertRefused("choose one with --source", "--source=other");
         store.delete(List.of(objects.getFirst().key())).join();

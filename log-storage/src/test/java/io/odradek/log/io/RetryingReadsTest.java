@@ -52,6 +52,27 @@ final class RetryingReadsTest {
         }
     }
 
+    /** Amazon S3 throttles by key prefix. */
+    @Test
+    void aThrottledDirectoryIsNotBlamedOnItsObjects() {
+        var throttling = new WrappedStore(store) {
+            @Override
+            public CompletableFuture<ByteBuffer> get(String key, long position, int length) {
+                return key.startsWith("busy/")
+                        ? CompletableFuture.failedFuture(new ObjectStoreException(Kind.UNAVAILABLE, "503 SlowDown"))
+                        : super.get(key, position, length);
+            }
+        };
+        assertFails(Kind.UNAVAILABLE, retrying(throttling, 60).get("busy/object", 0, 100));
+    }
+
+    @Test
+    void anObjectWithServerErrorsGetsAsMuchTimeAsAnOutage() {
+        store.bucket().setState("object", ObjectState.ROTTEN);
+        assertFails(Kind.UNREADABLE, retrying(store, 60).getAll("object", 100));
+        assertEquals(60 * SECOND, nowNanos);
+    }
+
     @Test
     void anObjectThatIsTooLargeForTheLinkIsNotUnreadable() {
         var slowLink = new WrappedStore(store) {
@@ -73,14 +94,14 @@ final class RetryingReadsTest {
     void aKnownObjectIsNotExaminedAgainUntilItHasBeenRead() {
         ObjectStore reads = retrying(store, 0);
         store.bucket().setState("object", ObjectState.HUNG);
-        // Each attempt also reads the witness, and the object's first byte.
-        assertEquals(5 * 3, requestsUntilUnreadable(reads, "object"));
-        assertEquals(2, requestsUntilUnreadable(reads, "object"));
+        // Each attempt also reads the witness, the absent key and the object's first byte.
+        assertEquals(5 * 4, requestsUntilUnreadable(reads, "object"));
+        assertEquals(3, requestsUntilUnreadable(reads, "object"));
 
         store.bucket().clear(ObjectState.HUNG);
         assertEquals(100, reads.getAll("object", 100).join().remaining());
         store.bucket().setState("object", ObjectState.ROTTEN);
-        assertEquals(10 * 2, requestsUntilUnreadable(reads, "object"));
+        assertEquals(10 * 3, requestsUntilUnreadable(reads, "object"));
     }
 
     @Test
@@ -95,9 +116,9 @@ final class RetryingReadsTest {
         };
         ObjectStore reads = retrying(forbidding, 0);
         for (int i = 0; i < 10_240; i++) {
-            assertEquals(10, requestsUntilUnreadable(reads, "bad" + i));
+            assertEquals(20, requestsUntilUnreadable(reads, "bad" + i));
         }
-        assertEquals(1, requestsUntilUnreadable(reads, "bad10239"));
-        assertEquals(10, requestsUntilUnreadable(reads, "bad0"));
+        assertEquals(2, requestsUntilUnreadable(reads, "bad10239"));
+        assertEquals(20, requestsUntilUnreadable(reads, "bad0"));
     }
 }

@@ -179,7 +179,7 @@ record ObjectStoreRules(ClusterFacts facts, SuggestedCommands commands) {
                         + blockedGroups(partitions(same)::contains),
                 kind == Kind.GAP
                         ? "The leader searches the store for these records. See \"Failures\" in docs/operate/tiered-storage.md."
-                        : "Put the object back from the bucket's versions or a copy of the bucket, or start a replica that still has the records; reads then resume by themselves. Check that no lifecycle rule or other program changes the bucket. The backups share these objects. As a last resort, the topic config remote.log.accept.loss=true gives up these records and no others.");
+                        : "Put the object back from the bucket's versions or a copy of the bucket, make any archived or unreadable objects in its directory readable, or start a replica that still has the records; reads then resume by themselves. Check that no lifecycle rule or other program changes the bucket. The backups share these objects. As a last resort, the topic config remote.log.accept.loss=true gives up these records and no others.");
     }
 
     private Finding failure(List<TieringProblem> same) {

@@ -34,8 +34,9 @@ public final class BackupMaintenance implements AutoCloseable {
                     .flatMap(log -> log.survey().replaced().stream())
                     .forEach(cause -> out.println("Damaged, but other objects have its records: " + cause));
             if (!backup.losses().isEmpty()) {
-                throw new CommandException("Backup %d is damaged. restore --allow-partial restores all but:\n  %s"
-                        .formatted(key.id(), String.join("\n  ", backup.losses())));
+                throw new CommandException(
+                        "Backup %d is damaged. restore --copy --allow-partial restores all but:\n  %s"
+                                .formatted(key.id(), String.join("\n  ", backup.losses())));
             }
             out.printf(
                     "Backup %d is %s and can be restored: objects: %d, bytes: %d.%n",

@@ -195,7 +195,16 @@ public final class ClusterRestore implements AutoCloseable {
                 wanted = interrupted.get().id();
             }
         }
-        return VerifiedBackup.choose(catalog, backups, wanted, options.allowPartial(), options.copy(), notes);
+        var unreadable = new UnreadableObjects(store);
+        VerifiedBackup backup = VerifiedBackup.choose(
+                new BackupCatalog(unreadable), backups, wanted, options.allowPartial(), options.copy(), notes);
+        boolean leavesOut = !backup.losses().isEmpty() || !notes.isEmpty();
+        if (options.takeOver() && leavesOut && !unreadable.causes().isEmpty()) {
+            throw new CommandException(
+                    "--take-over would delete objects that cannot be read now, but may be intact:\n  %s\nMake them readable, delete them if they are beyond repair, or omit --take-over. Nothing was changed."
+                            .formatted(String.join("\n  ", unreadable.causes())));
+        }
+        return backup;
     }
 
     private static List<NodeRestore> unfilled(List<NodeRestore> local, RestoredIdentity cluster) throws IOException {

@@ -174,7 +174,7 @@ final class BackupDraft {
             addBehind(
                     log,
                     head,
-                    "was not uploaded up to offset %d in time; uploads stop at an open transaction"
+                    "was not uploaded up to offset %d in time, as happens behind an open transaction or with a slow store"
                             .formatted(cut.getHighWatermark()));
         } else {
             return false;
