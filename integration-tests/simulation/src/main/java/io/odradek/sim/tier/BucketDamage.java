@@ -23,6 +23,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -150,10 +151,14 @@ final class BucketDamage {
 
     private void damage(List<String> keys, Runnable fault) {
         poll();
-        List<String> before = keys.stream().filter(this::isIntact).toList();
+        Set<String> intact = keys.stream().filter(this::isIntact).collect(Collectors.toSet());
+        // An object that is not listed stands in for the disks too, once it has been read back.
+        List<String> before = keys.stream()
+                .filter(key -> intact.contains(key) || (readBack.contains(key) && isReadable(key)))
+                .toList();
         fault.run();
         for (String key : before) {
-            if (!isIntact(key)) {
+            if (intact.contains(key) ? !isIntact(key) : !isReadable(key)) {
                 Stored lost = Objects.requireNonNull(objects.get(key));
                 var offsets = new BitSet();
                 offsets.set((int) lost.from, (int) lost.to);
@@ -168,14 +173,16 @@ final class BucketDamage {
         }
     }
 
-    private boolean isIntact(String key) {
+    private boolean isReadable(String key) {
         @Nullable Stored stored = objects.get(key);
-        // An object that is not listed cannot be found once its manifest page is lost.
         return stored != null
                 && bucket.read(key).equals(Optional.of(stored.bytes))
-                && bucket.stateOf(key)
-                        .filter(state -> state != ObjectState.LOCKED)
-                        .isEmpty();
+                && bucket.stateOf(key).map(ObjectState::isReadable).orElse(true);
+    }
+
+    /** An object that is not listed cannot be found once its manifest page is lost. */
+    private boolean isIntact(String key) {
+        return isReadable(key) && !bucket.stateOf(key).equals(Optional.of(ObjectState.UNLISTED));
     }
 
     /** The offsets that intact objects of the shared store have. */
