@@ -1,5 +1,6 @@
 package io.odradek.broker.tls;
 
+import io.odradek.common.text.LegacyPemKeys;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
@@ -31,6 +32,8 @@ final class PemParser {
 
     /** PKCS#8, plain or encrypted, is the only key format that the JDK reads. */
     private static final String KEY = "PRIVATE KEY";
+
+    private static final Pattern UNREADABLE_KEY = Pattern.compile("-----BEGIN (?!ENCRYPTED)[A-Z]+ " + KEY);
 
     static final String WRONG_PASSWORD = "the password is wrong";
 
@@ -67,7 +70,7 @@ final class PemParser {
      * @param password used if the key is encrypted
      */
     static PrivateKey key(byte[] text, String password) throws GeneralSecurityException, IOException {
-        Block block = blocks(text, KEY).getFirst();
+        Block block = blocks(inPkcs8(text), KEY).getFirst();
         PKCS8EncodedKeySpec plain =
                 block.encrypted ? decrypted(block.bytes(), password) : new PKCS8EncodedKeySpec(block.bytes());
         for (String algorithm : ALGORITHMS) {
@@ -78,6 +81,20 @@ final class PemParser {
             }
         }
         throw new TlsException("the private key's algorithm is not one of " + ALGORITHMS);
+    }
+
+    private static byte[] inPkcs8(byte[] text) throws TlsException {
+        String pem;
+        try {
+            pem = LegacyPemKeys.toPkcs8(new String(text, StandardCharsets.ISO_8859_1));
+        } catch (IOException e) {
+            throw new TlsException(String.valueOf(e.getMessage()));
+        }
+        if (UNREADABLE_KEY.matcher(pem).find() && !pem.contains("-----BEGIN " + KEY)) {
+            throw new TlsException("the private key is in a legacy format, and is encrypted or neither RSA nor EC;"
+                    + " convert it with openssl pkcs8 -topk8");
+        }
+        return pem.getBytes(StandardCharsets.ISO_8859_1);
     }
 
     private static PKCS8EncodedKeySpec decrypted(byte[] bytes, String password)
@@ -108,9 +125,6 @@ final class PemParser {
             String name = found.group(1);
             if (name.equals(kind) || name.equals(ENCRYPTED + kind)) {
                 all.add(new Block(name.startsWith(ENCRYPTED), found.group(2)));
-            } else if (name.endsWith(kind)) {
-                throw new TlsException("the private key is in the legacy PKCS#1 format; convert it with openssl pkcs8"
-                        + " -topk8 -nocrypt");
             }
         }
         if (all.isEmpty()) {

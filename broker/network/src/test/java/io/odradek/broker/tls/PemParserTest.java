@@ -6,8 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
+import java.security.interfaces.ECPrivateKey;
+import java.security.interfaces.RSAPrivateKey;
+import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -52,11 +56,29 @@ final class PemParserTest {
         assertEquals(algorithm, PemParser.key(bytes(text(file)), "secret").getAlgorithm());
     }
 
+    /** OpenSSL converted these keys with {@code pkey -traditional}. */
+    @ParameterizedTest
+    @CsvSource({"node-1-legacy.pem, node-1.pem", "other-legacy.pem, other.pem"})
+    void legacyKeysAreTheSameAsInPkcs8(String legacy, String pkcs8) throws Exception {
+        assertEquals(secretOf(pkcs8), secretOf(legacy));
+    }
+
+    private static List<BigInteger> secretOf(String file) throws Exception {
+        return switch (PemParser.key(bytes(text(file)), "")) {
+            case ECPrivateKey key -> List.of(key.getS(), key.getParams().getOrder());
+            case RSAPrivateKey key -> List.of(key.getPrivateExponent(), key.getModulus());
+            default -> throw new AssertionError(file);
+        };
+    }
+
     @Test
     void errorsNameTheProblem() throws Exception {
         String plain = text("node-1.pem");
         fails("BEGIN CERTIFICATE", plain.substring(0, plain.indexOf(CERTIFICATE)), "");
-        fails("openssl pkcs8", plain.replace("PRIVATE KEY", "RSA PRIVATE KEY"), "");
+        fails("openssl pkcs8", plain.replace("PRIVATE KEY", "DSA PRIVATE KEY"), "");
+        String legacy = text("node-1-legacy.pem");
+        fails("openssl pkcs8", legacy.replaceFirst("KEY-----\n", "$0Proc-Type: 4,ENCRYPTED\n"), "secret");
+        fails("EC private key is truncated", legacy.replaceFirst("\n.*\n-----END EC", "\n-----END EC"), "");
         fails("a PEM block is truncated", plain.replaceFirst("...\n-----END CERT", "\n-----END CERT"), "");
         fails("password is wrong", text("node-1-encrypted.pem"), "sacred");
         fails("set ssl.key.password", text("node-1-encrypted.pem"), "");

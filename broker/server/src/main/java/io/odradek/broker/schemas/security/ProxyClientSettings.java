@@ -6,6 +6,9 @@ import io.odradek.broker.tls.KeyStoreSource;
 import io.odradek.broker.tls.ListenerTls;
 import io.odradek.broker.tls.TlsSettings;
 import io.odradek.common.http.Credentials;
+import io.odradek.common.text.LegacyPemKeys;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -42,6 +45,11 @@ record ProxyClientSettings(Map<String, String> overrides) {
                     && !stores.keyPassword().isEmpty()) {
                 settings.put("ssl.key.password", stores.keyPassword());
             }
+        }
+        try {
+            LegacyPemKeys.convertKeystore(settings);
+        } catch (IOException e) {
+            throw new UncheckedIOException("Failed to read the node's keystore", e);
         }
         settings.putAll(overrides);
         // Brokers create no topics for this id, so it cannot be overridden.
