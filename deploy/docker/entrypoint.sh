@@ -2,17 +2,7 @@
 # Starts the image's node: writes its configuration, formats its directories if they are new, and becomes the node.
 set -euo pipefail
 
-here=$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")
-home=${here%/*}
-
-# Room for the configuration and for what the JVM unpacks. A container that may write nothing else has it in memory, or beside its data.
-for room in "${ODRADEK_CONFIG_DIR:-/tmp/odradek}" "/dev/shm/odradek-$HOSTNAME" /var/lib/kafka/data/.odradek; do
-  if mkdir -p "$room" 2> /dev/null && [ -w "$room" ]; then break; fi
-done
-config=$room/server.properties
-if [ -z "${LOG_DIR:-}" ] || ! mkdir -p "$LOG_DIR" 2> /dev/null || ! [ -w "$LOG_DIR" ]; then export LOG_DIR=$room/logs; fi
-
-"$here/configure.sh" "$config"
+. "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/prepare.sh"
 
 # Bitnami's ways to name JVM options and a JAAS file. configure.sh has checked that the former can be read.
 if [ -r "${KAFKA_OPTS_FILE:-}" ]; then KAFKA_OPTS=$(tr -d '\r' < "$KAFKA_OPTS_FILE"); export KAFKA_OPTS; fi
@@ -35,5 +25,7 @@ if [[ ${KAFKA_LOG4J_OPTS:-} != *onfiguration* ]]; then
     if [ -e "$mounted" ]; then export KAFKA_LOG4J_OPTS="${KAFKA_LOG4J_OPTS:-} -Dlog4j2.configurationFile=$mounted"; break; fi
   done
 fi
+# Kubernetes shows every other status as an error.
+export KAFKA_OPTS="-Dodradek.exit.zero.on.stop=true ${KAFKA_OPTS:-}"
 read -ra flags <<< "${KAFKA_EXTRA_FLAGS:-}"
 exec "$home/bin/kafka-server-start.sh" "$config" "${flags[@]}"

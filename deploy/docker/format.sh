@@ -5,19 +5,11 @@ set -euo pipefail
 
 config=$1
 bin=$(dirname "${BASH_SOURCE[0]}")/../bin
-data='' metadata=''
+. "$(dirname "${BASH_SOURCE[0]}")/directories.sh"
 # An id is one word that does not begin as an option does.
 asked=$(LC_ALL=C sed 's/[^!-~]//g; s/\\//g; s/^-*//' <<< "${CLUSTER_ID:-${KAFKA_CLUSTER_ID:-${KAFKA_KRAFT_CLUSTER_ID:-}}}")
 
-# The directories, as far as they can be told without the node's own reader.
-while IFS= read -r line; do
-  case ${line//[[:space:]]/} in
-    log.dirs=*) data=${line#*=} ;;
-    log.dir=*) data=${data:-${line#*=}} ;;
-    metadata.log.dir=*) metadata=${line#*=} ;;
-  esac
-done < "$config"
-directories=$(tr ',' '\n' <<< "$data${metadata:+,$metadata}")
+directories=$(data_directories "$config")
 formatted=yes cluster='' interrupted=''
 while read -r directory; do
   if [ -e "$directory/.restore-unfinished" ]; then interrupted=yes; fi

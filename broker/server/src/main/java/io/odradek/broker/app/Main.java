@@ -32,6 +32,12 @@ import org.slf4j.LoggerFactory;
 public final class Main {
     private static final int EXIT_FAILURE = 1;
 
+    /**
+     * If true, a node that a signal has stopped cleanly exits with 0 instead of the JVM's 143, which Kubernetes shows as
+     * an error. The image sets it.
+     */
+    private static final String EXIT_ZERO_ON_STOP = "odradek.exit.zero.on.stop";
+
     private Main() {}
 
     /** A node that {@link #start} has started. A signal stops it, unless {@link #end} has. */
@@ -145,6 +151,9 @@ public final class Main {
         } finally {
             LogManager.shutdown();
             AsyncStdout.drain();
+        }
+        if (Boolean.getBoolean(EXIT_ZERO_ON_STOP)) {
+            Runtime.getRuntime().halt(0);
         }
     }
 
