@@ -1,0 +1,4 @@
+@NullMarked
+package io.odradek.tools.provision;
+
+import org.jspecify.annotations.NullMarked;
