@@ -1,31 +1,18 @@
-# Nodes authenticate each other by certificate; clients, also from outside Kubernetes, use SASL. Needs two Secrets:
+# Nodes authenticate each other by certificate, and clients use SCRAM over TLS. docs/operate/kubernetes-security.md shows how to create the two Secrets:
 #
-#   kafka-tls        keystore.p12: a key and its certificate, for servers and clients, with the names *.RELEASE-nodes.NAMESPACE.svc.cluster.local,
-#                    RELEASE.NAMESPACE.svc.cluster.local and those outside; ca.crt: the CA certificate
-#   kafka-passwords  keystore: the password of keystore.p12; admin: the first user's password, alphanumeric
+#   kafka-tls        tls.crt and tls.key: a certificate with the subject CN=kafka, for servers and clients, and with the names
+#                    *.RELEASE-nodes.NAMESPACE.svc.cluster.local and RELEASE.NAMESPACE.svc.cluster.local; ca.crt: the CA certificate
+#   kafka-passwords  admin: the administrator's password
 listeners:
   client: {protocol: SASL_SSL}
   controller: {protocol: SSL}
   internal: {protocol: SSL}
-  external:
-    host: kafka-{id}.example.com
-    annotations:
-      external-dns.alpha.kubernetes.io/hostname: kafka-{id}.example.com
-    sourceRanges: [192.0.2.0/24]
-secretMounts: [kafka-tls]
-secretConfig:
-  ssl.keystore.password: {name: kafka-passwords, key: keystore}
+tls: {secretName: kafka-tls}
 config:
-  ssl.keystore.type: PKCS12
-  ssl.keystore.location: /etc/kafka/secrets/kafka-tls/keystore.p12
-  ssl.truststore.type: PEM
-  ssl.truststore.location: /etc/kafka/secrets/kafka-tls/ca.crt
-  listener.name.internal.ssl.client.auth: required
   sasl.enabled.mechanisms: [SCRAM-SHA-512]
   authorizer.class.name: org.apache.kafka.metadata.authorizer.StandardAuthorizer
-  super.users: User:admin
-env:
-  - name: ADMIN_PASSWORD
-    valueFrom: {secretKeyRef: {name: kafka-passwords, key: admin}}
-  - name: STORAGE_FORMAT_ARGS
-    value: --add-scram SCRAM-SHA-512=[name=admin,password=$(ADMIN_PASSWORD)]
+  # The chart creates users and topics with the nodes' certificate.
+  super.users: User:admin;User:CN=kafka
+users:
+  - name: admin
+    password: {name: kafka-passwords, key: admin}

@@ -7,10 +7,18 @@ image:
   pullPolicy: IfNotPresent
   pullSecrets: []
 
-# Every pod is a broker, and its ordinal is its node.id.
+# A broker's node.id is the ordinal of its pod.
 brokers: 3
-# This many pods, from ordinal 0, are also controllers. Fixed at installation.
+# This many pods, from ordinal 0, are also controllers, unless those are dedicated. Fixed at installation.
 controllers: 3
+# The controllers run in the StatefulSet RELEASE-controller, with node ids from 1000. `enabled` and `storage` are fixed at installation.
+dedicatedControllers:
+  enabled: false
+  heap: 1g
+  resources:
+    requests: {cpu: 500m, memory: 2560Mi}
+    limits: {memory: 2560Mi}
+  storage: {size: 10Gi, className: ""}
 # Fixed at installation. If empty, it is derived from the namespace and release name, so that every rendering gives the same id.
 clusterId: ""
 clusterDomain: cluster.local
@@ -25,6 +33,24 @@ secretMounts: []
 logFormat: text
 # Additional environment variables, as in a container's `env`.
 env: []
+# Additional volumes, as in a pod's `volumes` and a container's `volumeMounts`. The Job for `users` and `topics` mounts them too.
+extraVolumes: []
+extraVolumeMounts: []
+
+# A Secret with tls.crt, tls.key and ca.crt, as cert-manager writes it. It becomes the keystore and the truststore of every listener.
+tls:
+  secretName: ""
+# 1 to 4: the steps that turn on TLS between the nodes of a running cluster. See docs/operate/kubernetes-security.md.
+tlsMigration: 0
+
+# Set after every installation and upgrade, such as
+#   - name: shop
+#     password: {name: kafka-passwords, key: shop}
+#     acls: [{resource: topic, name: orders, operations: [Read, Write]}, {resource: group, name: shop-, prefix: true, operations: [Read]}]
+users: []
+# Created or updated after every installation and upgrade, and never deleted, such as
+#   - {name: orders, partitions: 12, replicas: 3, config: {retention.ms: 604800000}}
+topics: []
 
 listeners:
   # all: every address of the pod. podIP: not localhost, so `kubectl port-forward` does not reach the listeners.
@@ -35,13 +61,30 @@ listeners:
   controller: {protocol: PLAINTEXT}
   # INTERNAL, port 9094: replication.
   internal: {protocol: PLAINTEXT}
-  # EXTERNAL, port 9095: external clients, through one LoadBalancer Service per broker. Disabled while `host` is empty.
+  # ALTERNATE, port 9097: a second listener for clients inside Kubernetes, on which they can move to another protocol. Disabled while empty.
+  alternate: {protocol: ""}
+  # EXTERNAL, port 9095: external clients, through one Service per broker. Disabled while `host` is empty.
   external:
     protocol: SASL_SSL
-    # The advertised name, such as kafka-{id}.example.com. Here and in the annotations, {id} is the node.id.
+    # LoadBalancer or NodePort.
+    type: LoadBalancer
+    # The advertised name, such as kafka-{id}.example.com. Here and in the annotations, {id} is the node.id. With NodePort, {nodeIP} is the address
+    # of the pod's Kubernetes node.
     host: ""
+    # With NodePort, a broker's port is this plus its node.id.
+    firstNodePort: 30100
     annotations: {}
+    # Only for LoadBalancer.
     sourceRanges: []
+    # One more Service, RELEASE-external, which leads to any ready broker.
+    bootstrap: {enabled: false, nodePort: 30099, annotations: {}}
+
+# The web console on port 8080 of the Service RELEASE-console.
+console:
+  enabled: false
+
+# For the Prometheus Operator. `labels` are those by which your Prometheus selects ServiceMonitors.
+serviceMonitor: {enabled: false, interval: 15s, labels: {}}
 
 # The schema registry on port 8081 and the REST proxy on port 8082, with the users and TLS of the client listener.
 schemaRegistry:
@@ -50,7 +93,7 @@ schemaRegistry:
 # Only the cluster's own pods may reach CONTROLLER and INTERNAL.
 networkPolicy:
   enabled: true
-  # Ports to open to all sources besides CLIENT, EXTERNAL, the metrics port and those of schemaRegistry, such as the web console's.
+  # Ports to open to all sources besides CLIENT, EXTERNAL, the metrics port and those that other values turn on, such as a JMX port.
   extraPorts: []
 
 # Fixed at installation; see the manual for how to expand volumes.
@@ -103,8 +146,21 @@ spread:
 safeToStopSeconds: 600
 # How long a node may take to respond to /health/live after startup.
 startupSeconds: 1800
+# How long the cluster's DNS caches a pod's address. A replaced pod waits that long before its node starts, so that the others can reach it.
+dnsCacheSeconds: 30
 # OnDelete: an upgrade restarts nothing, and you delete the pods.
 updateStrategy: RollingUpdate
+
+# The number of the one Helm revision whose risky changes you accept. A refused upgrade lists them, and names the number.
+confirm: 0
+# A Job refuses an upgrade or rollback that would remove a broker with replicas.
+scaleDownCheck: true
+# Ids of nodes whose containers start without the node, so that you can repair their volumes.
+idle: []
+# Removes all pods and keeps the volumes, for snapshots and for changes that running nodes cannot make one by one.
+stopped: false
+# To return to 0.3.0 or earlier: the newer image, such as registry.example.com/odradek:0.5.0, which converts each volume before its node starts.
+downgradeWith: ""
 
 # On OpenShift, which assigns these ids, set runAsUser and fsGroup to null.
 podSecurityContext:

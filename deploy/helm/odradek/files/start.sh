@@ -1,37 +1,40 @@
 #!/usr/bin/env bash
-# Adds the settings that differ from pod to pod, and becomes the image's entry point, which makes a controller of a node that is among the voters.
+# Becomes the image's entry point, unless the value `idle` lists this node. It uses only what the images since 0.3.0 have.
 set -euo pipefail
+# shellcheck source=deploy/helm/odradek/files/identity.sh
+. /mnt/shared/config/identity.sh
+# shellcheck source=deploy/helm/odradek/files/keystore.sh
+. /mnt/shared/config/keystore.sh
 
-export KAFKA_NODE_ID=${POD_NAME##*-}
+is_idle() { grep -qsx "$KAFKA_NODE_ID" /mnt/idle/nodes; }
 
-bind=${BIND_ADDRESS:-}
-if [[ $bind == *:* ]]; then bind=[$bind]; fi
-export KAFKA_METRICS_LISTENER=$bind:9404
-export KAFKA_LISTENERS=CLIENT://$bind:9092,INTERNAL://$bind:9094
-export KAFKA_ADVERTISED_LISTENERS=CLIENT://$POD_NAME.$PODS_DOMAIN:9092,INTERNAL://$POD_NAME.$PODS_DOMAIN:9094
-if [[ ,$KAFKA_CONTROLLER_QUORUM_VOTERS == *,"$KAFKA_NODE_ID"@* ]]; then KAFKA_LISTENERS+=,CONTROLLER://$bind:9093; fi
-if [ -n "${EXTERNAL_HOST:-}" ]; then
-  KAFKA_LISTENERS+=,EXTERNAL://$bind:9095
-  KAFKA_ADVERTISED_LISTENERS+=,EXTERNAL://${EXTERNAL_HOST//'{id}'/$KAFKA_NODE_ID}:9095
-fi
-if [ -n "${SCHEMAS_SCHEME:-}" ]; then
-  export KAFKA_SCHEMA_REGISTRY_LISTENER=$SCHEMAS_SCHEME://$bind:8081
-  export KAFKA_REST_PROXY_LISTENER=$SCHEMAS_SCHEME://$bind:8082
-  # A consumer instance lives in one pod, so its base_uri must bypass the Service.
-  if ! grep -q '^rest\.proxy\.advertised\.url=' /mnt/shared/config/server.properties; then
-    export KAFKA_REST_PROXY_ADVERTISED_URL=$SCHEMAS_SCHEME://$POD_NAME.$PODS_DOMAIN:8082
-  fi
-fi
+pause() {
+  sleep "$1" &
+  wait
+}
 
-if [ -n "${NODE_FILE:-}" ]; then
-  ZONE=''
-  label='"topology\.kubernetes\.io/zone": *"([^"]*)"'
-  if [[ $(< "$NODE_FILE") =~ $label ]]; then ZONE=${BASH_REMATCH[1]}; fi
-fi
-if [ -n "${ZONE:-}" ]; then
-  export KAFKA_BROKER_RACK=$ZONE
-elif [ -v ZONE ]; then
-  echo "This broker has no rack, because the label topology.kubernetes.io/zone was not found: label the Kubernetes node, or change the chart's rack.from." >&2
+trap 'exit 0' TERM
+rm -f /tmp/.idle
+if is_idle; then
+  trap 'rm -f /tmp/.idle' EXIT
+  touch /tmp/.idle
+  mkdir -p /tmp/odradek
+  /opt/odradek/docker/configure.sh /tmp/odradek/server.properties || true
+  echo "Node $KAFKA_NODE_ID is idle until it is removed from the value idle. Its configuration is /tmp/odradek/server.properties."
+  while is_idle; do pause 2; done
+  # The next container gets the time of the startup probe again.
+  exit 0
 fi
 
+# A replaced pod has a new address. Started at once, its node would catch up and become ready, and the update would go on to the next pod, while
+# nobody can reach this one. A container that restarts keeps its pod's address and /tmp.
+if [[ $ADDRESS_WAIT_SECONDS != 0 && -e /var/lib/kafka/data/log/meta.properties && ! -e /tmp/.address-known ]]; then
+  echo "Waiting $ADDRESS_WAIT_SECONDS s until DNS caches have dropped this pod's former address; see the chart's dnsCacheSeconds."
+  pause "$ADDRESS_WAIT_SECONDS"
+fi
+touch /tmp/.address-known
+
+if [ -d /etc/kafka/tls ]; then
+  while sleep 5; do write_keystore || true; done &
+fi
 exec /opt/odradek/docker/entrypoint.sh

@@ -10,7 +10,7 @@ podAntiAffinity:
       podAffinityTerm:
         topologyKey: {{ . }}
         labelSelector:
-          matchLabels: {{- include "odradek.selector" $ | nindent 12 }}
+          matchLabels: {{- include "odradek.roleSelector" $ | nindent 12 }}
           matchExpressions:
             - {key: apps.kubernetes.io/pod-index, operator: In, values: {{ until (int $.Values.controllers) | toStrings | toJson }}}
     {{- end }}

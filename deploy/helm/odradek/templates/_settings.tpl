@@ -6,13 +6,9 @@
 {{/* The server.properties entries that all nodes share. */}}
 {{- define "odradek.properties" -}}
 {{- $replicas := min 3 .Values.brokers }}
-{{- $protocols := list }}
-{{- range list "client" "controller" "internal" (.Values.listeners.external.host | empty | ternary "" "external") | compact }}
-  {{- $protocols = append $protocols (printf "%s:%s" (upper .) (get $.Values.listeners .).protocol) }}
-{{- end }}
 {{- $settings := dict
-  "listener.security.protocol.map" $protocols
-  "inter.broker.listener.name" "INTERNAL"
+  "listener.security.protocol.map" (include "odradek.protocolMap" .)
+  "inter.broker.listener.name" (include "odradek.interBrokerListener" .)
   "controller.listener.names" "CONTROLLER"
   "log.dirs" "/var/lib/kafka/data/log"
   "initial.broker.registration.timeout.ms" (mul 1000 .Values.startupSeconds)
@@ -31,17 +27,23 @@
   {{- $_ := set $settings "schema.registry.authentication.listener" "CLIENT" }}
   {{- $_ := set $settings "rest.proxy.authentication.listener" "CLIENT" }}
 {{- end }}
+{{- if (.Values.tls).secretName }}
+  {{- $_ := merge $settings (dict "ssl.keystore.type" "PEM" "ssl.keystore.location" "/dev/shm/keystore.pem" "listener.name.internal.ssl.client.auth" "required") }}
+  {{- if not (include "odradek.hasOwnTruststore" .) }}
+    {{- $_ := merge $settings (dict "ssl.truststore.type" "PEM" "ssl.truststore.location" "/etc/kafka/tls/ca.crt") }}
+  {{- end }}
+{{- end }}
 {{- range $key, $value := .Values.config }}
   {{- if not (kindIs "invalid" $value) }}{{ $_ := set $settings $key $value }}{{ end }}
 {{- end }}
+{{- include "odradek.addMigrationSettings" (dict "settings" $settings "step" (int .Values.tlsMigration)) }}
 {{- range $key, $value := $settings -}}
 {{ $key }}={{ include "odradek.text" $value | trim | replace "\\" "\\\\" | replace "\n" "\\n" | replace "\r" "\\r" }}
 {{ end }}
 {{- end }}
 
-{{/* The HTTP listeners use TLS if the client listener does. */}}
-{{- define "odradek.httpScheme" -}}
-{{ hasSuffix "SSL" .Values.listeners.client.protocol | ternary "https" "http" }}
+{{- define "odradek.hasOwnTruststore" -}}
+{{ range keys (.Values.config | default dict) (.Values.secretConfig | default dict) }}{{ if hasPrefix "ssl.truststore." . }}true{{ end }}{{ end }}
 {{- end }}
 
 {{- define "odradek.files" -}}

@@ -12,8 +12,22 @@ spec:
     - from:
         - podSelector:
             matchLabels: {{- include "odradek.selector" . | nindent 14 }}
+    - from:
+        - podSelector:
+            matchLabels: {{- include "odradek.jobSelector" . | nindent 14 }}
+      ports:
+        - port: 9094
+        - port: 9096
     - ports:
-        {{- range concat (list 9092 9095 9404) ((.Values.schemaRegistry).enabled | default false | ternary (list 8081 8082) (list)) .Values.networkPolicy.extraPorts }}
+        - port: 9095
+        - port: 9404
+        {{- range $name, $port := include "odradek.clientPorts" . | fromYaml }}
+        - port: {{ $port }}
+        {{- end }}
+        {{- if (.Values.console).enabled }}
+        - port: 8080
+        {{- end }}
+        {{- range .Values.networkPolicy.extraPorts }}
         - port: {{ . }}
         {{- end }}
 {{- end }}

@@ -6,15 +6,15 @@ metadata:
   name: {{ quote $name }}
   {{- include "odradek.metadata" . | nindent 2 }}
 spec:
-  selector: {{- include "odradek.selector" . | nindent 4 }}
+  selector: {{- include "odradek.roleSelector" . | nindent 4 }}
   ports:
-    - {name: client, port: 9092, targetPort: client}
-    {{- if (.Values.schemaRegistry).enabled }}
-    - {name: schema-registry, port: 8081, targetPort: schema-registry}
-    - {name: rest-proxy, port: 8082, targetPort: rest-proxy}
+    {{- range $port, $number := include "odradek.clientPorts" . | fromYaml }}
+    - {name: {{ $port }}, port: {{ $number }}, targetPort: {{ $port }}}
     {{- end }}
+{{- if not .Values.stopped }}
 ---
-# A DNS name for each pod, ready or not: nodes must find each other to become ready, and keep leading while they wait to stop.
+# A DNS name for each pod, ready or not: nodes must find each other to become ready, and keep leading while they wait to stop. Without this Service,
+# they do not wait.
 apiVersion: v1
 kind: Service
 metadata:
@@ -25,31 +25,24 @@ spec:
   publishNotReadyAddresses: true
   selector: {{- include "odradek.selector" . | nindent 4 }}
   ports:
-    - {name: client, port: 9092, targetPort: client}
+    {{- range $port, $number := include "odradek.clientPorts" . | fromYaml }}
+    - {name: {{ $port }}, port: {{ $number }}, targetPort: {{ $port }}}
+    {{- end }}
     - {name: controller, port: 9093, targetPort: controller}
     - {name: internal, port: 9094, targetPort: internal}
     - {name: metrics, port: 9404, targetPort: metrics}
-    {{- if (.Values.schemaRegistry).enabled }}
-    - {name: schema-registry, port: 8081, targetPort: schema-registry}
-    - {name: rest-proxy, port: 8082, targetPort: rest-proxy}
-    {{- end }}
-{{- $external := .Values.listeners.external }}
-{{- if $external.host }}
-{{- range $id := until (int .Values.brokers) }}
+{{- end }}
+{{- if (.Values.console).enabled }}
 ---
 apiVersion: v1
 kind: Service
 metadata:
-  name: {{ $name }}-{{ $id }}-external
-  {{- include "odradek.metadata" $ | nindent 2 }}
-  annotations: {{ toJson $external.annotations | replace "{id}" (toString $id) }}
+  name: {{ $name }}-console
+  {{- include "odradek.metadata" . | nindent 2 }}
 spec:
-  type: LoadBalancer
-  publishNotReadyAddresses: true
-  loadBalancerSourceRanges: {{ toJson $external.sourceRanges }}
-  selector:
-    statefulset.kubernetes.io/pod-name: {{ $name }}-{{ $id }}
+  # A session exists in the memory of one node.
+  sessionAffinity: ClientIP
+  selector: {{- include "odradek.roleSelector" . | nindent 4 }}
   ports:
-    - {name: external, port: 9095, targetPort: external}
-{{- end }}
+    - {name: console, port: 8080, targetPort: console, appProtocol: {{ include "odradek.consoleScheme" . }}}
 {{- end }}

@@ -1,0 +1,14 @@
+# Sourced by the scripts that ask a node's metrics port. The image has no curl.
+# shellcheck shell=bash
+
+# get HOST PATH: REPLY is the response's body. Returns 0 for the status 200, 2 if nothing listens, and otherwise 1.
+get() {
+  local response
+  REPLY=''
+  { exec 3<> "/dev/tcp/$1/9404"; } 2> /dev/null || return 2
+  printf 'GET %s HTTP/1.0\r\n\r\n' "$2" >&3
+  response=$(timeout 10 cat <&3) || true
+  exec 3>&-
+  REPLY=${response#*$'\r\n\r\n'}
+  [[ $response == HTTP/1.?' 200'* ]]
+}

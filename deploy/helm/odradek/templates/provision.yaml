@@ -1,0 +1,50 @@
+{{- /* Not after a rollback, which must not fail because a topic cannot get its former number of partitions back. */}}
+{{- if and (or .Values.users .Values.topics) (not .Values.stopped) (not .Values.idle) }}
+{{- $name := include "odradek.name" . }}
+{{- $users := list }}
+{{- range $i, $user := .Values.users }}
+  {{- $acls := list }}
+  {{- range .acls }}{{ $acls = append $acls (merge (deepCopy .) (dict "prefix" false)) }}{{ end }}
+  {{- $file := .password | empty | ternary "" (printf "/mnt/passwords/%d/password" $i) }}
+  {{- $users = append $users (dict "name" .name "passwordFile" $file "ownsAcls" (hasKey . "acls") "acls" $acls) }}
+{{- end }}
+{{- $topics := list }}
+{{- range .Values.topics }}
+  {{- $config := dict }}
+  {{- range $key, $value := .config }}{{ $_ := set $config $key (include "odradek.text" $value) }}{{ end }}
+  {{- $topics = append $topics (dict "name" .name "partitions" .partitions "replicas" .replicas "config" $config) }}
+{{- end }}
+{{- $servers := list }}
+{{- range until (min 3 .Values.brokers | int) }}
+  {{- $port := eq (include "odradek.interBrokerListener" $) "INTERNAL" | ternary 9094 9096 }}
+  {{- $servers = append $servers (printf "%s-%d.%s:%d" $name . (include "odradek.podsDomain" $) $port) }}
+{{- end }}
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: {{ $name }}-declaration
+  {{- include "odradek.metadata" . | nindent 2 }}
+data:
+  declaration.json: {{ dict "users" $users "topics" $topics | toJson | toJson }}
+---
+{{ include "odradek.job" (merge (dict "jobName" "provision" "hook" "post-install,post-upgrade" "task" "provision") .) }}
+          env:
+            - {name: SERVERS, value: {{ join "," $servers | quote }}}
+            {{- include "odradek.settingsVariables" . | nindent 12 }}
+          volumeMounts:
+            - {name: declaration, mountPath: /mnt/declaration, readOnly: true}
+            {{- range $i, $user := .Values.users }}
+            {{- if .password }}
+            - {name: password-{{ $i }}, mountPath: /mnt/passwords/{{ $i }}, readOnly: true}
+            {{- end }}
+            {{- end }}
+            {{- include "odradek.settingsMounts" . | nindent 12 }}
+      volumes:
+        - {name: declaration, configMap: {name: {{ $name }}-declaration}}
+        {{- range $i, $user := .Values.users }}
+        {{- with .password }}
+        - {name: password-{{ $i }}, secret: {secretName: {{ quote .name }}, items: [{key: {{ quote .key }}, path: password}]}}
+        {{- end }}
+        {{- end }}
+        {{- include "odradek.settingsVolumes" . | nindent 8 }}
+{{- end }}

@@ -1,0 +1,24 @@
+{{- /*
+An upgrade needs the check only if it lowers `brokers`, or if the renderer cannot see the cluster. A rollback renders nothing: it runs the hook of the
+revision to which it returns, which cannot know how many brokers there will be by then.
+*/}}
+{{- if ne (toString .Values.scaleDownCheck) "false" }}
+{{- $hooks := dict "rollback" 0 }}
+{{- $installed := include "odradek.installedBrokers" . | int }}
+{{- if or (not $installed) (gt $installed (int .Values.brokers)) }}{{ $_ := set $hooks "upgrade" $installed }}{{ end }}
+{{- range $action, $count := $hooks }}
+---
+{{ include "odradek.job" (merge (dict "jobName" (print $action "-check") "hook" (print "pre-" $action) "task" "check-scale-down") $) }}
+          env:
+            - {name: NAME, value: {{ include "odradek.name" $ | quote }}}
+            - {name: PODS_DOMAIN, value: {{ include "odradek.podsDomain" $ | quote }}}
+            - {name: BROKERS, value: {{ quote $.Values.brokers }}}
+            - {name: INSTALLED_BROKERS, value: {{ quote $count }}}
+          volumeMounts:
+            - {name: config, mountPath: /mnt/shared/config, readOnly: true}
+            - {name: tmp, mountPath: /tmp}
+      volumes:
+        - {name: config, configMap: {name: {{ include "odradek.configName" $ | quote }}}}
+        - {name: tmp, emptyDir: {}}
+{{- end }}
+{{- end }}

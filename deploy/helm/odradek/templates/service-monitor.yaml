@@ -1,0 +1,18 @@
+{{- if (.Values.serviceMonitor).enabled -}}
+apiVersion: monitoring.coreos.com/v1
+kind: ServiceMonitor
+metadata:
+  name: {{ include "odradek.name" . | quote }}
+  namespace: {{ .Release.Namespace | quote }}
+  labels: {{- merge (include "odradek.labels" . | fromYaml) (.Values.serviceMonitor.labels | default dict) | toYaml | nindent 4 }}
+spec:
+  # Only the Service of all nodes has this port, and it also lists those that are not ready.
+  selector:
+    matchLabels: {{- include "odradek.selector" . | nindent 6 }}
+  endpoints:
+    - port: metrics
+      interval: {{ .Values.serviceMonitor.interval | default "15s" }}
+      # The shipped alerts expect this job.
+      relabelings:
+        - {action: replace, targetLabel: job, replacement: kafka}
+{{- end }}
