@@ -96,6 +96,10 @@ def expect(what, actual, expected=True):
     say(f"ok      {what}" if _outcomes[-1] else f"FAILED  {what}: expected {expected!r}, got {actual!r}")
 
 
+def says(what, text, words):
+    expect(what, words if words in text else text, words)
+
+
 def verdict():
     print(f"{_outcomes.count(True)} passed, {_outcomes.count(False)} failed")
     sys.exit(0 if all(_outcomes) else 1)

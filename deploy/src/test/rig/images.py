@@ -22,7 +22,8 @@ def start_engine(plane, base_archive):
     plane.start("dockerd")
     until("the Docker engine", lambda: run("docker", "info", may_fail=True).returncode == 0, 60)
     run("iptables", "-P", "FORWARD", "ACCEPT")
-    run("docker", "import", "--change", "ENV JAVA_HOME=/opt/java PATH=/opt/java/bin:/usr/local/bin:/usr/bin:/bin", base_archive, BASE_IMAGE)
+    variables = "ENV JAVA_HOME=/opt/java PATH=/opt/java/bin:/usr/local/bin:/usr/bin:/bin:/usr/sbin:/sbin"
+    run("docker", "import", "--change", variables, base_archive, BASE_IMAGE)
     with tempfile.TemporaryDirectory(dir="/var/lib") as root:
         run("gcc", "-static", "-x", "c", "-o", f"{root}/pause", "-", input=PAUSE)
         _import(root, PAUSE_IMAGE, 'ENTRYPOINT ["/pause"]')

@@ -61,19 +61,24 @@ def start_node(plane):
         "apiVersion": "kubeproxy.config.k8s.io/v1alpha1", "kind": "KubeProxyConfiguration", "clientConnection": {"kubeconfig": str(plane.kubeconfig)},
         "mode": "iptables", "clusterCIDR": POD_NETWORK, "oomScoreAdj": 0,
         "conntrack": {"maxPerCore": 0, "tcpEstablishedTimeout": "0s", "tcpCloseWaitTimeout": "0s"}}))
-    # With the cache of a usual cluster, so that a restarted pod's name leads to its former address for a while.
+    cache_names(plane, False)
+    plane.start("coredns", "-conf", plane.work / "Corefile")
+    threading.Thread(target=_provision_volumes, args=[plane], daemon=True).start()
+    until("the node", lambda: any(not node["spec"].get("taints") for node in plane.api("/api/v1/nodes")["items"]), 120)
+
+
+def cache_names(plane, is_on):
+    """With the cache of a usual cluster, a replaced pod's name leads to its former address for 30 s. CoreDNS reads the file again within 3 s."""
     (plane.work / "Corefile").write_text(f""".:53 {{
         bind {NODE_ADDRESS}
+        reload 2s 1s
         kubernetes cluster.local {{
             kubeconfig {plane.kubeconfig} own
             ttl 30
         }}
-        cache 30
+        {"cache 30" if is_on else ""}
     }}
     """)
-    plane.start("coredns", "-conf", plane.work / "Corefile")
-    threading.Thread(target=_provision_volumes, args=[plane], daemon=True).start()
-    until("the node", lambda: any(not node["spec"].get("taints") for node in plane.api("/api/v1/nodes")["items"]), 120)
 
 
 def _provision_volumes(plane):
