@@ -1,4 +1,4 @@
-# The manual is docs/operate/kubernetes.md.
+# The manual begins with docs/operate/kubernetes.md.
 
 # Built from deploy/Dockerfile and pushed to your own registry. Repository and tag are required.
 image:
@@ -102,14 +102,15 @@ storage:
   # Empty: the default StorageClass.
   className: ""
 
-# Tiered storage in an S3 bucket. Disabled while `url` is empty. Its other keys go into `config`.
+# Tiered storage in an S3 bucket or an Azure container. Disabled while `url` is empty. Its other keys go into `config`.
 tieredStorage:
-  # s3://BUCKET or s3://BUCKET/PREFIX.
+  # s3://BUCKET/PREFIX or azure://CONTAINER/PREFIX. The prefix is optional.
   url: ""
+  # Only for S3.
   region: ""
-  # For a server other than Amazon S3, such as https://minio.example.com:9000.
+  # For a server other than Amazon's or Microsoft's, such as https://minio.example.com:9000.
   endpoint: ""
-  # A Secret with a static access key. Without a name, the pods use the role of their service account.
+  # A Secret with a static S3 access key. Without a name, the pods use the role of their service account. Azure's credential goes into `secretConfig`.
   credentials: {secretName: "", accessKeyIdKey: AWS_ACCESS_KEY_ID, secretAccessKeyKey: AWS_SECRET_ACCESS_KEY}
 
 # New volumes are restored from a backup in the bucket instead of being formatted. Remove it once all pods are ready.

@@ -163,7 +163,7 @@ after some preparation, which the chart cannot see, needs `confirm`. Every other
   {{- $_ := set $rules "(^node\\.principal|ssl\\.(client\\.auth|principal\\.mapping\\.rules|(key|trust)store\\.location|truststore\\.certificates))$" "Check that old pods, new pods and clients accept each other's certificates." }}
 {{- end }}
 {{- if hasKey .old "remote.log.storage.url" }}
-  {{- $_ := set $rules "^remote\\.log\\.storage\\.(url|s3\\.endpoint)$" "Tiered records stay in the old bucket; see docs/operate/move-bucket.md." }}
+  {{- $_ := set $rules "^remote\\.log\\.storage\\.(url|s3\\.endpoint|azure\\.(endpoint|account\\.name))$" "Tiered records stay in the old bucket; see docs/operate/move-bucket.md." }}
 {{- end }}
 {{- if hasKey .old "delegation.token.secret.key" }}
   {{- $_ := set $rules "^delegation\\.token\\.secret\\.key$" "All delegation tokens become invalid." }}

@@ -12,8 +12,10 @@
 {{- end }}
 
 {{- with .Values.tieredStorage }}
-  {{- if and (or .url .region .endpoint (.credentials).secretName) (not (regexMatch "^\\s*(?i:s3)://[^/@]+(/|\\s*$)" (.url | default ""))) }}
-    {{- fail "No bucket is set: set tieredStorage.url to s3://BUCKET or s3://BUCKET/PREFIX." }}
+  {{- if and (or .url .region .endpoint (.credentials).secretName) (not (regexMatch "^\\s*(?i:s3|azure)://[^/@]+(/|\\s*$)" (.url | default ""))) }}
+    {{- fail "No bucket is set: set tieredStorage.url to s3://BUCKET/PREFIX or azure://CONTAINER/PREFIX. The prefix is optional." }}
+  {{- else if and (eq (include "odradek.storeKind" $) "azure") (or .region (.credentials).secretName) }}
+    {{- fail "tieredStorage.region and tieredStorage.credentials are only for S3: remove them, and put Azure's credential into secretConfig." }}
   {{- end }}
 {{- end }}
 
@@ -37,8 +39,8 @@
   {{- end }}
 {{- end }}
 {{- range $key, $value := .Values.config }}
-  {{- if and (regexMatch "^remote\\.log\\.storage\\.s3\\.(secret\\.access\\.key|session\\.token)$" $key) $value (not (contains "${" (toString $value))) }}
-    {{- fail (printf "%s would be stored in a ConfigMap: use tieredStorage.credentials or secretConfig." $key) }}
+  {{- if and (regexMatch "^remote\\.log\\.storage\\.(s3\\.(secret\\.access\\.key|session\\.token)|azure\\.(account\\.key|sas\\.token|connection\\.string))$" $key) $value (not (contains "${" (toString $value))) }}
+    {{- fail (printf "%s would be stored in a ConfigMap: use secretConfig, or tieredStorage.credentials for S3." $key) }}
   {{- end }}
   {{- if and (kindIs "float64" $value) (ge (float64 $value) 9007199254740992.0) }}
     {{- fail (printf "Helm rounds a number as large as that of %s: put it in quotes." $key) }}

@@ -19,7 +19,7 @@
   "transaction.state.log.min.isr" (max 1 (sub $replicas 1)) }}
 {{- with .Values.tieredStorage }}
   {{- if .url }}{{ $_ := set $settings "remote.log.storage.system.enable" true }}{{ end }}
-  {{- range $key, $value := dict "url" .url "s3.region" .region "s3.endpoint" .endpoint }}
+  {{- range $key, $value := dict "url" .url "s3.region" .region (print (include "odradek.storeKind" $) ".endpoint") .endpoint }}
     {{- if $value }}{{ $_ := set $settings (print "remote.log.storage." $key) $value }}{{ end }}
   {{- end }}
 {{- end }}
@@ -40,6 +40,11 @@
 {{- range $key, $value := $settings -}}
 {{ $key }}={{ include "odradek.text" $value | trim | replace "\\" "\\\\" | replace "\n" "\\n" | replace "\r" "\\r" }}
 {{ end }}
+{{- end }}
+
+{{/* The word in the keys of the object store's own settings. */}}
+{{- define "odradek.storeKind" -}}
+{{ (.Values.tieredStorage).url | default "" | trim | lower | hasPrefix "azure:" | ternary "azure" "s3" }}
 {{- end }}
 
 {{- define "odradek.hasOwnTruststore" -}}
