@@ -12,6 +12,7 @@ revision to which it returns, which cannot know how many brokers there will be b
           env:
             - {name: NAME, value: {{ include "odradek.name" $ | quote }}}
             - {name: PODS_DOMAIN, value: {{ include "odradek.podsDomain" $ | quote }}}
+            - {name: ACTION, value: {{ $action }}}
             - {name: BROKERS, value: {{ quote $.Values.brokers }}}
             - {name: INSTALLED_BROKERS, value: {{ quote $count }}}
           volumeMounts:

@@ -24,4 +24,7 @@ for ((id = BROKERS; ; id++)); do
     status=1
   fi
 done
+if [[ $status != 0 && $ACTION == rollback ]]; then
+  echo "Helm refuses upgrades while this rollback is pending. Repeat it after that, or roll back to the revision that helm history shows as deployed."
+fi
 exit $status
