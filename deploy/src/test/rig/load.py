@@ -48,6 +48,7 @@ class Load:
         """Produces with acks=all from before the block until after it, and then checks every record so far."""
         number = next(_numbers)
         log = self.work / f"producer-{number}.log"
+        log.unlink(missing_ok=True)
         producer = start(log, *client.command("kafka-verifiable-producer.sh", "--topic", TOPIC, "--acks", -1, "--throughput", 50, "--value-prefix", number))
 
         def await_more():
