@@ -62,9 +62,7 @@ final class PagesTest {
             "docs/internals",
             "docs/reference/benchmarks.md",
             "docs/reference/configuration.md",
-            "docs/reference/metrics.md",
-            // These have yet to move such statements to the upgrade page.
-            "docs/operate/kubernetes.md");
+            "docs/reference/metrics.md");
 
     static List<Path> files(String directory, String suffix) throws IOException {
         return files(suffix).stream()
