@@ -100,9 +100,9 @@ public final class ProvisionCommand extends Tool {
     private static String remedy(Throwable cause) {
         String tooEarly = " If this upgrade restarts the pods with that setting, repeat it with --wait.";
         if (cause instanceof AuthorizationException) {
-            return " Add the brokers' own principal, such as the subject of their certificate, to super.users."
+            return "\nAdd the brokers' own principal, such as the subject of their certificate, to super.users."
                     + tooEarly;
         }
-        return cause instanceof SecurityDisabledException ? " ACLs need authorizer.class.name." + tooEarly : "";
+        return cause instanceof SecurityDisabledException ? "\nACLs need authorizer.class.name." + tooEarly : "";
     }
 }
