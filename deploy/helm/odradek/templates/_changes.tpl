@@ -51,7 +51,7 @@ after some preparation, which the chart cannot see, needs `confirm`. Every other
 
   {{- $needsConversion := ":v?0\\.[123]\\.[^:/]*$" }}
   {{- if and (regexMatch $needsConversion (include "odradek.image" .)) (not (regexMatch $needsConversion $container.image)) (not .Values.downgradeWith) }}
-    {{- fail (printf "Release 0.3.0 and earlier need the volumes converted: follow 'Roll back' in docs/operate/upgrade.md, and set downgradeWith=%s." $container.image) }}
+    {{- fail (printf "Release 0.3.0 and earlier need the volumes converted: follow 'With the image or the Helm chart' in docs/operate/upgrade.md, and set downgradeWith=%s." $container.image) }}
   {{- end }}
   {{- $users := get (include "odradek.record" . | fromYaml) "odradek.io/users" | fromJsonArray }}
   {{- range get ($set.metadata.annotations | default dict) "odradek.io/users" | default "[]" | fromJsonArray }}
