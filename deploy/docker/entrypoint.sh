@@ -1,6 +1,8 @@
 #!/usr/bin/env bash
 # Starts the image's node: writes its configuration, formats its directories if they are new, and becomes the node.
 set -euo pipefail
+# A container's first process gets only the signals that it handles. Bash first lets the current step end.
+trap 'exit 0' TERM INT
 
 . "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/prepare.sh"
 

@@ -2,6 +2,8 @@
 # kafka-server-start.sh [-daemon] server.properties [--override key=value]...
 # Becomes the node: this process turns into the JVM. With -daemon it leaves the node behind and returns, with 1 if the node does not run.
 set -euo pipefail
+# A container's first process gets only the signals that it handles.
+if [ $$ = 1 ]; then trap 'exit 0' TERM INT; fi
 bin=${BASH_SOURCE[0]%/*}; [ -r "$bin/odradek-env.sh" ] || bin=$(dirname "$(readlink -f "${BASH_SOURCE[0]}")"); . "$bin/odradek-env.sh"
 
 usage() { echo "USAGE: $0 [-daemon] server.properties [--override property=value]*"; }

@@ -42,6 +42,14 @@ final class ImageMaintenanceIT {
         assertFalse(Files.exists(image.resolve("data/data-format")));
     }
 
+    /** The kernel drops a signal for a container's first process unless that process handles it. */
+    @Test
+    void theEntryPointHandlesAStopWhileItFormats() throws Exception {
+        Path slow = image.resolve("docker/format.sh");
+        Files.writeString(slow, "#!/bin/sh\necho Formatting; sleep 3\n");
+        assertEquals(0, stopAfter("entrypoint.sh", "Formatting"));
+    }
+
     @Test
     void neitherIdlingNorADowngradeFormatsABlankVolume() throws Exception {
         assertEquals(0, stopAfter("idle.sh", "is idle"));
