@@ -18,6 +18,11 @@ after some preparation, which the chart cannot see, needs `confirm`. Every other
   {{- end }}
 {{- end }}
 
+{{- $leftOut := printf "data-%s-%d" $name (int .Values.brokers) }}
+{{- if and (not $set) (lookup "v1" "PersistentVolumeClaim" .Release.Namespace $leftOut) (ne (int .Values.confirm) (int .Release.Revision)) }}
+  {{- fail (printf "The volume %s exists, but no broker would use it. Raise brokers, or add --set confirm=%d if it has no replicas." $leftOut .Release.Revision) }}
+{{- end }}
+
 {{- if $set }}
   {{- $change := dict "root" . "set" $set "risks" list "isSettled" true "isStopped" true }}
   {{- range $isController := list false true }}
@@ -42,16 +47,27 @@ after some preparation, which the chart cannot see, needs `confirm`. Every other
     {{- $new := dict "properties" (include "odradek.properties" $) "env" (include "odradek.nodeVariables" $ | fromYamlArray) "checksums" $after }}
     {{- $_ := set $change "old" (include "odradek.effectiveSettings" $old | fromJson) }}
     {{- $_ := set $change "new" (include "odradek.effectiveSettings" $new | fromJson) }}
+    {{- range $set.spec.template.spec.volumes }}
+      {{- if eq .name "tls" }}{{ $_ := set $change.old "tls.secretName" .secret.secretName }}{{ end }}
+    {{- end }}
+    {{- with ($.Values.tls).secretName }}{{ $_ := set $change.new "tls.secretName" . }}{{ end }}
     {{- include "odradek.nodeTrafficChanges" $change }}
+    {{- include "odradek.storageChanges" $change }}
     {{- include "odradek.firstStartChanges" $change }}
     {{- include "odradek.accessChanges" $change }}
   {{- else }}
     {{- include "odradek.risk" (list $change (printf "The ConfigMap %s is missing, so the new settings cannot be compared with the installed ones." $configName)) }}
   {{- end }}
 
-  {{- $needsConversion := ":v?0\\.[123]\\.[^:/]*$" }}
+  {{- $needsConversion := ":v?0\\.[123]\\.[^:/@]*(@.*)?$" }}
   {{- if and (regexMatch $needsConversion (include "odradek.image" .)) (not (regexMatch $needsConversion $container.image)) (not .Values.downgradeWith) }}
     {{- fail (printf "Release 0.3.0 and earlier need the volumes converted: follow 'With the image or the Helm chart' in docs/operate/upgrade.md, and set downgradeWith=%s." $container.image) }}
+  {{- end }}
+  {{- with lookup "v1" "Service" .Release.Namespace (print $name "-external") }}
+    {{- $isMoved := and (include "odradek.firstNodePort" $) (ne (int (first .spec.ports).nodePort) (int (include "odradek.bootstrapNodePort" $))) }}
+    {{- if and (eq (get (.metadata.annotations | default dict) "meta.helm.sh/release-name") $.Release.Name) (or (not ($.Values.listeners.external.bootstrap).enabled) $isMoved) }}
+      {{- include "odradek.risk" (list $change "The external bootstrap address changes or goes away. Give its clients another one first.") }}
+    {{- end }}
   {{- end }}
   {{- $users := get (include "odradek.record" . | fromYaml) "odradek.io/users" | fromJsonArray }}
   {{- range get ($set.metadata.annotations | default dict) "odradek.io/users" | default "[]" | fromJsonArray }}
@@ -110,6 +126,20 @@ after some preparation, which the chart cannot see, needs `confirm`. Every other
 {{- end }}
 {{- end }}
 
+{{/* Changes that can cut the nodes off from their data, or stop writes to it. A variable in `env` can override what the chart sets. */}}
+{{- define "odradek.storageChanges" -}}
+{{- range $key := list "log.dirs" "metadata.log.dir" }}
+  {{- if ne (get $.old $key) (get $.new $key) }}
+    {{- include "odradek.risk" (list $ (printf "%s changes, so the nodes would start without their data. Remove its variable from env, or move the data first." $key)) }}
+  {{- end }}
+{{- end }}
+{{- $before := get .old "min.insync.replicas" | int }}
+{{- $after := get .new "min.insync.replicas" | int }}
+{{- if and $before (gt $after $before) }}
+  {{- include "odradek.risk" (list . (printf "min.insync.replicas rises to %d, so a topic with no more replicas than that stops accepting writes whenever one of its pods restarts. Keep it at %d in config until the topics, including the internal ones, have more replicas." $after $before)) }}
+{{- end }}
+{{- end }}
+
 {{/* Values that only a blank volume reads. */}}
 {{- define "odradek.firstStartChanges" -}}
 {{- with get .new "STORAGE_FORMAT_ARGS" }}
@@ -136,6 +166,10 @@ after some preparation, which the chart cannot see, needs `confirm`. Every other
   {{- end }}
 {{- end }}
 
+{{- if and (hasKey .old "SCHEMAS_SCHEME") (hasKey .new "SCHEMAS_SCHEME") (ne .old.SCHEMAS_SCHEME .new.SCHEMAS_SCHEME) }}
+  {{- include "odradek.risk" (list . (printf "The schema registry and the REST proxy change from %s to %s, and on a secured cluster their clients need a password. Change those clients at the same time." .old.SCHEMAS_SCHEME .new.SCHEMAS_SCHEME)) }}
+{{- end }}
+
 {{- $enforces := dict }}
 {{- range $when, $settings := pick . "old" "new" }}
   {{- $_ := set $enforces $when (and (hasKey $settings "authorizer.class.name") (ne (get $settings "authorizer.audit.only" | lower) "true")) }}
@@ -160,10 +194,10 @@ after some preparation, which the chart cannot see, needs `confirm`. Every other
   {{- $_ := set $lists "sasl\\.enabled\\.mechanisms$" "," }}
 {{- end }}
 {{- if and (contains "SSL" $protocols) (not $isMigrating) }}
-  {{- $_ := set $rules "(^node\\.principal|ssl\\.(client\\.auth|principal\\.mapping\\.rules|(key|trust)store\\.location|truststore\\.certificates))$" "Check that old pods, new pods and clients accept each other's certificates." }}
+  {{- $_ := set $rules "(^node\\.principal|^tls\\.secretName|ssl\\.(client\\.auth|principal\\.mapping\\.rules|(key|trust)store\\.location|truststore\\.certificates))$" "Check that old pods, new pods and clients accept each other's certificates." }}
 {{- end }}
 {{- if hasKey .old "remote.log.storage.url" }}
-  {{- $_ := set $rules "^remote\\.log\\.storage\\.(url|s3\\.endpoint|azure\\.(endpoint|account\\.name))$" "Tiered records stay in the old bucket; see docs/operate/move-bucket.md." }}
+  {{- $_ := set $rules "^remote\\.log\\.storage\\.(system\\.enable|url|s3\\.endpoint|azure\\.(endpoint|account\\.name))$" "Tiered records stay in the old bucket; see docs/operate/move-bucket.md." }}
 {{- end }}
 {{- if hasKey .old "delegation.token.secret.key" }}
   {{- $_ := set $rules "^delegation\\.token\\.secret\\.key$" "All delegation tokens become invalid." }}
@@ -178,8 +212,9 @@ after some preparation, which the chart cannot see, needs `confirm`. Every other
     {{- /* Of a list, only a removed entry matters. */}}
     {{- range $pattern, $separator := $lists }}
       {{- if regexMatch $pattern $key }}
-        {{- range nospace $old | splitList $separator | compact }}
-          {{- if not (nospace $new | splitList $separator | has .) }}
+        {{- $common := regexReplaceAll "^listener\\.name\\.[^.]+\\." $key "" }}
+        {{- range $old | default (get $.old $common) | nospace | splitList $separator | compact }}
+          {{- if not ($new | default (get $.new $common) | nospace | splitList $separator | has .) }}
             {{- include "odradek.risk" (list $ (printf "%s no longer has %s. Check that no client or node depends on it." $key .)) }}
           {{- end }}
         {{- end }}

@@ -64,9 +64,9 @@ rest-proxy: 8082
 {{ (.Values.listeners.external.bootstrap).nodePort | default 30099 | int }}
 {{- end }}
 
-{{/* The HTTP listeners use TLS if the client listener does. */}}
+{{/* The HTTP listeners use TLS if the client listener does, or if they may take the passwords of the alternate one. */}}
 {{- define "odradek.httpScheme" -}}
-{{ hasSuffix "SSL" .Values.listeners.client.protocol | ternary "https" "http" }}
+{{ or (hasSuffix "SSL" .Values.listeners.client.protocol) (eq (toString (.Values.listeners.alternate).protocol) "SASL_SSL") | ternary "https" "http" }}
 {{- end }}
 
 {{/* The console may take the passwords of any SASL listener, so it uses TLS if one of those does. */}}

@@ -7,6 +7,9 @@
 {{- if not (and .Values.image.repository .Values.image.tag) }}
   {{- fail "No image is set: build deploy/Dockerfile, push it, and set image.repository and image.tag." }}
 {{- end }}
+{{- if eq (toString .Values.downgradeWith) (include "odradek.image" .) }}
+  {{- fail "downgradeWith is the image itself, so the volumes would be converted back at every start: set downgradeWith to an empty value." }}
+{{- end }}
 {{- if and (gt (int .Values.controllers) (int .Values.brokers)) (not (.Values.dedicatedControllers).enabled) }}
   {{- fail (printf "%v controllers need as many pods, but brokers is %v: raise brokers, or lower controllers in a new cluster." .Values.controllers .Values.brokers) }}
 {{- end }}
@@ -124,7 +127,7 @@
 {{- end }}
 
 {{- define "odradek.declarationRefusals" -}}
-{{- if and (or .Values.users .Values.topics) (regexMatch ":v?0\\.[1-4]\\.[^:/]*$" (include "odradek.image" .)) }}
+{{- if and (or .Values.users .Values.topics) (regexMatch ":v?0\\.[1-4]\\.[^:/@]*(@.*)?$" (include "odradek.image" .)) }}
   {{- fail "users and topics need an image of 0.5.0 or later: remove them. What they have created stays." }}
 {{- end }}
 {{- range $kind, $declared := pick .Values "users" "topics" }}

@@ -4,7 +4,9 @@
 - {name: PODS_DOMAIN, value: {{ include "odradek.podsDomain" . | quote }}}
 - {name: CLUSTER_ID, value: {{ include "odradek.clusterId" . | quote }}}
 - {name: ADDRESS_WAIT_SECONDS, value: {{ include "odradek.addressWait" . | quote }}}
-{{- with (include "odradek.roleValues" . | fromYaml).heap }}
+{{- $heap := (include "odradek.roleValues" . | fromYaml).heap }}
+{{- range .Values.env }}{{ if eq .name "KAFKA_HEAP_OPTS" }}{{ $heap = "" }}{{ end }}{{ end }}
+{{- with $heap }}
 - {name: KAFKA_HEAP_OPTS, value: -Xms32m -Xmx{{ . }}}
 {{- end }}
 {{- if eq (toString .Values.logFormat) "json" }}
