@@ -4,9 +4,6 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.Map;
@@ -54,15 +51,12 @@ public final class LegacyPemKeys {
         }
     }
 
-    /** Changes the settings of an Apache Kafka client, if its PEM keystore has a legacy key, to hold that key inline. */
-    public static void convertKeystore(Map<String, String> settings) throws IOException {
-        if (!"PEM".equals(settings.get("ssl.keystore.type"))) {
-            return;
-        }
-        String location = settings.getOrDefault("ssl.keystore.location", "");
-        String pem = location.isEmpty()
-                ? settings.getOrDefault("ssl.keystore.key", "")
-                : Files.readString(Path.of(location), StandardCharsets.ISO_8859_1);
+    /**
+     * Changes the settings of an Apache Kafka client, if its PEM keystore has a legacy key, to hold that key inline.
+     *
+     * @param pem the content of that keystore
+     */
+    public static void convertKeystore(Map<String, String> settings, String pem) throws IOException {
         String converted = toPkcs8(pem);
         if (!converted.equals(pem)) {
             // The client picks the blocks that it needs from the text.

@@ -19,6 +19,7 @@ import io.odradek.broker.net.limit.ConnectionRateQuota;
 import io.odradek.broker.net.limit.IpConnectionRateQuota;
 import io.odradek.broker.sasl.LoginSettings;
 import io.odradek.broker.sasl.SaslMechanism;
+import io.odradek.broker.tls.EndedInputGate;
 import io.odradek.broker.tls.ListenerTls;
 import java.io.IOException;
 import java.net.BindException;

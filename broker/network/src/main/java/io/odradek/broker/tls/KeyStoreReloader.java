@@ -3,6 +3,7 @@ package io.odradek.broker.tls;
 import io.odradek.config.key.ConfigKey;
 import io.odradek.log.io.Disk;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.time.Instant;
 import java.util.Optional;
@@ -98,6 +99,11 @@ public final class KeyStoreReloader<T> {
      */
     public boolean isOwnPrincipal(String user) {
         return ownPrincipals.contains(user);
+    }
+
+    /** Reads the text of the keystore, which must be in PEM format. Blocks. */
+    public String readPemKeystore() throws TlsException {
+        return new String(settings().keys().read(disk), StandardCharsets.ISO_8859_1);
     }
 
     private String user(String subject) throws TlsException {

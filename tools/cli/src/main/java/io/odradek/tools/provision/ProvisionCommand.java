@@ -8,6 +8,7 @@ import io.odradek.tools.cli.Launcher;
 import io.odradek.tools.cli.PropertyArguments;
 import io.odradek.tools.cli.Tool;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -65,7 +66,14 @@ public final class ProvisionCommand extends Tool {
         Properties node = PropertyArguments.load(nodeConfig);
         ConfigProviders.resolve(node);
         Map<String, String> login = NodeLogin.of(node);
-        LegacyPemKeys.convertKeystore(login);
+        if ("PEM".equals(login.get("ssl.keystore.type"))) {
+            String location = login.getOrDefault("ssl.keystore.location", "");
+            LegacyPemKeys.convertKeystore(
+                    login,
+                    location.isEmpty()
+                            ? login.getOrDefault("ssl.keystore.key", "")
+                            : Files.readString(Path.of(location), StandardCharsets.ISO_8859_1));
+        }
         Properties client = new Properties();
         client.putAll(login);
         client.put("bootstrap.servers", bootstrapServers);

@@ -41,20 +41,27 @@ record ProxyClientSettings(Map<String, String> overrides) {
             settings.put("ssl.endpoint.identification.algorithm", stores.verifiesHostNames() ? "https" : "");
             addStore(settings, "ssl.truststore.", stores.trust(), "certificates");
             if (listener.requiresCertificate()
-                    && addStore(settings, "ssl.keystore.", stores.keys(), "key", "certificate.chain")
-                    && !stores.keyPassword().isEmpty()) {
-                settings.put("ssl.key.password", stores.keyPassword());
+                    && addStore(settings, "ssl.keystore.", stores.keys(), "key", "certificate.chain")) {
+                if (!stores.keyPassword().isEmpty()) {
+                    settings.put("ssl.key.password", stores.keyPassword());
+                }
+                if (stores.keys().isPem()) {
+                    convertLegacyKey(settings, tls);
+                }
             }
-        }
-        try {
-            LegacyPemKeys.convertKeystore(settings);
-        } catch (IOException e) {
-            throw new UncheckedIOException("Failed to read the node's keystore", e);
         }
         settings.putAll(overrides);
         // Brokers create no topics for this id, so it cannot be overridden.
         settings.put("client.id", HttpService.PROXY.clientId());
         return settings;
+    }
+
+    private static void convertLegacyKey(Map<String, String> settings, ListenerTls tls) {
+        try {
+            LegacyPemKeys.convertKeystore(settings, tls.keys().readPemKeystore());
+        } catch (IOException e) {
+            throw new UncheckedIOException("Failed to read the node's keystore", e);
+        }
     }
 
     Map<String, String> withPassword(KafkaListener listener, Credentials.Basic basic, LoginResult.Accepted login) {

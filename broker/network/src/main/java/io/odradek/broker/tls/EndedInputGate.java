@@ -1,4 +1,4 @@
-package io.odradek.broker.net;
+package io.odradek.broker.tls;
 
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
@@ -10,8 +10,8 @@ import io.netty.channel.socket.DuplexChannel;
  * Netty's epoll transport throws if it has already taken the socket out of its set. Stateless.
  */
 @ChannelHandler.Sharable
-final class EndedInputGate extends ChannelOutboundHandlerAdapter {
-    static final EndedInputGate INSTANCE = new EndedInputGate();
+public final class EndedInputGate extends ChannelOutboundHandlerAdapter {
+    public static final EndedInputGate INSTANCE = new EndedInputGate();
 
     private EndedInputGate() {}
 
