@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.odradek.common.text.LegacyPemKeys;
 import java.io.IOException;
 import java.io.InputStream;
 import java.math.BigInteger;
@@ -11,8 +12,11 @@ import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.interfaces.ECPrivateKey;
 import java.security.interfaces.RSAPrivateKey;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -61,6 +65,17 @@ final class PemParserTest {
     @CsvSource({"node-1-legacy.pem, node-1.pem", "other-legacy.pem, other.pem"})
     void legacyKeysAreTheSameAsInPkcs8(String legacy, String pkcs8) throws Exception {
         assertEquals(secretOf(pkcs8), secretOf(legacy));
+    }
+
+    @Test
+    void aClientGetsALegacyKeyInlineInPkcs8() throws Exception {
+        var settings = new HashMap<>(Map.of("ssl.keystore.location", "node.pem"));
+        LegacyPemKeys.convertKeystore(settings, text("node-1.pem"));
+        assertEquals(Map.of("ssl.keystore.location", "node.pem"), settings);
+
+        LegacyPemKeys.convertKeystore(settings, text("node-1-legacy.pem"));
+        assertEquals(Set.of("ssl.keystore.key", "ssl.keystore.certificate.chain"), settings.keySet());
+        assertTrue(settings.values().stream().allMatch(pem -> pem.contains("-----BEGIN PRIVATE KEY-----")));
     }
 
     private static List<BigInteger> secretOf(String file) throws Exception {

@@ -59,7 +59,7 @@ final class ObjectStoreSetupTest {
     void everySettingIsDeclaredAndSecretsAreNeitherDescribedNorLogged() {
         for (StoreSetting setting : StoreSetting.values()) {
             assertEquals(
-                    setting.key().matches(".*(access\\.key|token).*"),
+                    setting.key().matches(".*((access|account)\\.key|token|connection\\.string).*"),
                     Objects.requireNonNull(BrokerKeys.find(setting.key())).sensitive(),
                     setting.key());
         }
