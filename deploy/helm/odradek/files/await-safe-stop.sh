@@ -8,10 +8,16 @@ set -uo pipefail
 # The Service of all nodes is gone, though DNS works, after `helm uninstall` or with `stopped`. No other node will come back then.
 is_cluster_ending() { ! getent hosts "$PODS_DOMAIN." && getent hosts "kubernetes.default.${PODS_DOMAIN#*.*.}."; } > /dev/null
 
+# A node that does not listen yet may have no signal handler either, and the kernel then drops the one SIGTERM that Kubernetes sends.
+repeat_signal() { while sleep 2; do kill -TERM 1; done < /dev/null > /dev/null 2>&1 & }
+
 misses=0
 until get "${BIND_ADDRESS:-localhost}" /health/safe-to-stop; do
   # A node that does not listen serves nobody.
-  if [ $? = 2 ]; then exit 0; fi
+  if [ $? = 2 ]; then
+    repeat_signal
+    exit 0
+  fi
   # One lost DNS response must not end the wait.
   if ! is_cluster_ending; then misses=0; elif ((++misses == 3)); then exit 0; fi
   if ((SECONDS >= $1)); then
