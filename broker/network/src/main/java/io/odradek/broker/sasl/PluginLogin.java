@@ -29,12 +29,12 @@ public record PluginLogin(String mechanism, RefreshingCredential<SaslClientPlugi
         }
     }
 
-    /** Empty, because only the plug-in knows it. */
     @Override
     public boolean hasFixedUser() {
         return false;
     }
 
+    /** Empty, because only the plug-in knows it. */
     @Override
     public String user() {
         return "";

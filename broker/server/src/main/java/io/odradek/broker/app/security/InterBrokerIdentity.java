@@ -13,7 +13,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Who brokers are to each other.
+ * The principals with which brokers authenticate at the inter-broker listener.
  *
  * @param login null unless the inter-broker listener uses SASL
  */
