@@ -12,7 +12,7 @@ spec:
   endpoints:
     - port: metrics
       interval: {{ .Values.serviceMonitor.interval | default "15s" }}
-      # The shipped alerts expect this job.
+      # The shipped alerts and dashboards take each job for a cluster.
       relabelings:
-        - {action: replace, targetLabel: job, replacement: kafka}
+        - {action: replace, targetLabel: job, replacement: "kafka/{{ .Release.Namespace }}/{{ include "odradek.name" . }}"}
 {{- end }}

@@ -1,9 +1,10 @@
 # Rules for Prometheus. Each names the problem and the first step; docs/reference/metrics.md explains the metrics.
+# Each job is one cluster, and is named kafka or kafka/NAME.
 groups:
   - name: odradek
     rules:
       - alert: KafkaNodeDown
-        expr: up{job="kafka"} == 0
+        expr: up{job=~"kafka(/.+)?"} == 0
         for: 1m
         labels: {severity: warning}
         annotations:
@@ -12,7 +13,7 @@ groups:
 
       # Also covers a broker that responds to Prometheus but cannot reach the controllers, or that service discovery has dropped.
       - alert: KafkaBrokerFenced
-        expr: max(kafka_controller_kafkacontroller_fencedbrokercount) > 0
+        expr: max by (job) (kafka_controller_kafkacontroller_fencedbrokercount) > 0
         for: 5m
         labels: {severity: warning}
         annotations:
@@ -20,7 +21,10 @@ groups:
           action: "Start them, or check their network. Remove a permanently lost broker with kafka-cluster.sh unregister."
 
       - alert: KafkaNoActiveController
-        expr: sum(kafka_controller_kafkacontroller_activecontrollercount) < 1 or absent(kafka_controller_kafkacontroller_activecontrollercount)
+        expr: >-
+          sum by (job) (kafka_controller_kafkacontroller_activecontrollercount) < 1
+          or (count by (job) (up{job=~"kafka(/.+)?"}) unless count by (job) (kafka_controller_kafkacontroller_activecontrollercount))
+          or absent(kafka_controller_kafkacontroller_activecontrollercount or up{job=~"kafka(/.+)?"})
         for: 30s
         labels: {severity: critical}
         annotations:
@@ -28,7 +32,7 @@ groups:
           action: "Start the controllers that are down; a majority of them must be able to reach each other."
 
       - alert: KafkaOfflinePartitions
-        expr: max(kafka_controller_kafkacontroller_offlinepartitionscount) > 0
+        expr: max by (job) (kafka_controller_kafkacontroller_offlinepartitionscount) > 0
         for: 30s
         labels: {severity: critical}
         annotations:
@@ -36,7 +40,7 @@ groups:
           action: "kafka-topics.sh --describe --unavailable-partitions lists them and their replicas: start those brokers."
 
       - alert: KafkaUnderMinIsr
-        expr: sum(kafka_server_replicamanager_underminisrpartitioncount) > 0
+        expr: sum by (job) (kafka_server_replicamanager_underminisrpartitioncount) > 0
         for: 1m
         labels: {severity: critical}
         annotations:
@@ -44,7 +48,7 @@ groups:
           action: "kafka-topics.sh --describe --under-min-isr-partitions lists them: start the missing brokers."
 
       - alert: KafkaUnderReplicated
-        expr: sum(kafka_server_replicamanager_underreplicatedpartitions) > 0
+        expr: sum by (job) (kafka_server_replicamanager_underreplicatedpartitions) > 0
         for: 10m
         labels: {severity: warning}
         annotations:
@@ -52,7 +56,7 @@ groups:
           action: "A broker is down, or slower than the others: compare their disks and networks."
 
       - alert: KafkaPartitionsDependOnOneRack
-        expr: sum(odradek_rack_dependent_partitions) > 0
+        expr: sum by (job) (odradek_rack_dependent_partitions) > 0
         for: 15m
         labels: {severity: warning}
         annotations:
@@ -60,7 +64,7 @@ groups:
           action: "kafka-explain.sh names them, and kafka-balance.sh spreads their replicas."
 
       - alert: KafkaRackFallback
-        expr: sum(odradek_rack_fallback_partitions) > 0
+        expr: sum by (job) (odradek_rack_fallback_partitions) > 0
         for: 1m
         labels: {severity: critical}
         annotations:
@@ -118,7 +122,7 @@ groups:
           action: "Lower retention.ms of the largest topics (kafka_log_log_size), or add a disk or a broker."
 
       - alert: KafkaConsumerGroupFallsBehind
-        expr: sum by (consumergroup, topic) (kafka_consumergroup_lag) > 1000 and sum by (consumergroup, topic) (deriv(kafka_consumergroup_lag[10m])) > 0
+        expr: sum by (job, consumergroup, topic) (kafka_consumergroup_lag) > 1000 and sum by (job, consumergroup, topic) (deriv(kafka_consumergroup_lag[10m])) > 0
         for: 20m
         labels: {severity: warning}
         annotations:
@@ -151,7 +155,7 @@ groups:
 
       # One alert for the cluster, because an outage of the store affects all brokers alike.
       - alert: KafkaObjectStoreFailing
-        expr: count(sum by (instance) (odradek_tiered_problems{kind=~"store-misconfigured|store-unavailable|store-unverified|read-failed"}) > 0)
+        expr: count by (job) (sum by (job, instance) (odradek_tiered_problems{kind=~"store-misconfigured|store-unavailable|store-unverified|read-failed"}) > 0)
         for: 5m
         labels: {severity: critical}
         annotations:
@@ -169,8 +173,8 @@ groups:
       # Silent while the store fails, which causes all of these.
       - alert: KafkaTieringStalled
         expr: >-
-          sum by (instance) (odradek_tiered_problems{kind=~"upload-failed|upload-blocked|replica-unverified|commit-failed|delete-failed|compaction-failed|replica-start-failed|recall-failed|audit-failed|local-deletion-blocked"}) > 0
-          unless sum by (instance) (odradek_tiered_problems{kind=~"store-misconfigured|store-unavailable|store-unverified"}) > 0
+          sum by (job, instance) (odradek_tiered_problems{kind=~"upload-failed|upload-blocked|replica-unverified|commit-failed|delete-failed|compaction-failed|replica-start-failed|recall-failed|audit-failed|local-deletion-blocked"}) > 0
+          unless sum by (job, instance) (odradek_tiered_problems{kind=~"store-misconfigured|store-unavailable|store-unverified"}) > 0
         for: 15m
         labels: {severity: warning}
         annotations:
@@ -187,7 +191,7 @@ groups:
 
       # Raise the age if remote.log.backup.interval.ms is above 20 minutes.
       - alert: KafkaBackupStale
-        expr: count(odradek_tiered_backup_age_seconds > 3600 or odradek_tiered_problems{kind="backup-failed"} > 0)
+        expr: count by (job) (odradek_tiered_backup_age_seconds > 3600 or odradek_tiered_problems{kind="backup-failed"} > 0)
         for: 30m
         labels: {severity: warning}
         annotations:
@@ -195,7 +199,7 @@ groups:
           action: "kafka-explain.sh shows what the backup waits for. Until the next one, expired objects are not deleted."
 
       - alert: KafkaMirrorFailed
-        expr: sum by (mirror) (odradek_mirror_partitions{state="FAILED"}) > 0 or sum by (mirror) (odradek_mirror_problems) > 0
+        expr: sum by (job, mirror) (odradek_mirror_partitions{state="FAILED"}) > 0 or sum by (job, mirror) (odradek_mirror_problems) > 0
         for: 10m
         labels: {severity: warning}
         annotations:
@@ -203,7 +207,7 @@ groups:
           action: "kafka-cluster-mirrors.sh --describe shows the causes."
 
       - alert: KafkaMirrorBehind
-        expr: max by (mirror) (odradek_mirror_lag_seconds) > 60
+        expr: max by (job, mirror) (odradek_mirror_lag_seconds) > 60
         for: 10m
         labels: {severity: warning}
         annotations:
@@ -211,7 +215,7 @@ groups:
           action: "kafka-explain.sh shows whether it is paused, has failed, or cannot reach the source. Otherwise check its throttle and the link."
 
       - alert: KafkaMirrorRecoveryPointOld
-        expr: max by (mirror) (odradek_mirror_recovery_point_seconds - odradek_mirror_lag_seconds) > 60
+        expr: max by (job, mirror) (odradek_mirror_recovery_point_seconds - odradek_mirror_lag_seconds) > 60
         for: 2m
         labels: {severity: warning}
         annotations:

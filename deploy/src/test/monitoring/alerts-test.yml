@@ -6,8 +6,8 @@ tests:
   - interval: 15s
     input_series:
       - {series: 'up{job="kafka", instance="a"}', values: '1x40 0 0 1x80'}
-      - {series: 'kafka_controller_kafkacontroller_activecontrollercount{instance="a"}', values: '1x40 _ _ 0x80'}
-      - {series: 'kafka_controller_kafkacontroller_activecontrollercount{instance="b"}', values: '0x40 1x82'}
+      - {series: 'kafka_controller_kafkacontroller_activecontrollercount{job="kafka", instance="a"}', values: '1x40 _ _ 0x80'}
+      - {series: 'kafka_controller_kafkacontroller_activecontrollercount{job="kafka", instance="b"}', values: '0x40 1x82'}
       - {series: 'kafka_controller_kafkacontroller_offlinepartitionscount{instance="b"}', values: '0x120'}
       - {series: 'kafka_server_replicamanager_underreplicatedpartitions{instance="b"}', values: '0x40 9 9 9 0x80'}
       - {series: 'kafka_server_replicamanager_underminisrpartitioncount{instance="b"}', values: '0x120'}
@@ -30,7 +30,7 @@ tests:
   - interval: 15s
     input_series:
       - {series: 'up{job="kafka", instance="a"}', values: '0x40'}
-      - {series: 'kafka_controller_kafkacontroller_activecontrollercount{instance="c"}', values: '0x40'}
+      - {series: 'kafka_controller_kafkacontroller_activecontrollercount{job="kafka", instance="c"}', values: '0x40'}
       - {series: 'kafka_server_replicamanager_underminisrpartitioncount{instance="c"}', values: '7x40'}
     alert_rule_test:
       - eval_time: 5m
@@ -43,7 +43,7 @@ tests:
       - eval_time: 5m
         alertname: KafkaNoActiveController
         exp_alerts:
-          - exp_labels: {severity: critical}
+          - exp_labels: {severity: critical, job: kafka}
             exp_annotations:
               summary: "No controller is active: metadata cannot be changed, and no partition can get a new leader."
               action: "Start the controllers that are down; a majority of them must be able to reach each other."
@@ -63,10 +63,34 @@ tests:
       - eval_time: 5m
         alertname: KafkaNoActiveController
         exp_alerts:
-          - exp_labels: {severity: critical}
-            exp_annotations:
+          - exp_labels: {severity: critical, job: kafka}
+            exp_annotations: &no-controller
               summary: "No controller is active: metadata cannot be changed, and no partition can get a new leader."
               action: "Start the controllers that are down; a majority of them must be able to reach each other."
+
+  # Service discovery finds no node.
+  - interval: 15s
+    alert_rule_test:
+      - eval_time: 5m
+        alertname: KafkaNoActiveController
+        exp_alerts:
+          - {exp_labels: {severity: critical}, exp_annotations: *no-controller}
+
+  # A healthy cluster hides neither one without a majority nor one whose controllers are all down.
+  - interval: 15s
+    input_series:
+      - {series: 'up{job="kafka/shop/a", instance="a"}', values: '1x40'}
+      - {series: 'kafka_controller_kafkacontroller_activecontrollercount{job="kafka/shop/a", instance="a"}', values: '1x40'}
+      - {series: 'up{job="kafka/shop/b", instance="b"}', values: '1x40'}
+      - {series: 'kafka_controller_kafkacontroller_activecontrollercount{job="kafka/shop/b", instance="b"}', values: '0x40'}
+      - {series: 'up{job="kafka/shop/c", instance="c"}', values: '0x40'}
+      - {series: 'up{job="kafka-exporter", instance="d"}', values: '0x40'}
+    alert_rule_test:
+      - eval_time: 5m
+        alertname: KafkaNoActiveController
+        exp_alerts:
+          - {exp_labels: {severity: critical, job: kafka/shop/b}, exp_annotations: *no-controller}
+          - {exp_labels: {severity: critical, job: kafka/shop/c}, exp_annotations: *no-controller}
 
   # A disk that fills up within hours, and a group that never catches up.
   - interval: 1m
@@ -173,7 +197,7 @@ tests:
   - name: tiered storage with a short outage, and a burst that is uploaded
     interval: 1m
     input_series:
-      - {series: 'kafka_controller_kafkacontroller_activecontrollercount{instance="a"}', values: '1x90'}
+      - {series: 'kafka_controller_kafkacontroller_activecontrollercount{job="kafka", instance="a"}', values: '1x90'}
       - {series: 'odradek_tiered_problems{instance="a", kind="store-unavailable"}', values: '0x10 1 1 1 0x77'}
       - {series: 'odradek_tiered_problems{instance="a", kind="upload-failed"}', values: '0x10 9 9 9 9 0x76'}
       - {series: 'odradek_tiered_backup_age_seconds{instance="a"}', values: '600x90'}
@@ -185,7 +209,7 @@ tests:
   - name: tiered storage with a long outage, and then other failures
     interval: 1m
     input_series:
-      - {series: 'kafka_controller_kafkacontroller_activecontrollercount{instance="a"}', values: '1x90'}
+      - {series: 'kafka_controller_kafkacontroller_activecontrollercount{job="kafka", instance="a"}', values: '1x90'}
       - {series: 'odradek_tiered_problems{instance="a", kind="store-unavailable"}', values: '1x25 0x65'}
       - {series: 'odradek_tiered_problems{instance="b", kind="store-unavailable"}', values: '1x25 0x65'}
       - {series: 'odradek_tiered_problems{instance="a", kind="upload-failed"}', values: '200x90'}
@@ -208,7 +232,7 @@ tests:
   - name: a mirror that catches up, one that fails, one whose ACLs do not follow, and one whose cut is held back
     interval: 1m
     input_series:
-      - {series: 'kafka_controller_kafkacontroller_activecontrollercount{instance="a"}', values: '1x30'}
+      - {series: 'kafka_controller_kafkacontroller_activecontrollercount{job="kafka", instance="a"}', values: '1x30'}
       - {series: 'odradek_mirror_lag_seconds{instance="a", mirror="brief", topic="t"}', values: '0+60x8 0x21'}
       - {series: 'odradek_mirror_partitions{instance="a", mirror="brief", state="MIRRORING"}', values: '3x30'}
       - {series: 'odradek_mirror_problems{instance="a", mirror="brief"}', values: '1x8 0x21'}
