@@ -176,6 +176,8 @@ securityContext:
   capabilities: {drop: [ALL]}
 
 podAnnotations: {}
+# For the pods of the chart's Jobs, which do not get `podAnnotations`. A Job never ends while an injected sidecar runs, so turn those off here.
+jobPodAnnotations: {}
 podLabels: {}
 nodeSelector: {}
 tolerations: []

@@ -6,7 +6,7 @@ set -euo pipefail
 # shellcheck source=deploy/helm/odradek/files/keystore.sh
 . /mnt/shared/config/keystore.sh
 
-is_idle() { grep -qsx "$KAFKA_NODE_ID" /mnt/idle/nodes; }
+is_idle() { grep -qsx "$KAFKA_NODE_ID" /mnt/nodes/idle; }
 
 pause() {
   sleep "$1" &

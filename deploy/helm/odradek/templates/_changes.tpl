@@ -37,7 +37,7 @@ after some preparation, which the chart cannot see, needs `confirm`. Every other
   {{- $container := first $set.spec.template.spec.containers }}
   {{- $before := get $set.spec.template.metadata.annotations "checksum/secrets" | default "{}" | fromJson }}
   {{- $after := include "odradek.secretChecksums" . | fromJson }}
-  {{- /* A Secret's value is compared only if both revisions know it. */}}
+  {{- /* A referenced value is compared only if both revisions know it. */}}
   {{- range keys $before $after }}
     {{- if not (and (hasKey $before .) (hasKey $after .)) }}{{ $_ := unset $before . }}{{ $_ := unset $after . }}{{ end }}
   {{- end }}
@@ -69,10 +69,10 @@ after some preparation, which the chart cannot see, needs `confirm`. Every other
       {{- include "odradek.risk" (list $change "The external bootstrap address changes or goes away. Give its clients another one first.") }}
     {{- end }}
   {{- end }}
-  {{- $users := get (include "odradek.record" . | fromYaml) "odradek.io/users" | fromJsonArray }}
-  {{- range get ($set.metadata.annotations | default dict) "odradek.io/users" | default "[]" | fromJsonArray }}
-    {{- if not (has . $users) }}
-      {{- include "odradek.risk" (list $change (printf "User %s is no longer declared, but keeps its password and ACLs. Delete them with kafka-configs.sh and kafka-acls.sh." .)) }}
+  {{- $declared := get (include "odradek.record" . | fromYaml) "odradek.io/declared" | fromJsonArray }}
+  {{- range get ($set.metadata.annotations | default dict) "odradek.io/declared" | default "[]" | fromJsonArray }}
+    {{- if not (has . $declared) }}
+      {{- include "odradek.risk" (list $change (printf "The %s would stay valid without being declared. Use %s to revoke that access." . (hasPrefix "ACLs" . | ternary "kafka-acls.sh" "kafka-configs.sh"))) }}
     {{- end }}
   {{- end }}
 
@@ -166,7 +166,10 @@ after some preparation, which the chart cannot see, needs `confirm`. Every other
   {{- end }}
 {{- end }}
 
-{{- if and (hasKey .old "SCHEMAS_SCHEME") (hasKey .new "SCHEMAS_SCHEME") (ne .old.SCHEMAS_SCHEME .new.SCHEMAS_SCHEME) }}
+{{- if not (hasKey .old "SCHEMAS_SCHEME") }}
+{{- else if not (hasKey .new "SCHEMAS_SCHEME") }}
+  {{- include "odradek.risk" (list . "The schema registry and the REST proxy are turned off. Check that no client uses them.") }}
+{{- else if ne .old.SCHEMAS_SCHEME .new.SCHEMAS_SCHEME }}
   {{- include "odradek.risk" (list . (printf "The schema registry and the REST proxy change from %s to %s, and on a secured cluster their clients need a password. Change those clients at the same time." .old.SCHEMAS_SCHEME .new.SCHEMAS_SCHEME)) }}
 {{- end }}
 

@@ -54,7 +54,7 @@ resources: {{- (include "odradek.roleValues" . | fromYaml).resources | toYaml | 
 securityContext: {{- toYaml .Values.securityContext | nindent 2 }}
 volumeMounts:
   - {name: data, mountPath: /var/lib/kafka/data}
-  - {name: idle, mountPath: /mnt/idle, readOnly: true}
+  - {name: nodes, mountPath: /mnt/nodes, readOnly: true}
   {{- include "odradek.settingsMounts" . | nindent 2 }}
 {{- end }}
 

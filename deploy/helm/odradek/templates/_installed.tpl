@@ -11,18 +11,20 @@ odradek.io/dedicatedControllers: "true"
 
 {{/* Annotations of a StatefulSet, for the next upgrade. */}}
 {{- define "odradek.record" -}}
-{{- $users := list }}
-{{- range .Values.users }}{{ $users = append $users .name }}{{ end -}}
-odradek.io/brokers: {{ quote .Values.brokers }}
-odradek.io/users: {{ toJson $users | toJson }}
+{{- $declared := list }}
+{{- range .Values.users }}
+  {{- if .password }}{{ $declared = append $declared (print "password of user " .name) }}{{ end }}
+  {{- if hasKey . "acls" }}{{ $declared = append $declared (print "ACLs of user " .name) }}{{ end }}
+{{- end -}}
+odradek.io/declared: {{ toJson $declared | toJson }}
 odradek.io/pod: {{ include "odradek.pod" . | sha256sum | trunc 16 | quote }}
 {{- end }}
 
-{{/* Also of a stopped cluster. Empty if there is none. */}}
+{{/* Also of a stopped cluster. 0 if there is none. */}}
 {{- define "odradek.installedBrokers" -}}
-{{- with lookup "apps/v1" "StatefulSet" .Release.Namespace (include "odradek.name" .) }}
-{{- max .spec.replicas (get (.metadata.annotations | default dict) "odradek.io/brokers" | int) }}
-{{- end }}
+{{- $set := lookup "apps/v1" "StatefulSet" .Release.Namespace (include "odradek.name" .) }}
+{{- $nodes := lookup "v1" "ConfigMap" .Release.Namespace (print (include "odradek.name" .) "-nodes") }}
+{{- max (($set.spec).replicas | int) (($nodes.data).brokers | int) }}
 {{- end }}
 
 {{/* The next two take a StatefulSet. */}}
@@ -38,7 +40,7 @@ odradek.io/pod: {{ include "odradek.pod" . | sha256sum | trunc 16 | quote }}
 
 {{/*
 The text .properties and the variables .env as one JSON object. A variable is listed under the key that the image makes of it, if any, and otherwise
-under its name. For a value in a Secret, it has the reference and its entry in .checksums.
+under its name. For a value in a Secret or a ConfigMap, it has the reference and its entry in .checksums.
 */}}
 {{- define "odradek.effectiveSettings" -}}
 {{- $settings := dict }}
@@ -53,8 +55,9 @@ under its name. For a value in a Secret, it has the reference and its entry in .
   {{- end }}
   {{- if .value }}
     {{- $_ := set $settings $key .value }}
-  {{- else if (.valueFrom).secretKeyRef }}
-    {{- $_ := set $settings $key (printf "Secret %s/%s %s" .valueFrom.secretKeyRef.name .valueFrom.secretKeyRef.key (get $.checksums .name)) }}
+  {{- else if or (.valueFrom).secretKeyRef (.valueFrom).configMapKeyRef }}
+    {{- $reference := .valueFrom.secretKeyRef | default .valueFrom.configMapKeyRef }}
+    {{- $_ := set $settings $key (printf "%s/%s %s" $reference.name $reference.key (get $.checksums .name) | trim) }}
   {{- end }}
 {{- end }}
 {{- range splitList "," (get $settings "listener.security.protocol.map") }}

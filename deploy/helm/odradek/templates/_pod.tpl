@@ -39,7 +39,7 @@ spec:
   containers:
     - {{ include "odradek.nodeContainer" . | indent 6 | trim }}
   volumes:
-    - {name: idle, configMap: {name: {{ include "odradek.name" . }}-idle, optional: true}}
+    - {{ include "odradek.nodesVolume" . }}
     {{- include "odradek.settingsVolumes" . | nindent 4 }}
     {{- if $asksForZone }}
     - name: api
@@ -48,6 +48,11 @@ spec:
           - serviceAccountToken: {path: token, expirationSeconds: 600}
           - configMap: {name: kube-root-ca.crt}
     {{- end }}
+{{- end }}
+
+{{/* Optional, because release 0.4.0 and earlier have no such ConfigMap. */}}
+{{- define "odradek.nodesVolume" -}}
+{name: nodes, configMap: {name: {{ include "odradek.name" . }}-nodes, optional: true}}
 {{- end }}
 
 {{/* What the pods of nodes and of Jobs have in common. */}}
@@ -83,8 +88,15 @@ spec:
   template:
     metadata:
       labels: {{- merge (include "odradek.jobSelector" . | fromYaml) (.Values.podLabels | default dict) | toYaml | nindent 8 }}
+      {{- with .Values.jobPodAnnotations }}
+      annotations: {{- toYaml . | nindent 8 }}
+      {{- end }}
     spec:
       restartPolicy: Never
+      {{- /* Before the first revision is applied, the account does not exist. */}}
+      {{- if hasPrefix "post-" .hook }}
+      serviceAccountName: {{ include "odradek.name" . | quote }}
+      {{- end }}
       {{- include "odradek.podBasics" . | nindent 6 }}
       containers:
         - name: {{ .task }}

@@ -41,6 +41,14 @@
     {{- fail "broker.rack comes from the node's zone: remove it, or set rack.from to none." }}
   {{- end }}
 {{- end }}
+{{- $overridden := include "odradek.effectiveSettings" (dict "properties" "" "env" .Values.env "checksums" dict) | fromJson }}
+{{- range $key, $paths := pick $overridden "log.dirs" "metadata.log.dir" }}
+  {{- range splitList "," $paths }}
+    {{- if not (hasPrefix "/var/lib/kafka/data/" (print (clean (trim .)) "/")) }}
+      {{- fail (printf "A variable in env sets %s to '%s', which is not a path on the pod's volume /var/lib/kafka/data: remove it." $key $paths) }}
+    {{- end }}
+  {{- end }}
+{{- end }}
 {{- range $key, $value := .Values.config }}
   {{- if and (regexMatch "^remote\\.log\\.storage\\.(s3\\.(secret\\.access\\.key|session\\.token)|azure\\.(account\\.key|sas\\.token|connection\\.string))$" $key) $value (not (contains "${" (toString $value))) }}
     {{- fail (printf "%s would be stored in a ConfigMap: use secretConfig, or tieredStorage.credentials for S3." $key) }}
@@ -69,7 +77,7 @@
   {{- end }}
 {{- end }}
 {{- range .Values.extraVolumes }}
-  {{- if regexMatch "^(data|config|idle|tmp|tls|api|declaration|(secret|password)-[0-9]+)$" .name }}
+  {{- if regexMatch "^(data|config|nodes|tmp|tls|api|declaration|(secret|password)-[0-9]+)$" .name }}
     {{- fail (printf "The chart has a volume called %s itself: choose another name in extraVolumes." .name) }}
   {{- end }}
 {{- end }}

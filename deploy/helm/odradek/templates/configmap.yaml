@@ -12,14 +12,15 @@ metadata:
 immutable: true
 data: {{- include "odradek.files" . | nindent 2 }}
 ---
-# Not part of the pod template, so that making one node idle restarts no other.
+# Not part of the pod template, so that making one node idle restarts no other. The scale-down check reads it before the next revision replaces it.
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: {{ $name }}-idle
+  name: {{ $name }}-nodes
   {{- include "odradek.metadata" . | nindent 2 }}
 data:
-  nodes: {{ .Values.idle | default list | join "\n" | quote }}
+  brokers: {{ quote .Values.brokers }}
+  idle: {{ .Values.idle | default list | join "\n" | quote }}
 {{- $set := lookup "apps/v1" "StatefulSet" .Release.Namespace $name }}
 {{- $shared := lookup "v1" "ConfigMap" .Release.Namespace $name }}
 {{- if and $set (hasKey ($shared.data | default dict) "start.sh") }}

@@ -1,6 +1,6 @@
 {{- /*
 An upgrade needs the check only if it lowers `brokers`, or if the renderer cannot see the cluster. A rollback renders nothing: it runs the hook of the
-revision to which it returns, which cannot know how many brokers there will be by then.
+revision to which it returns, which learns from the volume `nodes` how many brokers there are by then.
 */}}
 {{- if ne (toString .Values.scaleDownCheck) "false" }}
 {{- $hooks := dict "rollback" 0 }}
@@ -12,14 +12,17 @@ revision to which it returns, which cannot know how many brokers there will be b
           env:
             - {name: NAME, value: {{ include "odradek.name" $ | quote }}}
             - {name: PODS_DOMAIN, value: {{ include "odradek.podsDomain" $ | quote }}}
+            - {name: VOTERS, value: {{ include "odradek.voters" $ | quote }}}
             - {name: ACTION, value: {{ $action }}}
             - {name: BROKERS, value: {{ quote $.Values.brokers }}}
             - {name: INSTALLED_BROKERS, value: {{ quote $count }}}
           volumeMounts:
             - {name: config, mountPath: /mnt/shared/config, readOnly: true}
+            - {name: nodes, mountPath: /mnt/nodes, readOnly: true}
             - {name: tmp, mountPath: /tmp}
       volumes:
         - {name: config, configMap: {name: {{ include "odradek.configName" $ | quote }}}}
+        - {{ include "odradek.nodesVolume" $ }}
         - {name: tmp, emptyDir: {}}
 {{- end }}
 {{- end }}

@@ -3,13 +3,18 @@ package io.odradek.broker.metrics;
 import io.odradek.common.rack.IsrRequirement;
 import io.odradek.controller.image.BrokerImage;
 import io.odradek.controller.image.ClusterImage;
+import io.odradek.controller.image.PartitionImage;
+import io.odradek.controller.image.TopicImage;
 import io.prometheus.metrics.model.registry.MultiCollector;
 import io.prometheus.metrics.model.snapshots.Labels;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** A controller's metrics for the metadata quorum and the cluster. Thread-safe. */
@@ -39,7 +44,9 @@ public final class QuorumMetrics implements MultiCollector {
     private final Supplier<CompletableFuture<State>> controller;
     private final boolean forJmx;
     private long countedOffset;
-    private @Nullable PartitionCounts counted;
+    private @Nullable Counts counted;
+
+    private record Counts(PartitionCounts partitions, Map<Labels, Double> replicasByBroker) {}
 
     public QuorumMetrics(Supplier<CompletableFuture<State>> controller, boolean forJmx) {
         this.forJmx = forJmx;
@@ -55,12 +62,27 @@ public final class QuorumMetrics implements MultiCollector {
     }
 
     /** Recomputed only when the metadata changes. */
-    private synchronized PartitionCounts partitions(ClusterImage image) {
+    private synchronized Counts counts(ClusterImage image) {
         if (counted == null || countedOffset != image.offset()) {
-            counted = PartitionCounts.of(image, NO_BROKER, _ -> IsrRequirement.ofReplicas(1), Set.of());
+            counted = new Counts(
+                    PartitionCounts.of(image, NO_BROKER, _ -> IsrRequirement.ofReplicas(1), Set.of()),
+                    replicasByBroker(image));
             countedOffset = image.offset();
         }
         return counted;
+    }
+
+    /** Has every registered broker, and every other one that a partition still names. */
+    private static Map<Labels, Double> replicasByBroker(ClusterImage image) {
+        Map<Integer, Double> replicas = new HashMap<>();
+        image.brokers().keySet().forEach(broker -> replicas.put(broker, 0.0));
+        for (TopicImage topic : image.topics().values()) {
+            for (PartitionImage partition : topic.partitions()) {
+                partition.replicas().forEach(broker -> replicas.merge(broker, 1.0, Double::sum));
+            }
+        }
+        return replicas.entrySet().stream()
+                .collect(Collectors.toMap(each -> Labels.of("broker", each.getKey().toString()), Map.Entry::getValue));
     }
 
     private void addMetrics(State state, MetricsBuilder metrics) {
@@ -77,7 +99,8 @@ public final class QuorumMetrics implements MultiCollector {
                 state.image.brokers().size() - fenced);
         metrics.gauge(
                 "kafka_controller_kafkacontroller_fencedbrokercount", "Registered brokers that are fenced", fenced);
-        PartitionCounts partitions = partitions(state.image);
+        Counts counts = counts(state.image);
+        PartitionCounts partitions = counts.partitions();
         metrics.gauge(
                 "kafka_controller_kafkacontroller_globaltopiccount",
                 "Topics",
@@ -91,6 +114,10 @@ public final class QuorumMetrics implements MultiCollector {
                 "kafka_controller_kafkacontroller_preferredreplicaimbalancecount",
                 "Partitions not led by their preferred replica",
                 partitions.notPreferred());
+        metrics.gauges(
+                "odradek_assigned_replicas",
+                "Replicas assigned to a broker, whether or not it runs",
+                counts.replicasByBroker());
         metrics.gauge(
                 "kafka_server_raftmetrics_current_leader",
                 "Node id of the quorum leader; -1 if there is none",

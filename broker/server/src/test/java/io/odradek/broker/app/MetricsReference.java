@@ -169,6 +169,7 @@ final class MetricsReference {
             kafka_controller_kafkacontroller_globalpartitioncount | partitions | As above.
             kafka_controller_kafkacontroller_offlinepartitionscount | partitions | Above 0: these partitions can be neither written nor read. Start the brokers that host their replicas.
             kafka_controller_kafkacontroller_preferredreplicaimbalancecount | partitions | Above 0 for minutes: brokers are down, or `auto.leader.rebalance.enable` is false.
+            odradek_assigned_replicas | replicas | 0: the broker can be removed. The Helm chart checks this before it scales down.
             kafka_server_raftmetrics_current_leader | node | -1: there is no majority.
             kafka_server_raftmetrics_current_epoch | elections | Rising unexpectedly: the controllers keep losing contact. Check their disks and the network.
             kafka_server_raftmetrics_high_watermark | offset | Stays behind the log end offset: a majority of the voters is not responding.

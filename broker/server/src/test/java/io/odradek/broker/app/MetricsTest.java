@@ -79,6 +79,7 @@ final class MetricsTest {
             assertEquals(0, value(scraped, "kafka_server_replicamanager_underreplicatedpartitions"));
             double partitions = value(scraped, "kafka_controller_kafkacontroller_globalpartitioncount");
             assertEquals(partitions, value(scraped, "kafka_server_replicamanager_leadercount"));
+            assertEquals(partitions, value(scraped, "odradek_assigned_replicas{broker=\"1\"}"));
             assertEquals(
                     10, value(scraped, "kafka_network_requestmetrics_totaltime_seconds_count{request=\"Produce\"}"));
 
