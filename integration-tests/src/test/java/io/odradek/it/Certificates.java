@@ -5,7 +5,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.security.Key;
 import java.security.KeyStore;
+import java.security.interfaces.ECPrivateKey;
+import java.util.HexFormat;
+import java.util.function.Function;
 import java.security.cert.CertificateFactory;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -75,14 +79,21 @@ public record Certificates(Path directory) {
 
     /** Converts a PKCS12 keystore to PEM, for programs that need that format. */
     public Path pem(Path store) throws IOException, GeneralSecurityException {
+        return pem(store, "PRIVATE KEY", Key::getEncoded);
+    }
+
+    /** The same with the key in SEC 1 format, as cert-manager writes it by default. The curve is keytool's default, P-384. */
+    public Path legacyPem(Path store) throws IOException, GeneralSecurityException {
+        return pem(store, "EC PRIVATE KEY", key -> HexFormat.of()
+                .parseHex("303e0201010430%096xa00706052b81040022".formatted(((ECPrivateKey) key).getS())));
+    }
+
+    private Path pem(Path store, String keyLabel, Function<Key, byte[]> encoding)
+            throws IOException, GeneralSecurityException {
         KeyStore keyStore = load(store);
         String name = keyStore.aliases().nextElement();
         var text = new StringBuilder("Kept by the people of the house.\r\n");
-        block(
-                text,
-                "PRIVATE KEY",
-                Objects.requireNonNull(keyStore.getKey(name, PASSWORD.toCharArray()))
-                        .getEncoded());
+        block(text, keyLabel, encoding.apply(Objects.requireNonNull(keyStore.getKey(name, PASSWORD.toCharArray()))));
         for (var certificate : keyStore.getCertificateChain(name)) {
             block(text, "CERTIFICATE", certificate.getEncoded());
         }

@@ -149,6 +149,49 @@ final class BucketDamageTest {
     }
 
     @Test
+    void anUnlistedObjectThatWasReadBackStandsInForTheDisksAndItsLossIsReported() {
+        ScriptedPartition topic = halfOffloaded();
+        script.awaitNoOrphans();
+        ObjectEntry unlisted = topic.objects().getLast();
+        script.bucket.setState(unlisted.key(), ObjectState.UNLISTED);
+        topic.configure(OFFLOAD);
+        topic.awaitOffloaded();
+        for (int leader : List.of(2, 1)) {
+            topic.moveLeaderTo(leader);
+            assertEquals(valuesAt(0, 24), topic.values(false));
+        }
+        assertEquals(unlisted, topic.objects().getLast());
+
+        script.bucket.remove(unlisted.key());
+        topic.moveLeaderTo(3); // The others have cached the object.
+        topic.fetch(unlisted.baseOffset(), false);
+        script.await("the loss is reported", () -> reports(Kind.RECORDS_LOST));
+    }
+
+    @Test
+    void throttledReadsOfOnePartitionAreNotTakenForALoss() {
+        ScriptedPartition topic = halfOffloaded();
+        script.awaitNoOrphans();
+        List<ObjectEntry> objects = topic.objects();
+        topic.configure(ACCEPT_LOSS);
+        // The manifest stays cached, so only the objects with records are affected.
+        topic.fetch(0, false);
+        String directory = topic.head().directory();
+        script.store.faults().throttleReads(key -> key.startsWith(directory));
+        topic.configure(OFFLOAD);
+        for (int i = 0; i < 30; i++) {
+            topic.fetch(11, false);
+            script.run(1_000);
+            assertFalse(reports(Kind.RECORDS_LOST));
+        }
+
+        script.store.heal();
+        topic.awaitOffloaded();
+        assertEquals(objects, topic.objects());
+        assertEquals(valuesAt(0, 24), topic.values(false));
+    }
+
+    @Test
     void aLockedObjectKeepsNoOtherGarbageInTheBucket() {
         ScriptedPartition topic = halfOffloaded();
         script.awaitNoOrphans();

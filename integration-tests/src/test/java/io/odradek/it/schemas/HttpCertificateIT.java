@@ -51,7 +51,8 @@ final class HttpCertificateIT {
     HttpCertificateIT(@TempDir Path directory) throws Exception {
         certificates = Certificates.in(directory);
         Path adminStore = certificates.sign("admin", "CN=Admin,O=Odradek", "-1d", 30);
-        Path nodeKeystore = certificates.pem(adminStore);
+        // The proxy's clients, which are Apache's, cannot read this format themselves.
+        Path nodeKeystore = certificates.legacyPem(adminStore);
         anonymous = certificates.clientContext(null);
         admin = certificates.clientContext(adminStore);
         anna = certificates.clientContext(certificates.sign("anna", "CN=Anna,O=Odradek", "-1d", 30));

@@ -299,7 +299,7 @@ public final class SimObjectStore implements ObjectStore {
         pending.put(id, future);
         Fault fault = operation == Operation.GET && isIn(subject, ObjectState.HUNG)
                 ? Fault.STALL
-                : faults().next(operation, outage);
+                : faults().next(operation, subject, outage);
         long latencyMs = faults().nextLatencyMs();
         if (fault == Fault.LATE) {
             service.unfinished++;

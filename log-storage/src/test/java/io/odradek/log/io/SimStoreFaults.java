@@ -6,6 +6,7 @@ import java.util.ArrayDeque;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Queue;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +17,7 @@ public final class SimStoreFaults {
     private final Map<Operation, Queue<Fault>> scripted = new EnumMap<>(Operation.class);
     private final Map<Fault, Long> injected = new EnumMap<>(Fault.class);
     private @Nullable Fault outage;
+    private Predicate<String> throttledReads = _ -> false;
     private long minLatencyMs;
     private long maxLatencyMs;
     private long timeoutMs = 5_000;
@@ -72,11 +74,18 @@ public final class SimStoreFaults {
         return this;
     }
 
+    /** Throttles every GET of these keys, and nothing else, as stores limit reads by prefix. */
+    public SimStoreFaults throttleReads(Predicate<String> keys) {
+        throttledReads = keys;
+        return this;
+    }
+
     /** Stops injecting faults, except for the outages of single views. Late requests still take effect. */
     public void heal() {
         probabilities.clear();
         scripted.clear();
         outage = null;
+        throttledReads = _ -> false;
     }
 
     /** Returns how often {@code fault} was injected. */
@@ -85,17 +94,20 @@ public final class SimStoreFaults {
     }
 
     @Nullable
-    Fault next(Operation operation, @Nullable Fault viewOutage) {
-        Fault fault = viewOutage != null && viewOutage.appliesTo(operation) ? viewOutage : choose(operation);
+    Fault next(Operation operation, String subject, @Nullable Fault viewOutage) {
+        Fault fault = viewOutage != null && viewOutage.appliesTo(operation) ? viewOutage : choose(operation, subject);
         if (fault != null) {
             injected.merge(fault, 1L, Long::sum);
         }
         return fault;
     }
 
-    private @Nullable Fault choose(Operation operation) {
+    private @Nullable Fault choose(Operation operation, String subject) {
         if (outage != null && outage.appliesTo(operation)) {
             return outage;
+        }
+        if (operation == Operation.GET && throttledReads.test(subject)) {
+            return Fault.THROTTLED;
         }
         Queue<Fault> queue = scripted.get(operation);
         if (queue != null && !queue.isEmpty()) {

@@ -1,6 +1,7 @@
 package io.odradek.sim.tier;
 
 import io.odradek.log.io.SimObjectStore.Fault;
+import io.odradek.log.io.SimObjectStore.Operation;
 import io.odradek.sim.node.SimEnvironment;
 import io.odradek.sim.node.SimStore;
 import java.util.List;
@@ -52,6 +53,11 @@ public final class StoreFaults {
             store.outage(broker, fault);
             lasts("the store gives node %d %s".formatted(broker, fault), random, () -> store.outage(broker, null));
             return "store outage for one node";
+        }
+        if (kind == 3 && !fault.appliesTo(Operation.PUT)) {
+            store.faults().throttleReads(key -> key.contains("topics/"));
+            lasts("the store throttles reads of topics", random, () -> store.faults().throttleReads(_ -> false));
+            return "throttled prefix";
         }
         store.faults().outage(fault);
         lasts("the store gives all nodes " + fault, random, () -> store.faults().outage(null));

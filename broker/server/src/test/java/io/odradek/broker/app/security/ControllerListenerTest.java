@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
@@ -15,6 +16,7 @@ import io.odradek.broker.app.TestNode;
 import io.odradek.broker.control.ControllerConnector;
 import io.odradek.broker.sasl.PlainLogin;
 import io.odradek.broker.sasl.ScramLogin;
+import io.odradek.config.key.ConfigException;
 import io.odradek.config.node.BrokerConfig;
 import io.odradek.config.node.NodeTopology;
 import io.odradek.controller.image.AccessImage.ScramCredential;
@@ -83,6 +85,27 @@ final class ControllerListenerTest {
             assertClosed(cluster.follow(SecuredCluster.tls(null), 2));
             assertClosed(cluster.follow(SecuredCluster.tls("host-1-self-signed"), 2));
             assertAdmitted(cluster.follow(SecuredCluster.tls("host-2"), 2));
+        }
+    }
+
+    @Test
+    void aCertificateThatIsNotTheNodePrincipalStopsOnlyANodeThatHasPeers() throws Exception {
+        String[] settings = {
+            SSL + ",NODES:SSL",
+            "listeners={listeners},NODES://127.0.0.1:0",
+            "inter.broker.listener.name=NODES",
+            "ssl.client.auth=required",
+            "node.principal=User:CN=host-{id}",
+            keystore("host-1"),
+            "listener.name.nodes." + keystore("host-2")
+        };
+        try (var cluster = new SecuredCluster(directory, 2)) {
+            var refusal = assertThrows(ConfigException.class, () -> cluster.start(1, settings));
+            assertTrue(String.valueOf(refusal.getMessage()).contains("certificate has another principal"), refusal::toString);
+        }
+        try (var alone = new SecuredCluster(directory.resolve("alone"), 1)) {
+            alone.start(1, settings);
+            alone.awaitReady();
         }
     }
 
