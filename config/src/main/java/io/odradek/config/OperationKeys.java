@@ -6,6 +6,8 @@ import static io.odradek.config.key.ConfigKey.ofLong;
 import static io.odradek.config.key.ConfigKey.ofString;
 
 import io.odradek.config.key.ConfigKey;
+import io.odradek.config.key.ConfigType;
+import io.odradek.config.key.ValueRule;
 import io.odradek.config.security.ConsoleOidcKeys;
 import java.util.List;
 import java.util.stream.Stream;
@@ -33,6 +35,14 @@ public final class OperationKeys {
                     "Odradek's own: whether a console that connects to a PLAINTEXT listener, and so has no sign-in, may"
                             + " be bound beyond loopback. Meant for a container whose port is published on the host's"
                             + " loopback address.")
+            .with(ConfigKey.Trait.ODRADEK_ONLY);
+
+    public static final ConfigKey<List<String>> CONSOLE_HOST_NAMES = ConfigKey.key(
+                    "console.host.names",
+                    ConfigType.LIST,
+                    "",
+                    ValueRule.list(),
+                    "Odradek's own: the host names, besides localhost, under which users open a console that has no sign-in.")
             .with(ConfigKey.Trait.ODRADEK_ONLY);
 
     public static final ConfigKey<Boolean> BALANCE = ofBoolean(
@@ -71,7 +81,7 @@ public final class OperationKeys {
             ofInt("telemetry.max.bytes", 1 << 20, 1, "The maximum size of a client's metrics push (KIP-714).");
 
     static final List<ConfigKey<?>> ALL = Stream.<List<? extends ConfigKey<?>>>of(
-                    List.of(CONSOLE_LISTENER, CONSOLE_CLIENT, CONSOLE_ALLOW_UNAUTHENTICATED),
+                    List.of(CONSOLE_LISTENER, CONSOLE_CLIENT, CONSOLE_ALLOW_UNAUTHENTICATED, CONSOLE_HOST_NAMES),
                     ConsoleOidcKeys.ALL,
                     ConsoleRegistryKeys.ALL,
                     List.of(

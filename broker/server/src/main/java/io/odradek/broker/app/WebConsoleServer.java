@@ -108,6 +108,9 @@ final class WebConsoleServer implements AutoCloseable {
             Map<String, String> options = new ConcurrentHashMap<>(oidc);
             options.putAll(registry.options());
             options.put("node.id", String.valueOf(plan.nodeId()));
+            options.put(
+                    OperationKeys.CONSOLE_HOST_NAMES.name(),
+                    String.join(",", config.get(OperationKeys.CONSOLE_HOST_NAMES)));
             ConsoleHost.Cluster cluster = () -> {
                 registry.updateCertificate(options);
                 return listener(clientSource.get(), host, !oidc.isEmpty(), allowsOpen);

@@ -34,6 +34,8 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Serves the web console on the port that a node has bound. The node loads this class by its name. Thread-safe. */
@@ -68,8 +70,12 @@ public final class WebConsole implements AutoCloseable {
                 ? new RegistryConnector(host.options(), access::signsIn)
                 : null;
         var address = (InetSocketAddress) host.port().getLocalAddress();
+        Set<String> hostNames = Stream.of(
+                        host.options().getOrDefault("console.host.names", "").split(",", -1))
+                .filter(name -> !name.isEmpty())
+                .collect(Collectors.toSet());
         server = JettyServer.startPages(
-                new ListenerConfig("console", address, host.tls(), LIMITS, Set.of(), Set.of()),
+                new ListenerConfig("console", address, host.tls(), LIMITS, hostNames, Set.of()),
                 new Router(routes(), "application/json"),
                 host.port());
     }

@@ -35,7 +35,7 @@ final class WebConsoleTest {
                     port,
                     null,
                     new LoginThrottle(() -> 0),
-                    Map.of(RegistryConnector.URL, "http://registry.test"),
+                    Map.of(RegistryConnector.URL, "http://registry.test", "console.host.names", "a.test,Console.test"),
                     () -> Optional.ofNullable(listener).orElseThrow(() -> new IOException("no broker"))),
             () -> 0);
 
@@ -87,8 +87,8 @@ final class WebConsoleTest {
     }
 
     @Test
-    void onlyLoopbackHostNamesAreAccepted() throws IOException {
-        for (String host : List.of("LOCALHOST", "127.0.0.1:9000", "[::1]:9000")) {
+    void onlyLoopbackAndConfiguredHostNamesAreAccepted() throws IOException {
+        for (String host : List.of("LOCALHOST", "127.0.0.1:9000", "[::1]:9000", "console.test:8080")) {
             assertEquals(200, status("GET /api/session", CONSOLE_HEADER, "Host: " + host), host);
         }
         for (String host : List.of("other.test", "localhost.other.test", "127.0.0.1.other.test:80")) {

@@ -46,10 +46,8 @@ final class BrowserGuard {
                 throw new HttpError(
                         403,
                         "Host " + HttpError.quote(host) + " is refused, to prevent DNS rebinding: a server"
-                                + " without authentication must be called as localhost or by its IP address"
-                                + (hostNames.isEmpty()
-                                        ? "."
-                                        : ", unless the name is in schema.registry.host.names or rest.proxy.host.names."));
+                                + " without authentication must be called as localhost or by its IP address, unless the"
+                                + " name is in console.host.names, schema.registry.host.names or rest.proxy.host.names.");
             }
         }
     }

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param name the prefix of its threads' names
  * @param address a resolved address; port 0 picks a free one
- * @param hostNames the names, besides localhost and IP addresses, under which an unsecured loopback server may be called
+ * @param hostNames the names, besides localhost and IP addresses, under which an unsecured server may be called
  * @param trustedOrigins the origins, such as {@code https://ui.example.com}, of web pages that may call the server
  *     through a reverse proxy. The server never sends CORS headers.
  */
