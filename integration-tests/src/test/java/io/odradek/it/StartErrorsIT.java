@@ -19,6 +19,7 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -79,6 +80,34 @@ final class StartErrorsIT {
         try (var cluster = ProcessCluster.formatted(spec, DIST)) {
             assertOneSentence(serve(cluster.node(1).config().file()), "node.principal", "User:node-1", "PLAINTEXT");
         }
+    }
+
+    @Test
+    void aRaisedMinIsrThatHasNoEffectIsNamed() throws IOException {
+        var spec = ClusterSpec.combined("raised-min-isr", 1).with("min.insync.replicas", "1");
+        try (var cluster = ProcessCluster.start(spec, DIST)) {
+            NodeProcess node = cluster.node(1);
+            assertFalse(explain(node).contains("min-isr-overridden"));
+            node.kill();
+
+            Files.writeString(node.config().file(), "\nmin.insync.replicas=2\n", StandardOpenOption.APPEND);
+            node.start();
+            node.awaitLog("has min.insync.replicas=2, but the cluster's dynamic default of 1 applies");
+            String findings = explain(node);
+            assertTrue(findings.contains("OK min-isr-overridden"), findings);
+        }
+    }
+
+    private static String explain(NodeProcess node) {
+        return Command.script(
+                        DIST,
+                        "kafka-explain.sh",
+                        "--bootstrap-server",
+                        node.config().kafkaAddress(),
+                        "--sample-ms",
+                        "500")
+                .run()
+                .out();
     }
 
     private static String plainLogin(String user) {

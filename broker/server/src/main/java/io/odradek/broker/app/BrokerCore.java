@@ -81,6 +81,7 @@ import io.odradek.config.NetKeys;
 import io.odradek.config.NodeKeys;
 import io.odradek.config.OperationKeys;
 import io.odradek.config.RackKeys;
+import io.odradek.config.ReplicationKeys;
 import io.odradek.config.TieredStorageKeys;
 import io.odradek.config.node.BrokerConfig;
 import io.odradek.config.node.ConfiguredLogDirs;
@@ -505,7 +506,8 @@ public final class BrokerCore {
                 this::schemaStatus,
                 LimitKeys.SCHEMAS.in(config.given(), env.limits().heapBytes()),
                 rackTraffic,
-                env.concerns());
+                () -> Stream.concat(env.concerns().stream(), configConcerns().stream())
+                        .toList());
         var activity = new ActivityReporter(
                 env.control(), env.io(), view, fetchSessions, groups, transactions, sharePartitions);
         List<OwnApi<?>> apis = new ArrayList<>(List.of(
@@ -596,6 +598,12 @@ public final class BrokerCore {
     /** Distinguishes this process from previous incarnations of the same broker. */
     public UUID incarnationId() {
         return incarnationId;
+    }
+
+    List<ProductionConcern> configConcerns() {
+        return ProductionConcern.ofMinIsr(
+                config.get(ReplicationKeys.MIN_INSYNC),
+                configs.ofThisBroker(view.current(), ReplicationKeys.MIN_INSYNC));
     }
 
     public TopicConfigs configs() {

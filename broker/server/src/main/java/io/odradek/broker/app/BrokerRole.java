@@ -258,6 +258,7 @@ final class BrokerRole implements AutoCloseable {
         core.view().addListener(metadataCopy);
         schemaListeners = new SchemaListeners(config, this, embedding);
         core.start(endpoints());
+        var _ = core.unfenced().thenRun(() -> core.configConcerns().forEach(concern -> LOG.warn(concern.warning())));
     }
 
     /** Opens the HTTP listeners while the broker registers. If that fails, the broker is closed. */

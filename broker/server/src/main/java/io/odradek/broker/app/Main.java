@@ -109,8 +109,7 @@ public final class Main {
             DeferredLog4jProvider.await();
         }
         config.warnings().forEach(log::warn);
-        HostProbe.concerns(NodeTopology.of(config))
-                .forEach(concern -> log.warn("Unfit for production: {} {}", concern.text(), concern.remedy()));
+        HostProbe.concerns(NodeTopology.of(config)).forEach(concern -> log.warn(concern.warning()));
         // Local startup errors would have ended the process by now. kafka-server-start.sh -daemon waits for this line.
         log.info("Node {} runs and joins its cluster.", node.nodeId());
         try {

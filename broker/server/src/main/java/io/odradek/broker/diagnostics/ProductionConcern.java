@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * A property of a node's machine that does for a trial, but not for production. Pure.
+ * A property of a node's machine or configuration that does for a trial, but not for production. Pure.
  *
  * @param cause its code in a diagnosis
  * @param text what is wrong, in whole sentences
@@ -56,5 +56,23 @@ public record ProductionConcern(String cause, String text, String remedy) {
                     "Give it twice the heap plus 256 MiB, or lower -Xmx in KAFKA_HEAP_OPTS."));
         }
         return concerns;
+    }
+
+    /** The first controller makes its {@code min.insync.replicas} the cluster-wide default, so editing the file later has no effect. */
+    public static List<ProductionConcern> ofMinIsr(int inFile, int effective) {
+        return inFile <= effective
+                ? List.of()
+                : List.of(new ProductionConcern(
+                        "min-isr-overridden",
+                        "Its configuration has min.insync.replicas=%d, but the cluster's dynamic default of %d applies."
+                                .formatted(inFile, effective),
+                        ("Once the topics have enough replicas, run kafka-configs.sh --alter --entity-type brokers"
+                                        + " --entity-default --add-config min.insync.replicas=%d.")
+                                .formatted(inFile)));
+    }
+
+    /** The line in the node's log. */
+    public String warning() {
+        return "Unfit for production: " + text + " " + remedy;
     }
 }

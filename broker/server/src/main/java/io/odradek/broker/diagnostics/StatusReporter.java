@@ -54,7 +54,7 @@ public record StatusReporter(
         Supplier<SchemaServiceStatus> schemas,
         long schemaBytesMax,
         RackTraffic traffic,
-        List<ProductionConcern> concerns) {
+        Supplier<List<ProductionConcern>> concerns) {
     public OwnApi<DescribeBrokerStatusRequest> api() {
         return new OwnApi<>(
                 ApiKey.DESCRIBE_BROKER_STATUS,
@@ -98,7 +98,7 @@ public record StatusReporter(
                         .filter(flow -> flow.getKey().kind() == RackTraffic.Kind.FETCH)
                         .map(flow -> new RackBytes(flow.getKey().peerRack(), flow.getValue()))
                         .toList())
-                .concerns(concerns.stream()
+                .concerns(concerns.get().stream()
                         .map(one -> new Concern(one.cause(), one.text(), one.remedy()))
                         .toList())
                 .failedCoordinators(failed.stream().map(CoordinatorFailed::new).toList())
