@@ -154,7 +154,7 @@ updateStrategy: RollingUpdate
 
 # The number of the one Helm revision whose risky changes you accept. A refused upgrade lists them, and names the number.
 confirm: 0
-# A Job refuses an upgrade or rollback that would remove a broker with replicas.
+# A Job refuses an upgrade that would remove a broker with replicas. If false, each scale-down needs `confirm` instead. Rollbacks are always checked.
 scaleDownCheck: true
 # Ids of nodes whose containers start without the node, so that you can repair their volumes.
 idle: []

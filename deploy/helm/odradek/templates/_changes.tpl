@@ -69,6 +69,9 @@ after some preparation, which the chart cannot see, needs `confirm`. Every other
       {{- include "odradek.risk" (list $change "The external bootstrap address changes or goes away. Give its clients another one first.") }}
     {{- end }}
   {{- end }}
+  {{- if and (eq (toString .Values.scaleDownCheck) "false") (gt (include "odradek.installedBrokers" . | int) (int .Values.brokers)) }}
+    {{- include "odradek.risk" (list $change (printf "scaleDownCheck is false, so the brokers from id %v on are removed even if they have replicas." .Values.brokers)) }}
+  {{- end }}
   {{- $declared := get (include "odradek.record" . | fromYaml) "odradek.io/declared" | fromJsonArray }}
   {{- range get ($set.metadata.annotations | default dict) "odradek.io/declared" | default "[]" | fromJsonArray }}
     {{- if not (has . $declared) }}
@@ -126,7 +129,7 @@ after some preparation, which the chart cannot see, needs `confirm`. Every other
 {{- end }}
 {{- end }}
 
-{{/* Changes that can cut the nodes off from their data, or stop writes to it. A variable in `env` can override what the chart sets. */}}
+{{/* Changes that can cut the nodes off from their data, or seem to protect it better. A variable in `env` can override what the chart sets. */}}
 {{- define "odradek.storageChanges" -}}
 {{- range $key := list "log.dirs" "metadata.log.dir" }}
   {{- if ne (get $.old $key) (get $.new $key) }}
@@ -135,8 +138,8 @@ after some preparation, which the chart cannot see, needs `confirm`. Every other
 {{- end }}
 {{- $before := get .old "min.insync.replicas" | int }}
 {{- $after := get .new "min.insync.replicas" | int }}
-{{- if and $before (gt $after $before) }}
-  {{- include "odradek.risk" (list . (printf "min.insync.replicas rises to %d, so a topic with no more replicas than that stops accepting writes whenever one of its pods restarts. Keep it at %d in config until the topics, including the internal ones, have more replicas." $after $before)) }}
+{{- if and $before (ne $after $before) }}
+  {{- include "odradek.risk" (list . (printf "min.insync.replicas changes from %d to %d, but a cluster keeps the value with which it was created. To apply it, run kafka-configs.sh --alter --entity-type brokers --entity-default --add-config min.insync.replicas=%[2]d when all topics, including the internal ones, have more replicas than that." $before $after)) }}
 {{- end }}
 {{- end }}
 

@@ -27,6 +27,11 @@
   {{- $_ := set $settings "schema.registry.authentication.listener" "CLIENT" }}
   {{- $_ := set $settings "rest.proxy.authentication.listener" "CLIENT" }}
 {{- end }}
+{{- if and (.Values.console).enabled (not (contains "SASL" (include "odradek.protocolMap" .))) }}
+  {{- /* Not SERVICE.NAMESPACE, which is a public name if the namespace is called dev or app. */}}
+  {{- $service := printf "%s-console.%s.svc" (include "odradek.name" .) .Release.Namespace }}
+  {{- $_ := set $settings "console.host.names" (list (print (include "odradek.name" .) "-console") $service (print $service "." .Values.clusterDomain)) }}
+{{- end }}
 {{- if (.Values.tls).secretName }}
   {{- $_ := merge $settings (dict "ssl.keystore.type" "PEM" "ssl.keystore.location" "/dev/shm/keystore.pem" "listener.name.internal.ssl.client.auth" "required") }}
   {{- if not (include "odradek.hasOwnTruststore" .) }}

@@ -14,37 +14,43 @@
   {{- range $key, $value := .config }}{{ $_ := set $config $key (include "odradek.text" $value) }}{{ end }}
   {{- $topics = append $topics (dict "name" .name "partitions" .partitions "replicas" .replicas "config" $config) }}
 {{- end }}
-{{- $servers := list }}
-{{- range until (min 3 .Values.brokers | int) }}
-  {{- $port := eq (include "odradek.interBrokerListener" $) "INTERNAL" | ternary 9094 9096 }}
-  {{- $servers = append $servers (printf "%s-%d.%s:%d" $name . (include "odradek.podsDomain" $) $port) }}
-{{- end }}
+{{- $declaration := dict "users" $users "topics" $topics | toJson }}
 apiVersion: v1
 kind: ConfigMap
 metadata:
   name: {{ $name }}-declaration
   {{- include "odradek.metadata" . | nindent 2 }}
 data:
-  declaration.json: {{ dict "users" $users "topics" $topics | toJson | toJson }}
+  declaration.json: {{ toJson $declaration }}
 ---
-{{ include "odradek.job" (merge (dict "jobName" "provision" "hook" "post-install,post-upgrade" "task" "provision") .) }}
-          env:
-            - {name: SERVERS, value: {{ join "," $servers | quote }}}
-            {{- include "odradek.settingsVariables" . | nindent 12 }}
-          volumeMounts:
-            - {name: declaration, mountPath: /mnt/declaration, readOnly: true}
-            {{- range $i, $user := .Values.users }}
-            {{- if .password }}
-            - {name: password-{{ $i }}, mountPath: /mnt/passwords/{{ $i }}, readOnly: true}
-            {{- end }}
-            {{- end }}
-            {{- include "odradek.settingsMounts" . | nindent 12 }}
-      volumes:
-        - {name: declaration, configMap: {name: {{ $name }}-declaration}}
-        {{- range $i, $user := .Values.users }}
-        {{- with .password }}
-        - {name: password-{{ $i }}, secret: {secretName: {{ quote .name }}, items: [{key: {{ quote .key }}, path: password}]}}
-        {{- end }}
-        {{- end }}
-        {{- include "odradek.settingsVolumes" . | nindent 8 }}
+{{ include "odradek.job" (merge (dict "jobName" "setup" "hook" "post-install,post-upgrade" "task" "provision" "input" $declaration) .) }}
+{{- end }}
+
+{{- define "odradek.provision.container" -}}
+{{- $servers := list }}
+{{- range until (min 3 .Values.brokers | int) }}
+  {{- $port := eq (include "odradek.interBrokerListener" $) "INTERNAL" | ternary 9094 9096 }}
+  {{- $servers = append $servers (printf "%s-%d.%s:%d" (include "odradek.name" $) . (include "odradek.podsDomain" $) $port) }}
+{{- end -}}
+env:
+  - {name: SERVERS, value: {{ join "," $servers | quote }}}
+  {{- include "odradek.settingsVariables" . | nindent 2 }}
+volumeMounts:
+  - {name: declaration, mountPath: /mnt/declaration, readOnly: true}
+  {{- range $i, $user := .Values.users }}
+  {{- if .password }}
+  - {name: password-{{ $i }}, mountPath: /mnt/passwords/{{ $i }}, readOnly: true}
+  {{- end }}
+  {{- end }}
+  {{- include "odradek.settingsMounts" . | nindent 2 }}
+{{- end }}
+
+{{- define "odradek.provision.volumes" -}}
+- {name: declaration, configMap: {name: {{ include "odradek.name" . }}-declaration}}
+{{- range $i, $user := .Values.users }}
+{{- with .password }}
+- {name: password-{{ $i }}, secret: {secretName: {{ quote .name }}, items: [{key: {{ quote .key }}, path: password}]}}
+{{- end }}
+{{- end }}
+{{ include "odradek.settingsVolumes" . }}
 {{- end }}

@@ -18,10 +18,16 @@ class Release:
 
     def install(self, *values, tag=None, chart=CHART):
         """On new volumes."""
-        self.uninstall()
-        self.plane.kubectl("delete", "pvc", "--all")
+        self.wipe()
         self.plane.helm("install", "kafka", chart, *FITTING, *(["--set", f"image.tag={tag}"] if tag else CURRENT), *values)
         self.settle()
+
+    def render(self, *values):
+        return self.plane.helm("template", "kafka", CHART, f"--kube-version={self.plane.api('/version')['gitVersion']}", *FITTING, *CURRENT, *values).stdout
+
+    def wipe(self):
+        self.uninstall()
+        self.plane.kubectl("delete", "pvc", "--all")
 
     def uninstall(self):
         self.plane.helm("uninstall", "kafka", "--ignore-not-found")

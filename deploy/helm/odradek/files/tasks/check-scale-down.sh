@@ -46,6 +46,7 @@ for ((id = BROKERS; ; id++)); do
   fi
 done
 if [[ $status != 0 && $ACTION == rollback ]]; then
-  echo "Helm refuses upgrades while this rollback is pending. Repeat it after that, or roll back to the revision that helm history shows as deployed."
+  echo "Helm refuses upgrades while this rollback is pending, and counts it as a revision. So look up a number with helm history, and roll back to it:" \
+    "the same revision again, or the one that it shows as deployed."
 fi
 exit $status
