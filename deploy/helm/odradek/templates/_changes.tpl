@@ -23,6 +23,8 @@ after some preparation, which the chart cannot see, needs `confirm`. Every other
   {{- fail (printf "The volume %s exists, but no broker would use it. Raise brokers, or add --set confirm=%d if it has no replicas." $leftOut .Release.Revision) }}
 {{- end }}
 
+{{- include "odradek.nodePortConflicts" . }}
+
 {{- if $set }}
   {{- $change := dict "root" . "set" $set "risks" list "isSettled" true "isStopped" true }}
   {{- range $isController := list false true }}
@@ -72,8 +74,8 @@ after some preparation, which the chart cannot see, needs `confirm`. Every other
   {{- if and (eq (toString .Values.scaleDownCheck) "false") (gt (include "odradek.installedBrokers" . | int) (int .Values.brokers)) }}
     {{- include "odradek.risk" (list $change (printf "scaleDownCheck is false, so the brokers from id %v on are removed even if they have replicas." .Values.brokers)) }}
   {{- end }}
-  {{- $declared := get (include "odradek.record" . | fromYaml) "odradek.io/declared" | fromJsonArray }}
-  {{- range get ($set.metadata.annotations | default dict) "odradek.io/declared" | default "[]" | fromJsonArray }}
+  {{- $declared := include "odradek.declaredAccess" . | fromJsonArray }}
+  {{- range ((lookup "v1" "ConfigMap" .Release.Namespace (print $name "-granted")).data).access | default "[]" | fromJsonArray }}
     {{- if not (has . $declared) }}
       {{- include "odradek.risk" (list $change (printf "The %s would stay valid without being declared. Use %s to revoke that access." . (hasPrefix "ACLs" . | ternary "kafka-acls.sh" "kafka-configs.sh"))) }}
     {{- end }}
@@ -81,6 +83,24 @@ after some preparation, which the chart cannot see, needs `confirm`. Every other
 
   {{- if and $change.risks (ne (int .Values.confirm) (int .Release.Revision)) }}
     {{- fail (printf "This upgrade needs your confirmation.\n- %s\nWhen that is done or intended, add --set confirm=%d." (uniq $change.risks | join "\n- ") .Release.Revision) }}
+  {{- end }}
+{{- end }}
+{{- end }}
+
+{{/* Helm would fail on such a Service, but still restart the brokers, which would then advertise ports that lead elsewhere. */}}
+{{- define "odradek.nodePortConflicts" -}}
+{{- with include "odradek.firstNodePort" . | int }}
+  {{- $name := include "odradek.name" $ }}
+  {{- $wanted := dict }}
+  {{- range $id, $port := untilStep . (add . $.Values.brokers | int) 1 }}{{ $_ := set $wanted (toString $port) (printf "%s-%d-external" $name $id) }}{{ end }}
+  {{- if ($.Values.listeners.external.bootstrap).enabled }}{{ $_ := set $wanted (include "odradek.bootstrapNodePort" $) (print $name "-external") }}{{ end }}
+  {{- range $service := (lookup "v1" "Service" $.Release.Namespace "").items }}
+    {{- range .spec.ports }}
+      {{- $port := int .nodePort | toString }}
+      {{- if and (hasKey $wanted $port) (ne (get $wanted $port) $service.metadata.name) }}
+        {{- fail (printf "The Service %s has the node port %s: choose free ports with listeners.external.firstNodePort and bootstrap.nodePort." $service.metadata.name $port) }}
+      {{- end }}
+    {{- end }}
   {{- end }}
 {{- end }}
 {{- end }}
@@ -227,7 +247,7 @@ after some preparation, which the chart cannot see, needs `confirm`. Every other
       {{- end }}
     {{- end }}
     {{- if and (has $key (list "EXTERNAL_HOST" "FIRST_NODE_PORT")) (hasKey $.old "EXTERNAL_HOST") (hasKey $.new "EXTERNAL_HOST") }}
-      {{- include "odradek.risk" (list $ "The brokers' external addresses change, so external clients may be cut off until all pods have restarted.") }}
+      {{- include "odradek.risk" (list $ "The brokers' external addresses change, so external clients may be cut off until all pods have restarted. Node ports must be in the cluster's range, and free in all namespaces.") }}
     {{- end }}
   {{- end }}
 {{- end }}

@@ -11,13 +11,22 @@ odradek.io/dedicatedControllers: "true"
 
 {{/* Annotations of a StatefulSet, for the next upgrade. */}}
 {{- define "odradek.record" -}}
+odradek.io/pod: {{ include "odradek.pod" . | sha256sum | trunc 16 | quote }}
+{{- end }}
+
+{{/* The passwords and ACLs that the values manage, as a JSON list of phrases. */}}
+{{- define "odradek.declaredAccess" -}}
 {{- $declared := list }}
 {{- range .Values.users }}
   {{- if .password }}{{ $declared = append $declared (print "password of user " .name) }}{{ end }}
   {{- if hasKey . "acls" }}{{ $declared = append $declared (print "ACLs of user " .name) }}{{ end }}
-{{- end -}}
-odradek.io/declared: {{ toJson $declared | toJson }}
-odradek.io/pod: {{ include "odradek.pod" . | sha256sum | trunc 16 | quote }}
+{{- end }}
+{{- toJson $declared }}
+{{- end }}
+
+{{/* The uid of a ConfigMap that Kubernetes keeps in every namespace. Empty if the renderer cannot see the cluster. */}}
+{{- define "odradek.namespaceAnchor" -}}
+{{ with lookup "v1" "ConfigMap" .Release.Namespace "kube-root-ca.crt" }}{{ .metadata.uid }}{{ end }}
 {{- end }}
 
 {{/* Also of a stopped cluster. 0 if there is none. */}}

@@ -1,14 +1,16 @@
 {{/*
-A hook's Job. The context has `jobName`, `hook`, `task`, and `input`, which is what the task reads besides its pod's definition. The templates
-odradek.TASK.container and odradek.TASK.volumes complete the pod. A failed Job stays for a day, and Helm prints its log.
-A Job is immutable and runs once, so for kubectl apply, which ignores hooks, its name changes with its contents.
+A hook's Job. The context has `jobName`, `hook` and `task`, and the templates odradek.TASK.container and odradek.TASK.volumes complete the pod. A failed Job
+stays for a day, and Helm prints its log.
+
+Helm replaces an earlier Job of the same name, even one that still waits. kubectl apply can neither do that nor run a Job again, so where the renderer
+cannot see the cluster, the name changes with the contents.
 */}}
 {{- define "odradek.job" -}}
 {{- $pod := include "odradek.jobPod" . -}}
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: {{ include "odradek.name" . }}-{{ .jobName }}-{{ print $pod .input | sha256sum | trunc 8 }}
+  name: {{ include "odradek.name" . }}-{{ .jobName }}{{ if not (include "odradek.namespaceAnchor" .) }}-{{ sha256sum $pod | trunc 8 }}{{ end }}
   {{- include "odradek.metadata" . | nindent 2 }}
   annotations:
     helm.sh/hook: {{ .hook }}

@@ -112,15 +112,14 @@
 
 {{/*
 A checksum for each variable that comes from a Secret or a ConfigMap, as JSON. A node reads those only at its start, so an upgrade restarts it if one has
-changed. A uid is mixed in, so that whoever can read only pods cannot test guessed passwords. It is that of a ConfigMap which Kubernetes keeps in every
-namespace, because a Secret gets a new one whenever it is deleted and created again.
+changed. A uid is mixed in, so that whoever can read only pods cannot test guessed passwords. A Secret's own would change whenever it is created again.
 */}}
 {{- define "odradek.secretChecksums" -}}
 {{- $checksums := dict }}
 {{- range $variable := include "odradek.settingsVariables" . | fromYamlArray }}
   {{- range $kind, $reference := dict "Secret" ($variable.valueFrom).secretKeyRef "ConfigMap" ($variable.valueFrom).configMapKeyRef }}
     {{- with and $reference (lookup "v1" $kind $.Release.Namespace $reference.name) }}
-      {{- $salt := (lookup "v1" "ConfigMap" $.Release.Namespace "kube-root-ca.crt" | default .).metadata.uid }}
+      {{- $salt := include "odradek.namespaceAnchor" $ | default .metadata.uid }}
       {{- $_ := set $checksums $variable.name (print $salt (get (.data | default dict) $reference.key) | sha256sum | trunc 16) }}
     {{- end }}
   {{- end }}

@@ -1,5 +1,3 @@
-{{- /* Not after a rollback, which must not fail because a topic cannot get its former number of partitions back. */}}
-{{- if and (or .Values.users .Values.topics) (not .Values.stopped) (not .Values.idle) }}
 {{- $name := include "odradek.name" . }}
 {{- $users := list }}
 {{- range $i, $user := .Values.users }}
@@ -15,6 +13,7 @@
   {{- $topics = append $topics (dict "name" .name "partitions" .partitions "replicas" .replicas "config" $config) }}
 {{- end }}
 {{- $declaration := dict "users" $users "topics" $topics | toJson }}
+# Also without a Job, so that one of an earlier revision sees that its declaration has been replaced.
 apiVersion: v1
 kind: ConfigMap
 metadata:
@@ -22,8 +21,24 @@ metadata:
   {{- include "odradek.metadata" . | nindent 2 }}
 data:
   declaration.json: {{ toJson $declaration }}
+{{- /* Not after a rollback, which must not fail because a topic cannot get its former number of partitions back. */}}
+{{- if not (or .Values.stopped .Values.idle) }}
 ---
-{{ include "odradek.job" (merge (dict "jobName" "setup" "hook" "post-install,post-upgrade" "task" "provision" "input" $declaration) .) }}
+# For the next upgrade. A hook, because a rollback does not revoke this access, and so must not change the record of it.
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: {{ $name }}-granted
+  {{- include "odradek.metadata" . | nindent 2 }}
+  annotations:
+    helm.sh/hook: post-install,post-upgrade
+    helm.sh/hook-weight: "-1"
+data:
+  access: {{ include "odradek.declaredAccess" . | toJson }}
+{{- if or $users $topics }}
+---
+{{ include "odradek.job" (merge (dict "jobName" "setup" "hook" "post-install,post-upgrade" "task" "provision" "checksum" (sha256sum $declaration)) .) }}
+{{- end }}
 {{- end }}
 
 {{- define "odradek.provision.container" -}}
@@ -34,6 +49,7 @@ data:
 {{- end -}}
 env:
   - {name: SERVERS, value: {{ join "," $servers | quote }}}
+  - {name: DECLARATION_CHECKSUM, value: {{ quote .checksum }}}
   {{- include "odradek.settingsVariables" . | nindent 2 }}
 volumeMounts:
   - {name: declaration, mountPath: /mnt/declaration, readOnly: true}

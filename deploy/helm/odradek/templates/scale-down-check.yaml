@@ -9,7 +9,7 @@ revision to which it returns, which learns from the volume `nodes` how many brok
 {{- end }}
 {{- range $action, $count := $hooks }}
 ---
-{{ include "odradek.job" (merge (dict "jobName" "check" "hook" (print "pre-" $action) "task" "check-scale-down" "input" "" "installed" $count) $) }}
+{{ include "odradek.job" (merge (dict "jobName" "check" "hook" (print "pre-" $action) "task" "check-scale-down" "installed" $count) $) }}
 {{- end }}
 
 {{- define "odradek.check-scale-down.container" -}}

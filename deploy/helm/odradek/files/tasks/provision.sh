@@ -10,9 +10,13 @@ is_any_ready() {
   local server
   for server in ${SERVERS//,/ }; do get "${server%:*}" /health/ready && return; done
 }
-echo 'Waiting for a broker.'
-until is_any_ready; do sleep 2; done
+# A Job can outlive its revision, and its passwords are mounted in the order of its own declaration.
+copy_own_declaration() {
+  cp /mnt/declaration/declaration.json /tmp/ && [[ $(sha256sum < /tmp/declaration.json) == "$DECLARATION_CHECKSUM "* ]]
+}
+echo "Waiting until a broker is ready and this revision's declaration is the installed one."
+until is_any_ready && copy_own_declaration; do sleep 2; done
 
 KAFKA_NODE_ID=0 KAFKA_PROCESS_ROLES=broker /opt/odradek/docker/configure.sh /tmp/server.properties
 unset KAFKA_HEAP_OPTS KAFKA_JVM_PERFORMANCE_OPTS KAFKA_LOG4J_OPTS JMX_PORT
-LOG_DIR=/tmp exec /opt/odradek/bin/kafka-run-class.sh io.odradek.tools.provision.ProvisionCommand "$SERVERS" /tmp/server.properties /mnt/declaration/declaration.json
+LOG_DIR=/tmp exec /opt/odradek/bin/kafka-run-class.sh io.odradek.tools.provision.ProvisionCommand "$SERVERS" /tmp/server.properties /tmp/declaration.json

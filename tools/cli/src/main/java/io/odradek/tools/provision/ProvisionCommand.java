@@ -52,11 +52,13 @@ public final class ProvisionCommand extends Tool {
         Declaration declaration =
                 Objects.requireNonNull(Json.read(Files.readString(declarationFile), Declaration.class));
         try (Admin admin = Admin.create(clientSettings())) {
-            for (Declaration.User user : declaration.users()) {
-                attempt("user " + user.name(), () -> new DeclaredUsers(admin, out()).apply(user));
-            }
+            // Topics first, because they are what is usually refused. Helm forgets the values of a failed upgrade, so a
+            // later one would undo a revocation that this one had made.
             for (Declaration.Topic topic : declaration.topics()) {
                 attempt("topic " + topic.name(), () -> new DeclaredTopics(admin, out()).apply(topic));
+            }
+            for (Declaration.User user : declaration.users()) {
+                attempt("user " + user.name(), () -> new DeclaredUsers(admin, out()).apply(user));
             }
         }
         return 0;
