@@ -117,6 +117,8 @@ after some preparation, which the chart cannot see, needs `confirm`. Every other
 {{- $claim := (first .set.spec.volumeClaimTemplates).spec }}
 {{- if ne ($claim.storageClassName | default "") $storage.className }}
   {{- fail (printf "The storage class of %s is fixed at installation: set it back to '%s'." $name ($claim.storageClassName | default "")) }}
+{{- else if gt (include "odradek.bytes" $claim.resources.requests.storage | float64) (include "odradek.bytes" $storage.size | float64) }}
+  {{- fail (printf "The volumes of %s cannot shrink: set their size to %s." $name $claim.resources.requests.storage) }}
 {{- else if ne (include "odradek.bytes" $claim.resources.requests.storage) (include "odradek.bytes" $storage.size) }}
   {{- fail (printf "The volumes of %s have %s. To expand them, patch each claim, run kubectl delete statefulset %[1]s --cascade=orphan, and upgrade again." $name $claim.resources.requests.storage) }}
 {{- end }}

@@ -146,6 +146,7 @@
   {{- end }}
 {{- end }}
 {{- range .Values.users }}
+  {{- if hasPrefix "User:" .name }}{{ fail (printf "The chart puts User: before a user's name itself: remove it from %s." .name) }}{{ end }}
   {{- if and (hasKey . "acls") (not (get ($.Values.config | default dict) "authorizer.class.name")) }}
     {{- fail (printf "Nothing would enforce the ACLs of user %s: set authorizer.class.name in config." .name) }}
   {{- end }}

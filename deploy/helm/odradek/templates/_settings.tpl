@@ -39,6 +39,7 @@
   {{- end }}
 {{- end }}
 {{- range $key, $value := .Values.config }}
+  {{- if and (eq $key "super.users") (kindIs "slice" $value) }}{{ $value = join ";" $value }}{{ end }}
   {{- if not (kindIs "invalid" $value) }}{{ $_ := set $settings $key $value }}{{ end }}
 {{- end }}
 {{- include "odradek.addMigrationSettings" (dict "settings" $settings "step" (int .Values.tlsMigration)) }}
