@@ -7,14 +7,14 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.Key;
 import java.security.KeyStore;
-import java.security.interfaces.ECPrivateKey;
-import java.util.HexFormat;
-import java.util.function.Function;
 import java.security.cert.CertificateFactory;
+import java.security.interfaces.ECPrivateKey;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Function;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
@@ -84,8 +84,11 @@ public record Certificates(Path directory) {
 
     /** The same with the key in SEC 1 format, as cert-manager writes it by default. The curve is keytool's default, P-384. */
     public Path legacyPem(Path store) throws IOException, GeneralSecurityException {
-        return pem(store, "EC PRIVATE KEY", key -> HexFormat.of()
-                .parseHex("303e0201010430%096xa00706052b81040022".formatted(((ECPrivateKey) key).getS())));
+        return pem(
+                store,
+                "EC PRIVATE KEY",
+                key -> HexFormat.of()
+                        .parseHex("303e0201010430%096xa00706052b81040022".formatted(((ECPrivateKey) key).getS())));
     }
 
     private Path pem(Path store, String keyLabel, Function<Key, byte[]> encoding)

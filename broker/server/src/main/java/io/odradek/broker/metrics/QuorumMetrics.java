@@ -82,7 +82,8 @@ public final class QuorumMetrics implements MultiCollector {
             }
         }
         return replicas.entrySet().stream()
-                .collect(Collectors.toMap(each -> Labels.of("broker", each.getKey().toString()), Map.Entry::getValue));
+                .collect(Collectors.toMap(
+                        each -> Labels.of("broker", each.getKey().toString()), Map.Entry::getValue));
     }
 
     private void addMetrics(State state, MetricsBuilder metrics) {

@@ -56,7 +56,10 @@ public final class StoreFaults {
         }
         if (kind == 3 && !fault.appliesTo(Operation.PUT)) {
             store.faults().throttleReads(key -> key.contains("topics/"));
-            lasts("the store throttles reads of topics", random, () -> store.faults().throttleReads(_ -> false));
+            lasts(
+                    "the store throttles reads of topics",
+                    random,
+                    () -> store.faults().throttleReads(_ -> false));
             return "throttled prefix";
         }
         store.faults().outage(fault);

@@ -101,7 +101,9 @@ final class ControllerListenerTest {
         };
         try (var cluster = new SecuredCluster(directory, 2)) {
             var refusal = assertThrows(ConfigException.class, () -> cluster.start(1, settings));
-            assertTrue(String.valueOf(refusal.getMessage()).contains("certificate has another principal"), refusal::toString);
+            assertTrue(
+                    String.valueOf(refusal.getMessage()).contains("certificate has another principal"),
+                    refusal::toString);
         }
         try (var alone = new SecuredCluster(directory.resolve("alone"), 1)) {
             alone.start(1, settings);
