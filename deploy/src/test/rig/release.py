@@ -28,6 +28,8 @@ class Release:
     def wipe(self):
         self.uninstall()
         self.plane.kubectl("delete", "pvc", "--all")
+        # Helm leaves its hooks.
+        self.plane.kubectl("delete", "configmaps", "--selector=app.kubernetes.io/instance=kafka")
 
     def uninstall(self):
         self.plane.helm("uninstall", "kafka", "--ignore-not-found")
