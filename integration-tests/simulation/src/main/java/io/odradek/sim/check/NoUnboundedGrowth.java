@@ -2,6 +2,7 @@ package io.odradek.sim.check;
 
 import io.odradek.broker.app.BrokerCore;
 import io.odradek.common.objectstore.ObjectStore;
+import io.odradek.config.BrokerKeys;
 import io.odradek.controller.ControllerCore;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.sim.client.RecordId;
@@ -33,6 +34,7 @@ import java.util.function.ToLongFunction;
  *   <li>fetch sessions, which outlive their connections: the configured maximum
  *   <li>the cache for remote records, and the pool of the tails' memory: what fits into their budgets
  *   <li>what a sweep, an audit or a repair works on: one page of a listing, which holds any remote log of a run
+ *   <li>a controller's immutable copy of its configuration file: one per key
  *   <li>handlers and their versions: one per API
  *   <li>offset ranges of a share partition: one per record of the largest backlog; none at the end of the run
  *   <li>open files: 4 per segment; files: 6 per segment and 8 per partition
@@ -65,6 +67,7 @@ public final class NoUnboundedGrowth implements ClusterChecker {
             Map.entry("SubstituteSearch.pieces", _ -> ObjectStore.MAX_KEYS),
             Map.entry("RemoteLogSalvage.objects", _ -> ObjectStore.MAX_KEYS),
             Map.entry("FetchSessionCache.byId", _ -> FETCH_SESSIONS),
+            Map.entry("ControllerSettings.staticConfigs", _ -> BrokerKeys.all().size()),
             Map.entry("HandlerRegistry.all", _ -> ApiKey.values().length),
             Map.entry("HandlerRegistry.byKey", _ -> ApiKey.values().length),
             Map.entry("ApiVersionsHandler.served", _ -> ApiKey.values().length),
