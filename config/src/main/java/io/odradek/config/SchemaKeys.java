@@ -13,12 +13,12 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The config keys of the schema registry and the REST proxy. */
+/** The config keys of the schema registry, the REST proxy and the Iceberg catalog. */
 public final class SchemaKeys {
     private SchemaKeys() {}
 
     /**
-     * The keys that both HTTP listeners have.
+     * The keys that all HTTP listeners have.
      *
      * @param prefix without the trailing dot
      */
@@ -52,6 +52,7 @@ public final class SchemaKeys {
 
     public static final HttpListenerKeys REGISTRY = listenerKeys("schema.registry", "schema registry", 8081);
     public static final HttpListenerKeys PROXY = listenerKeys("rest.proxy", "REST proxy", 8082);
+    public static final HttpListenerKeys CATALOG = listenerKeys("iceberg.catalog", "Iceberg catalog", 8181);
 
     public static final ConfigKey<String> COMPATIBILITY = key(
                     "schema.registry.compatibility.level",
@@ -114,6 +115,7 @@ public final class SchemaKeys {
                     List.of(COMPATIBILITY, MODE_MUTABILITY),
                     PROXY.all(),
                     List.of(PROXY_CLIENT, PROXY_URL, PROXY_CONSUMER_TIMEOUT, PROXY_COMPATIBILITY),
+                    CATALOG.all(),
                     HttpSecurityKeys.ALL)
             .<ConfigKey<?>>flatMap(List::stream)
             .toList();

@@ -1,5 +1,6 @@
 package io.odradek.config;
 
+import io.odradek.config.table.TableKeys;
 import io.odradek.common.rack.LeaderPreference;
 import io.odradek.config.key.ConfigKey;
 import io.odradek.config.key.ConfigKey.Trait;
@@ -142,6 +143,7 @@ public final class TopicKeys {
     static {
         withSynonym("preallocate", LogKeys.PREALLOCATE);
         SchemaValidationKeys.ALL.forEach(key -> add(ResourceKey.withoutSynonym(key)));
+        TableKeys.ALL.forEach(key -> add(ResourceKey.withoutSynonym(key)));
     }
 
     /** All keys, by name. */

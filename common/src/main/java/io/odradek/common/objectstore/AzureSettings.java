@@ -7,6 +7,9 @@ import static io.odradek.common.objectstore.StoreSetting.AZURE_CONNECTION_STRING
 import static io.odradek.common.objectstore.StoreSetting.AZURE_ENDPOINT;
 import static io.odradek.common.objectstore.StoreSetting.AZURE_SAS_TOKEN;
 
+import java.util.regex.Matcher;
+import java.util.Objects;
+import java.util.regex.Pattern;
 import java.util.Base64;
 import java.util.EnumMap;
 import java.util.List;
@@ -45,6 +48,16 @@ final class AzureSettings {
             values.putAll(address(properties, credential, container));
         }
         return values;
+    }
+
+    /** The storage account's name, wherever the settings have it. */
+    static String account(ObjectStoreConfig config) {
+        if (config.has(AZURE_ACCOUNT_NAME)) {
+            return config.get(AZURE_ACCOUNT_NAME).toLowerCase(Locale.ROOT);
+        }
+        Matcher named = Pattern.compile("(?:^|;)AccountName=([a-z0-9]+)|://([a-z0-9]+)\\.(?:privatelink\\.)?blob\\.")
+                .matcher(config.get(AZURE_CONNECTION_STRING) + ";" + config.get(AZURE_ENDPOINT));
+        return named.find() ? Objects.requireNonNullElse(named.group(1), named.group(2)) : "devstoreaccount1";
     }
 
     private static String accountKey(String key, String secret) {

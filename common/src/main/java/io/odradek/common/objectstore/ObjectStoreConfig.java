@@ -15,6 +15,7 @@ import static io.odradek.common.objectstore.StoreSetting.SECRET_ACCESS_KEY;
 import static io.odradek.common.objectstore.StoreSetting.SESSION_TOKEN;
 import static io.odradek.common.objectstore.StoreSetting.STORAGE_CLASS;
 
+import java.io.File;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
@@ -69,6 +70,17 @@ public final class ObjectStoreConfig {
 
     public StoreLocation location() {
         return location;
+    }
+
+    /** The store as query engines address it, so that a key can follow. */
+    public String uri() {
+        return switch (location) {
+            case StoreLocation.Directory directory ->
+                "file:///" + (directory.root() + "/").replace(File.separatorChar, '/').replaceFirst("^/", "");
+            case StoreLocation.S3 s3 -> "s3://" + s3.bucket() + "/" + s3.prefix();
+            case StoreLocation.Azure azure ->
+                "abfss://%s@%s.dfs.core.windows.net/%s".formatted(azure.container(), AzureSettings.account(this), azure.prefix());
+        };
     }
 
     public int requestTimeoutMs() {

@@ -3,7 +3,7 @@ package io.odradek.config.security;
 import io.odradek.config.key.ConfigKey;
 import java.util.List;
 
-/** The config keys that secure the listeners of the schema registry and the REST proxy. */
+/** The config keys that secure the listeners of the schema registry, the REST proxy and the Iceberg catalog. */
 public final class HttpSecurityKeys {
     private HttpSecurityKeys() {}
 
@@ -11,9 +11,11 @@ public final class HttpSecurityKeys {
     public static final ConfigKey<Boolean> REGISTRY_PLAINTEXT = plaintext("schema.registry");
     public static final ConfigKey<String> PROXY_USERS = users("rest.proxy", "the REST proxy");
     public static final ConfigKey<Boolean> PROXY_PLAINTEXT = plaintext("rest.proxy");
+    public static final ConfigKey<String> CATALOG_USERS = users("iceberg.catalog", "the Iceberg catalog");
+    public static final ConfigKey<Boolean> CATALOG_PLAINTEXT = plaintext("iceberg.catalog");
 
     public static final List<ConfigKey<?>> ALL =
-            List.of(REGISTRY_USERS, REGISTRY_PLAINTEXT, PROXY_USERS, PROXY_PLAINTEXT);
+            List.of(REGISTRY_USERS, REGISTRY_PLAINTEXT, PROXY_USERS, PROXY_PLAINTEXT, CATALOG_USERS, CATALOG_PLAINTEXT);
 
     private static ConfigKey<String> users(String prefix, String service) {
         return ConfigKey.ofString(

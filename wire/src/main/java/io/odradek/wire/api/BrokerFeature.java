@@ -24,7 +24,9 @@ public enum BrokerFeature {
     /** Without it, a leader ignores {@code min.insync.racks}. */
     RACK_RULES,
     /** Without it, a broker would accept writes to a topic that another cluster owns. */
-    TOPIC_OWNERS;
+    TOPIC_OWNERS,
+    /** It serves DescribeTables and AlterTable, and knows the {@code iceberg.*} configs. */
+    ICEBERG_TABLES;
 
     /** Those of this release. */
     public static final List<String> NAMES = Stream.of(values()).map(Enum::name).toList();

@@ -26,7 +26,6 @@ public record MirrorForwarder(
         RequestContext own, ControllerForwarder forwarder, MetadataView view, MetadataOffsetWaiters waits)
         implements MirrorController {
     private static final long TIMEOUT_MS = 10_000;
-    private static final long VISIBILITY_TIMEOUT_MS = 2_000;
 
     @Override
     public CompletableFuture<MirrorResult> submit(@Nullable RequestContext client, MirrorCommand command) {
@@ -54,20 +53,6 @@ public record MirrorForwarder(
 
     @Override
     public CompletableFuture<ClusterImage> latestImage() {
-        var result = new CompletableFuture<ClusterImage>();
-        var _ = forwarder.controllerOffset(own).whenComplete((offset, failure) -> {
-            if (failure != null) {
-                result.completeExceptionally(MirrorException.retriable("The active controller did not respond."));
-                return;
-            }
-            waits.awaitOffset(offset, VISIBILITY_TIMEOUT_MS, () -> {
-                ClusterImage image = view.current();
-                var _ = image.offset() >= offset
-                        ? result.complete(image)
-                        : result.completeExceptionally(
-                                MirrorException.retriable("The broker is behind with the metadata."));
-            });
-        });
-        return result;
+        return new LatestImage(own, forwarder, view, waits).get(MirrorException::retriable);
     }
 }

@@ -1,5 +1,8 @@
 package io.odradek.broker.app;
 
+import io.odradek.broker.tables.TableApis;
+import io.odradek.broker.tables.TableDescriber;
+import io.odradek.broker.api.LatestImage;
 import io.odradek.broker.api.MirrorApis;
 import io.odradek.broker.api.MirrorForwarder;
 import io.odradek.broker.api.OwnApi;
@@ -513,9 +516,19 @@ public final class BrokerCore {
         List<OwnApi<?>> apis = new ArrayList<>(List.of(
                 status.api(), status.tiering().api(), activity.api(), new SchemasAppender(replicas, view).api()));
         apis.addAll(MirrorApis.of(mirrors));
+        var latest = new LatestImage(internalContext(), controllers.forwarder(), view, controllers.waits());
+        apis.addAll(new TableApis(configs, latest, objectStore().map(ObjectStore::location).orElse("")).all());
         apis.add(new OwnApi<ProbeBrokerRequest>(
                 ApiKey.PROBE_BROKER, liveness::answer, (code, _) -> new ProbeBrokerResponse(code, false, -1)));
         return OwnApi.addTo(all, apis);
+    }
+
+    Optional<ObjectStore> objectStore() {
+        return Optional.ofNullable(env.objectStore());
+    }
+
+    TableDescriber tables() {
+        return new TableDescriber(configs, view.current());
     }
 
     public RackTraffic rackTraffic() {

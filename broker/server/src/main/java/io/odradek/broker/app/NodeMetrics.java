@@ -1,5 +1,6 @@
 package io.odradek.broker.app;
 
+import io.odradek.broker.metrics.TableMetrics;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.odradek.broker.app.security.NodeTls;
@@ -87,6 +88,7 @@ final class NodeMetrics {
                     new IntegrityMetrics(core.replicas().integrityStats()),
                     new DeletedTopicMetrics(core.replicas().retainedLogs()),
                     new MirrorMetrics(core.mirrors()),
+                    new TableMetrics(core::tables),
                     new GrayFailureMetrics(core.health()),
                     new SchemaRegistryMetrics(broker.schemas()),
                     new RackTrafficMetrics(core.rackTraffic()),

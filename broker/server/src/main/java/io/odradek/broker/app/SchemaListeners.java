@@ -1,5 +1,10 @@
 package io.odradek.broker.app;
 
+import io.odradek.config.key.ConfigException;
+import io.odradek.common.objectstore.ObjectStore;
+import io.odradek.common.objectstore.ObjectStoreConfig;
+import io.odradek.common.schemas.SchemaService;
+import io.odradek.broker.tables.EmbeddedCatalog;
 import io.odradek.broker.app.hosted.HostedTools;
 import io.odradek.broker.app.security.NodeTls;
 import io.odradek.broker.app.startup.StartupException;
@@ -30,12 +35,17 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Opens {@code schema.registry.listener} and {@code rest.proxy.listener}, on the thread that starts the node. */
+/** Opens the listeners of the schema registry, the REST proxy and the Iceberg catalog, on the thread that starts the node. */
 final class SchemaListeners {
     private static final Logger LOG = LoggerFactory.getLogger(SchemaListeners.class);
 
     /** A listener, with the address that it is bound to. */
     record Opened(InetSocketAddress address, boolean https, HttpSecurity security) {}
+
+    private interface Server {
+        /** Returns the bound port. */
+        int serve(SchemaService service, HttpListenerSettings settings, HttpSecurity security) throws IOException;
+    }
 
     private final BrokerConfig config;
     private final BrokerRole broker;
@@ -51,49 +61,51 @@ final class SchemaListeners {
 
     /** Logs that a node without the broker role ignores the listeners, whose file it may share with the brokers. */
     static void reportIgnored(BrokerConfig config) {
-        Stream.of(SchemaKeys.REGISTRY.listener(), SchemaKeys.PROXY.listener())
+        Stream.of(HttpService.values())
+                .map(service -> service.keys().listener())
                 .filter(key -> !config.get(key).isEmpty())
                 .forEach(key -> LOG.info("Ignoring {}, because this node is not a broker.", key.name()));
     }
 
     /** Opens the listeners that are set. */
     void open() throws StartupException {
-        boolean hasRegistry = !config.get(SchemaKeys.REGISTRY.listener()).isEmpty();
-        boolean hasProxy = !config.get(SchemaKeys.PROXY.listener()).isEmpty();
-        if (!hasRegistry && !hasProxy) {
-            return;
+        if (isSet(HttpService.REGISTRY)) {
+            registry = open(HttpService.REGISTRY, Map.of(), (service, settings, _) -> service.serveRegistry(settings));
         }
-        BrokerSecurity node = broker.security();
-        if (hasRegistry) {
-            registry = open(node, HttpService.REGISTRY, Map.of());
+        if (isSet(HttpService.PROXY)) {
+            var _ = open(
+                    HttpService.PROXY,
+                    HostedTools.clientOverrides(config, SchemaKeys.PROXY_CLIENT),
+                    (service, settings, security) -> service.serveRecords(settings, security.clientIdentities()));
         }
-        if (hasProxy) {
-            var _ = open(node, HttpService.PROXY, HostedTools.clientOverrides(config, SchemaKeys.PROXY_CLIENT));
+        if (isSet(HttpService.CATALOG)) {
+            ObjectStore store = broker.core().objectStore().orElseThrow(() -> new ConfigException(
+                    "iceberg.catalog.listener needs the object store that has the tables: set remote.log.storage.system.enable=true."));
+            var catalog = new EmbeddedCatalog(broker.core().view(), store, new ObjectStoreConfig(config.originals()));
+            var _ = open(HttpService.CATALOG, Map.of(), (service, settings, _) -> service.serveCatalog(settings, catalog));
         }
     }
 
-    private Opened open(BrokerSecurity node, HttpService kind, Map<String, String> clientOverrides)
-            throws StartupException {
-        boolean isRegistry = kind == HttpService.REGISTRY;
-        HttpListenerKeys keys = isRegistry ? SchemaKeys.REGISTRY : SchemaKeys.PROXY;
+    private boolean isSet(HttpService kind) {
+        return !config.get(kind.keys().listener()).isEmpty();
+    }
+
+    private Opened open(HttpService kind, Map<String, String> clientOverrides, Server server) throws StartupException {
+        HttpListenerKeys keys = kind.keys();
         keys.requireEnforced(config.originals().keySet());
         HttpAddress address = HttpAddress.parse(config.get(keys.listener()));
         HostPort configured = address.hostPort();
         try {
             // Resolved once, so that the address that is checked is the one that is bound.
             InetAddress host = InetAddress.getByName(configured.host().isEmpty() ? "0.0.0.0" : configured.host());
-            HttpSecurity security = HttpSecurity.open(node, kind, address.https(), host, clientOverrides);
-            SchemaModules.Listener listener = (service, port) -> {
-                HttpListenerSettings settings = settings(keys, new InetSocketAddress(host, port), security);
-                return isRegistry
-                        ? service.serveRegistry(settings)
-                        : service.serveRecords(settings, security.clientIdentities());
-            };
+            HttpSecurity security = HttpSecurity.open(broker.security(), kind, address.https(), host, clientOverrides);
+            SchemaModules.Listener listener = (service, port) ->
+ server.serve(service, settings(kind, new InetSocketAddress(host, port), security), security);
             int port = broker.schemas().open(listener, configured.port());
             if (!security.keyStores().isEmpty()) {
                 certificateReloaders.add(NodeTls.startReloader(security.keyStores()));
             }
-            LOG.info("The {} is at {}", isRegistry ? "schema registry" : "REST proxy", address.localUrl(port));
+            LOG.info("The {} is at {}", kind.title(), address.localUrl(port));
             return new Opened(new InetSocketAddress(host, port), address.https(), security);
         } catch (IOException e) {
             throw new StartupException(
@@ -103,7 +115,8 @@ final class SchemaListeners {
         }
     }
 
-    private HttpListenerSettings settings(HttpListenerKeys keys, InetSocketAddress address, HttpSecurity security) {
+    private HttpListenerSettings settings(HttpService kind, InetSocketAddress address, HttpSecurity security) {
+        HttpListenerKeys keys = kind.keys();
         @Nullable HttpsContext tls = security.tls();
         List<String> hostNames = new ArrayList<>(config.get(keys.hostNames()));
         hostNames.add(address.getHostString());
@@ -114,9 +127,11 @@ final class SchemaListeners {
                 Set.copyOf(config.get(keys.trustedOrigins())),
                 interceptor.apply(security.authenticator()),
                 security.accessControl(),
-                keys.equals(SchemaKeys.REGISTRY)
-                        ? broker.schemas().registryResponses()
-                        : broker.schemas().proxyResponses());
+                switch (kind) {
+                    case REGISTRY -> broker.schemas().registryResponses();
+                    case PROXY -> broker.schemas().proxyResponses();
+                    case CATALOG -> broker.schemas().catalogResponses();
+                });
     }
 
     /** Empty unless {@code schema.registry.listener} is set. */

@@ -41,6 +41,7 @@ public final class ApiGuards {
                         TransactionApiGuards.all(),
                         new TokenApiGuards(authorizer.metadata()).all(),
                         MirrorApiGuards.all(),
+                        TableApiGuards.all(),
                         ClusterApiGuards.all())
                 .flatMap(List::stream)
                 .forEach(guard -> byKey.put(guard.key(), guard));

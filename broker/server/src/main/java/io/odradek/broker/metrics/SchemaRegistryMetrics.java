@@ -47,7 +47,8 @@ public record SchemaRegistryMetrics(SchemaModules schemas) implements MultiColle
         Map<Labels, Double> responses = new HashMap<>();
         add(responses, "schema-registry", schemas.registryResponses());
         add(responses, "rest-proxy", schemas.proxyResponses());
-        metrics.counters("odradek_http_responses", "Responses of the schema registry and the REST proxy", responses);
+        add(responses, "iceberg-catalog", schemas.catalogResponses());
+        metrics.counters("odradek_http_responses", "Responses of the schema registry, the REST proxy and the Iceberg catalog", responses);
         return metrics.snapshots();
     }
 

@@ -1,5 +1,6 @@
 package io.odradek.controller.image;
 
+import io.odradek.controller.image.table.TableImage;
 import io.odradek.controller.image.mirror.MirrorImage;
 import io.odradek.wire.api.BrokerFeature;
 import io.odradek.wire.control.metadata.MetadataRecord;
@@ -32,7 +33,8 @@ public record ClusterImage(
         AccessImage access,
         DeletedTopics deletedTopics,
         TieringImage tiering,
-        MirrorImage mirrors) {
+        MirrorImage mirrors,
+        TableImage tables) {
 
     public static final ClusterImage EMPTY = new ClusterImage(
             -1,
@@ -46,7 +48,7 @@ public record ClusterImage(
             0,
             AccessImage.EMPTY);
 
-    /** An image without deleted topics, tiered storage and mirrors. */
+    /** An image without deleted topics, tiered storage, mirrors and tables. */
     public ClusterImage(
             long offset,
             int epoch,
@@ -71,7 +73,8 @@ public record ClusterImage(
                 access,
                 DeletedTopics.EMPTY,
                 TieringImage.EMPTY,
-                MirrorImage.EMPTY);
+                MirrorImage.EMPTY,
+                TableImage.EMPTY);
     }
 
     public Optional<TopicImage> topic(String name) {

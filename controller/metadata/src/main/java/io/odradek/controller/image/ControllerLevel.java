@@ -9,9 +9,10 @@ public final class ControllerLevel {
 
     public static final int RACK_RULES = 4;
     public static final int TOPIC_OWNERS = 5;
+    public static final int ICEBERG_TABLES = 6;
 
     /** The level of this release. */
-    public static final int CURRENT = TOPIC_OWNERS;
+    public static final int CURRENT = ICEBERG_TABLES;
 
     private ControllerLevel() {}
 }

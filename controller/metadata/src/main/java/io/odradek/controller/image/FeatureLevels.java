@@ -33,7 +33,9 @@ public final class FeatureLevels {
             // 1: cluster mirrors (KIP-1279). 2, specific to Odradek: see TopicOwners.
             Map.entry(MirrorImage.FEATURE, new Range(0, GatedFeature.TOPIC_OWNERS.level())),
             // Specific to Odradek. 1: min.insync.racks and leaders.preference.
-            Map.entry(GatedFeature.RACK_RULES.feature(), new Range(0, 1))));
+            Map.entry(GatedFeature.RACK_RULES.feature(), new Range(0, 1)),
+            // Specific to Odradek. 1: topics can have Iceberg tables.
+            Map.entry(GatedFeature.ICEBERG_TABLES.feature(), new Range(0, 1))));
 
     public static boolean hasTieredStorage(ClusterImage image) {
         return image.features().getOrDefault(TieringImage.FEATURE, 0) >= TieringImage.LEVEL;

@@ -10,7 +10,8 @@ public enum GatedFeature {
     SCHEMA_VALIDATION(SchemaValidationLevel.FEATURE, ControllerLevel.SCHEMA_VALIDATION, "schema validation"),
     MIRRORING(MirrorImage.FEATURE, ControllerLevel.MIRRORING, "cluster mirrors"),
     RACK_RULES("rack.rules.version", ControllerLevel.RACK_RULES, "rack rules"),
-    TOPIC_OWNERS(MirrorImage.FEATURE, 2, ControllerLevel.TOPIC_OWNERS, "topic owners");
+    TOPIC_OWNERS(MirrorImage.FEATURE, 2, ControllerLevel.TOPIC_OWNERS, "topic owners"),
+    ICEBERG_TABLES("iceberg.version", ControllerLevel.ICEBERG_TABLES, "Iceberg tables");
 
     private final String feature;
     private final int level;

@@ -2,6 +2,7 @@ package io.odradek.controller.image;
 
 import static io.odradek.controller.image.Uuids.fromProto;
 
+import io.odradek.controller.image.table.TableImage;
 import io.odradek.common.id.KafkaUuid;
 import io.odradek.controller.image.mirror.MirrorImage;
 import io.odradek.wire.control.metadata.BrokerChangeRecord;
@@ -46,6 +47,7 @@ public final class ImageBuilder {
     private AccessImage access;
     private DeletedTopics deletedTopics;
     private MirrorImage mirrors;
+    private TableImage tables;
 
     /** Null until a record concerns tiered storage. */
     private @Nullable TieringReplay tiering;
@@ -62,6 +64,7 @@ public final class ImageBuilder {
         this.access = before.access();
         this.deletedTopics = before.deletedTopics();
         this.mirrors = before.mirrors();
+        this.tables = before.tables();
     }
 
     /** False for a record type that a newer version introduced. */
@@ -109,6 +112,8 @@ public final class ImageBuilder {
                     tiering(record.getConfig());
                 } else if (MirrorRecords.isMirror(record.getConfig())) {
                     mirror(record.getConfig());
+                } else if (TableImage.isTable(record.getConfig())) {
+                    tables = tables.replay(record.getConfig());
                 } else {
                     config(record.getConfig());
                 }
@@ -307,7 +312,8 @@ public final class ImageBuilder {
                 access,
                 deletedTopics,
                 tiering == null ? before.tiering() : tiering.build(),
-                mirrors);
+                mirrors,
+                tables);
     }
 
     /** The changes between the initial image and {@code after}, which this builder built. */

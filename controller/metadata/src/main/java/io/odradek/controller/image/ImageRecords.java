@@ -41,6 +41,7 @@ public final class ImageRecords {
                 .forEach(topic -> parts.add(() -> topic(topic)));
         parts.add(() -> afterTopics(image));
         parts.add(() -> MirrorRecords.snapshot(image.mirrors()));
+        parts.add(image.tables()::snapshot);
         parts.add(() -> TieringRecords.snapshot(image.tiering()));
         image.tiering().heads().keySet().stream()
                 .sorted()

@@ -1,5 +1,6 @@
 package io.odradek.controller.server.admin;
 
+import io.odradek.wire.message.AlterTableRequest;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.UnsafeByteOperations;
@@ -261,6 +262,8 @@ public final class ForwardedRequestHandler {
                 MirrorCommand command = UpdateMirrorsApi.read(in, version);
                 runIfAllowed(forward, verdicts -> UpdateMirrorsApi.call(command, verdicts, shard.wallClockMs()));
             }
+            case ALTER_TABLE ->
+                run(forward, AlterTableApi.call(AlterTableRequest.read(in, version), shard.wallClockMs()));
             case CREATE_ACLS -> run(forward, AclApis.create(CreateAclsRequest.read(in, version)));
             case DELETE_ACLS -> run(forward, AclApis.delete(DeleteAclsRequest.read(in, version)));
             case ELECT_LEADERS -> run(forward, ElectLeadersApi.call(ElectLeadersRequest.read(in, version)));

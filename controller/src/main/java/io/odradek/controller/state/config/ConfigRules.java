@@ -128,6 +128,7 @@ public final class ConfigRules {
         List<MetadataRecord> features = new ArrayList<>(TieredTopicRules.validate(context, image, topic, configs));
         features.addAll(SchemaValidationFeature.validateTopic(context, image, topic, configs));
         features.addAll(RackRulesFeature.validate(context, image, ConfigResource.topic(topic), configs));
+        features.addAll(TableFeature.validateTopic(context, image, topic, configs));
         requireNotGreater(topic, configs, TopicKeys.LOCAL_RETENTION_MS, TopicKeys.RETENTION_MS);
         requireNotGreater(topic, configs, TopicKeys.LOCAL_RETENTION_BYTES, TopicKeys.RETENTION_BYTES);
         requireNotGreater(topic, configs, TopicKeys.COMPACTION_LAG_MIN_MS, TopicKeys.COMPACTION_LAG_MAX_MS);

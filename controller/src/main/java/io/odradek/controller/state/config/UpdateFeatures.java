@@ -63,6 +63,8 @@ public record UpdateFeatures(List<Item> features, boolean validateOnly) {
                         SchemaValidationFeature.validateUpdate(context, item.level());
                     } else if (item.name().equals(GatedFeature.RACK_RULES.feature())) {
                         RackRulesFeature.validateUpdate(context, item.level());
+                    } else if (item.name().equals(GatedFeature.ICEBERG_TABLES.feature())) {
+                        TableFeature.validateUpdate(context, item.level());
                     }
                     records.addAll(
                             switch (item.name()) {

@@ -1,5 +1,6 @@
 package io.odradek.controller.state.replica;
 
+import io.odradek.controller.state.config.TableFeature;
 import io.odradek.controller.image.BrokerImage;
 import io.odradek.controller.image.ImageRecords;
 import io.odradek.controller.image.MetadataHistory;
@@ -129,6 +130,7 @@ public record BrokerRegistration(
             SchemaValidationFeature.validateRegistration(context.image(), image(-1, Map.of()));
             MirrorFeature.validateRegistration(context.image(), image(-1, Map.of()));
             RackRulesFeature.validateRegistration(context.image(), image(-1, Map.of()));
+            TableFeature.validateRegistration(context.image(), image(-1, Map.of()));
         } catch (ItemRejectedException rejection) {
             return Decision.reply(new Reply(rejection.error(), -1, -1, List.of()));
         }

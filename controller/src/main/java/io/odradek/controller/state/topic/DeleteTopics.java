@@ -1,5 +1,6 @@
 package io.odradek.controller.state.topic;
 
+import io.odradek.controller.image.config.TopicTables;
 import io.odradek.common.id.KafkaUuid;
 import io.odradek.common.undelete.DeletedTopicAddress;
 import io.odradek.config.ReplicationKeys;
@@ -103,6 +104,7 @@ public record DeleteTopics(List<Target> topics, long wallMs) {
         List<MetadataRecord> records =
                 new ArrayList<>(DeletedTopicRetention.onDeletion(context, image, topic, wallMs, retentionMsMin));
         records.addAll(MirrorRecords.onDeletion(image.mirrors(), topic.id()));
+        records.addAll(new TopicTables(image).onDeletion(topic));
         records.add(MetadataRecords.removeTopic(topic.id()));
         return records;
     }

@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Ends a request with an error body in Confluent's form, {@code {"error_code":N,"message":"..."}}. */
+/** Ends a request with an error, whose body has the {@link ErrorFormat} of its API. */
 public final class HttpError extends RuntimeException {
     /** Confluent's code for a denied operation. */
     public static final int FORBIDDEN = 40301;
@@ -50,10 +50,5 @@ public final class HttpError extends RuntimeException {
 
     List<Map.Entry<String, String>> headers() {
         return headers;
-    }
-
-    byte[] body() {
-        ObjectNode body = Json.object().put("error_code", code).put("message", getMessage());
-        return body.toString().getBytes(StandardCharsets.UTF_8);
     }
 }

@@ -93,7 +93,7 @@ public final class JettyServer implements AutoCloseable {
         jetty.addConnector(connector);
         jetty.addBean(new NetworkConnectionLimit(config.limits().maxConnections(), jetty));
         jetty.setHandler(new RequestAcceptor(context, admission, requestThreads));
-        jetty.setErrorHandler(new ProtocolErrorHandler(context.router().errorMediaType(), config.limits()));
+        jetty.setErrorHandler(new ProtocolErrorHandler(context.router().errors(), config.limits()));
     }
 
     /** Binds the port and starts to serve an API. If that fails, no thread is left running. */

@@ -9,11 +9,11 @@ import org.eclipse.jetty.util.Callback;
 
 /** Gives the errors that Jetty raises itself, such as for an invalid URI, the same body as all others. */
 final class ProtocolErrorHandler implements Request.Handler {
-    private final String mediaType;
+    private final ErrorFormat format;
     private final HttpLimits limits;
 
-    ProtocolErrorHandler(String mediaType, HttpLimits limits) {
-        this.mediaType = mediaType;
+    ProtocolErrorHandler(ErrorFormat format, HttpLimits limits) {
+        this.format = format;
         this.limits = limits;
     }
 
@@ -32,7 +32,7 @@ final class ProtocolErrorHandler implements Request.Handler {
                         + " percent-encoded, and % itself written as %25.";
             default -> "The request was refused: " + reason + ".";
         };
-        Responses.sendError(response, new HttpError(status, message), mediaType, callback);
+        Responses.sendError(response, new HttpError(status, message), format, callback);
         return true;
     }
 }

@@ -28,11 +28,11 @@ final class RequestAcceptor extends Handler.Abstract {
         try {
             start(request, response, callback);
         } catch (HttpError e) {
-            String mediaType = context.router().errorMediaType();
+            ErrorFormat format = context.router().errors();
             if (RequestBody.isPresent(request)) {
-                Responses.sendErrorAndDiscardBody(request, response, e, mediaType, callback);
+                Responses.sendErrorAndDiscardBody(request, response, e, format, callback);
             } else {
-                Responses.sendError(response, e, mediaType, callback);
+                Responses.sendError(response, e, format, callback);
             }
         }
         return true;

@@ -32,7 +32,7 @@ final class RequestCall implements Runnable {
     private final Connection connection;
     private final long startNanos = System.nanoTime();
     private String routeName = RequestSummary.NO_ROUTE;
-    private String errorMediaType;
+    private ErrorFormat errors;
     private @Nullable Caller caller;
     private @Nullable ResponseStream out;
     private boolean closeAfterResponse;
@@ -50,7 +50,7 @@ final class RequestCall implements Runnable {
         this.ticket = ticket;
         body = new RequestBody(request, server.config().limits(), ticket);
         connection = request.getConnectionMetaData().getConnection();
-        errorMediaType = server.router().errorMediaType();
+        errors = server.router().errors();
     }
 
     @Override
@@ -92,7 +92,7 @@ final class RequestCall implements Runnable {
         body.onReceived(exchange.guard()::received);
         String mediaType = exchange.responseType();
         if (mediaType.endsWith("json")) {
-            errorMediaType = mediaType;
+            errors = errors.as(mediaType);
         }
         switch (route.access()) {
             case Access.Required required -> exchange.require(required.permission(exchange));
@@ -200,9 +200,9 @@ final class RequestCall implements Runnable {
             } else if (started) {
                 callback.failed(new EofException("The response is incomplete"));
             } else if (body.hasUnreadBytes()) {
-                Responses.sendErrorAndDiscardBody(request, response, failure, errorMediaType, callback);
+                Responses.sendErrorAndDiscardBody(request, response, failure, errors, callback);
             } else {
-                Responses.sendError(response, failure, errorMediaType, callback);
+                Responses.sendError(response, failure, errors, callback);
             }
         }
     }

@@ -1,5 +1,6 @@
 package io.odradek.http.server;
 
+import java.nio.charset.StandardCharsets;
 import java.nio.ByteBuffer;
 import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.io.Content;
@@ -20,14 +21,14 @@ final class Responses {
         headers.put("Cache-Control", "no-store");
     }
 
-    static void sendError(Response response, HttpError error, String mediaType, Callback callback) {
-        begin(response, error.status(), mediaType);
+    static void sendError(Response response, HttpError error, ErrorFormat format, Callback callback) {
+        begin(response, error.status(), format.mediaType());
         // A handler may have described the file that it then failed to send.
         response.getHeaders().remove("Content-Length");
         response.getHeaders().remove("Content-Disposition");
         response.getHeaders().put("Content-Security-Policy", "default-src 'none'");
         error.headers().forEach(header -> response.getHeaders().add(header.getKey(), header.getValue()));
-        response.write(true, ByteBuffer.wrap(error.body()), callback);
+        response.write(true, StandardCharsets.UTF_8.encode(format.body().apply(error).toString()), callback);
     }
 
     /**
@@ -35,11 +36,11 @@ final class Responses {
      * connection. Closing it at once would reset it, and a client that is still sending would never see the error.
      */
     static void sendErrorAndDiscardBody(
-            Request request, Response response, HttpError error, String mediaType, Callback callback) {
+            Request request, Response response, HttpError error, ErrorFormat format, Callback callback) {
         response.getHeaders().put("Connection", "close");
         Runnable discard = request.getHeaders().contains("Expect")
                 ? callback::succeeded
                 : () -> Content.Source.consumeAll(request, Callback.from(callback::succeeded));
-        sendError(response, error, mediaType, Callback.from(discard, callback::failed));
+        sendError(response, error, format, Callback.from(discard, callback::failed));
     }
 }

@@ -40,11 +40,15 @@ public final class Router {
     }
 
     private final Map<Integer, List<Template>> templatesByLength = new HashMap<>();
-    private final String errorMediaType;
+    private final ErrorFormat errors;
 
-    /** Errors have {@code errorMediaType} unless a JSON type has been negotiated. */
+    /** Errors have Confluent's form, and {@code errorMediaType} unless a JSON type has been negotiated. */
     public Router(List<Route> routes, String errorMediaType) {
-        this.errorMediaType = errorMediaType;
+        this(routes, ErrorFormat.confluent(errorMediaType));
+    }
+
+    public Router(List<Route> routes, ErrorFormat errors) {
+        this.errors = errors;
         Set<String> shapes = new HashSet<>();
         for (Route route : routes) {
             List<String> segments = RequestTarget.segments(route.path());
@@ -57,8 +61,8 @@ public final class Router {
         }
     }
 
-    String errorMediaType() {
-        return errorMediaType;
+    ErrorFormat errors() {
+        return errors;
     }
 
     Match match(String method, String rawPath) {

@@ -1,5 +1,7 @@
 package io.odradek.http.service;
 
+import io.odradek.http.catalog.CatalogApi;
+import io.odradek.common.http.TableCatalog;
 import io.odradek.common.http.ClientIdentities;
 import io.odradek.common.http.HttpListenerSettings;
 import io.odradek.common.schemas.SchemaLog;
@@ -79,6 +81,11 @@ public final class DefaultSchemaService implements SchemaService {
                         ProduceDialect.of(settings.produceCompatibility())));
         listenerClosers.push(proxy::close);
         return serve("rest-proxy", listener, requests, proxy.router());
+    }
+
+    @Override
+    public int serveCatalog(HttpListenerSettings listener, TableCatalog catalog) throws IOException {
+        return serve("iceberg-catalog", listener, limits.registryRequests(), new CatalogApi(catalog).router());
     }
 
     private int serve(String name, HttpListenerSettings listener, HttpLimits requests, Router router)

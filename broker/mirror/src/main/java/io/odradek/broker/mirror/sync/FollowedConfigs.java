@@ -28,9 +28,9 @@ record FollowedConfigs(SyncContext context) {
     private static final byte DEFAULT_CONFIG = 5;
     private static final int TOPICS_PER_REQUEST = 500;
 
-    /** These describe a cluster's own replication and storage. */
+    /** These describe a cluster's own replication, storage and tables. */
     private static final Pattern OWN = Pattern.compile(
-            "min[.]insync[.].*|leaders[.]preference|unclean[.].*|.*[.]throttled[.]replicas|remote[.].*|local[.].*|flush[.].*|internal[.].*");
+            "min[.]insync[.].*|leaders[.]preference|unclean[.].*|.*[.]throttled[.]replicas|remote[.].*|local[.].*|flush[.].*|internal[.].*|iceberg[.].*");
 
     /** These decide which records a topic keeps and accepts, so they are copied even if nobody has set them at the source. */
     private static final List<ResourceKey<?>> INHERITED = List.of(

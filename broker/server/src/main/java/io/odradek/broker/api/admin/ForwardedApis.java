@@ -1,5 +1,7 @@
 package io.odradek.broker.api.admin;
 
+import io.odradek.wire.message.AlterTableRequest;
+import io.odradek.wire.message.AlterTableResponse;
 import io.odradek.broker.net.handler.ApiHandler;
 import io.odradek.broker.net.handler.RequestContext;
 import io.odradek.broker.net.handler.Responder;
@@ -28,7 +30,7 @@ public final class ForwardedApis {
                     AdminApis.forwarded(),
                     SecurityAdminApis.forwarded(),
                     DelegationTokenHandlers.forwarded(),
-                    List.<Api<?>>of(updateMirrors()))
+                    List.<Api<?>>of(updateMirrors(), alterTable()))
             .flatMap(List::stream)
             .collect(Collectors.toUnmodifiableMap(Api::key, api -> api));
 
@@ -47,6 +49,10 @@ public final class ForwardedApis {
     }
 
     private ForwardedApis() {}
+
+    private static Api<AlterTableRequest> alterTable() {
+        return new Api<>(ApiKey.ALTER_TABLE, (_, _, error, message) -> new AlterTableResponse(0, error.code(), message));
+    }
 
     private static Api<UpdateMirrorsRequest> updateMirrors() {
         return new Api<>(

@@ -46,6 +46,7 @@ public final class SchemaModules {
     private final List<Bound> listeners = new ArrayList<>();
     private final HttpResponseCounts registryResponses = new HttpResponseCounts();
     private final HttpResponseCounts proxyResponses = new HttpResponseCounts();
+    private final HttpResponseCounts catalogResponses = new HttpResponseCounts();
     private volatile SchemaInstance instance;
     private volatile String listenerProblem = "";
     private volatile boolean restarted;
@@ -108,6 +109,10 @@ public final class SchemaModules {
 
     public HttpResponseCounts proxyResponses() {
         return proxyResponses;
+    }
+
+    public HttpResponseCounts catalogResponses() {
+        return catalogResponses;
     }
 
     /** Loads the modules and opens the listener; returns its port. */

@@ -1,40 +1,65 @@
 package io.odradek.broker.schemas.security;
 
+import io.odradek.config.SchemaKeys;
 import io.odradek.config.key.ConfigKey;
 import io.odradek.config.security.HttpSecurityKeys;
 import io.odradek.wire.compat.ClientIds;
 import java.util.Locale;
 
-/** The two HTTP listeners. */
+/** The HTTP listeners that authenticate the users of a Kafka listener. */
 public enum HttpService {
-    REGISTRY("schema.registry"),
-    PROXY("rest.proxy");
+    REGISTRY(SchemaKeys.REGISTRY, "schema registry", "odradek-schema-registry"),
+    PROXY(SchemaKeys.PROXY, "REST proxy", ClientIds.REST_PROXY),
+    CATALOG(SchemaKeys.CATALOG, "Iceberg catalog", "odradek-iceberg-catalog");
 
-    private final String prefix;
+    @SuppressWarnings("ImmutableEnumChecker") // Keys never change.
+    private final SchemaKeys.HttpListenerKeys keys;
 
-    HttpService(String prefix) {
-        this.prefix = prefix;
+    private final String title;
+    private final String clientId;
+
+    HttpService(SchemaKeys.HttpListenerKeys keys, String title, String clientId) {
+        this.keys = keys;
+        this.title = title;
+        this.clientId = clientId;
+    }
+
+    public SchemaKeys.HttpListenerKeys keys() {
+        return keys;
+    }
+
+    /** Its name in a sentence. */
+    public String title() {
+        return title;
     }
 
     String listenerKey() {
-        return prefix + ".listener";
+        return keys.listener().name();
     }
 
     /** Its name in the audit log, and the client id by which quotas apply. */
     String clientId() {
-        return this == PROXY ? ClientIds.REST_PROXY : "odradek-schema-registry";
+        return clientId;
     }
 
     /** The name under which {@code listener.name.NAME.ssl.*} gives it a keystore of its own. */
     String tlsName() {
-        return prefix.replace('.', '_').toUpperCase(Locale.ROOT);
+        return keys.prefix().replace('.', '_').toUpperCase(Locale.ROOT);
     }
 
     ConfigKey<String> usersKey() {
-        return this == REGISTRY ? HttpSecurityKeys.REGISTRY_USERS : HttpSecurityKeys.PROXY_USERS;
+        return switch (this) {
+            case REGISTRY -> HttpSecurityKeys.REGISTRY_USERS;
+            case PROXY -> HttpSecurityKeys.PROXY_USERS;
+            case CATALOG -> HttpSecurityKeys.CATALOG_USERS;
+        };
     }
 
     ConfigKey<Boolean> plaintextKey() {
-        return this == REGISTRY ? HttpSecurityKeys.REGISTRY_PLAINTEXT : HttpSecurityKeys.PROXY_PLAINTEXT;
+        return switch (this) {
+            case REGISTRY -> HttpSecurityKeys.REGISTRY_PLAINTEXT;
+            case PROXY -> HttpSecurityKeys.PROXY_PLAINTEXT;
+            case CATALOG -> HttpSecurityKeys.CATALOG_PLAINTEXT;
+        };
     }
 }

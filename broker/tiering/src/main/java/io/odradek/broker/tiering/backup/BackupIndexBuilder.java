@@ -1,5 +1,6 @@
 package io.odradek.broker.tiering.backup;
 
+import io.odradek.controller.image.table.TableImage;
 import io.odradek.controller.image.BucketLayout;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.DeletedTopic;
@@ -65,6 +66,8 @@ final class BackupIndexBuilder {
                 if (described.isPresent()) {
                     index.addSecretDescriptions(described.get().getDescription());
                     secrets.addRecords(record);
+                } else if (TableImage.isTable(record.getConfig())) {
+                    index.addRecords(TableImage.restored(record.getConfig()));
                 } else if (isRestorable(record)) {
                     index.addRecords(record);
                 }

@@ -1,5 +1,6 @@
 package io.odradek.controller.image.event;
 
+import io.odradek.controller.image.table.TableImage;
 import io.odradek.common.history.EventKind;
 import io.odradek.common.history.HistoryEvent;
 import io.odradek.common.history.HistorySink;
@@ -59,7 +60,7 @@ public final class MetadataEvents {
                         access.token(TokenRecords.tokenId(record.getConfig()));
                     } else if (TieringRecords.isTiering(record.getConfig())) {
                         new TieringEvents(batch).changed(record.getConfig());
-                    } else if (!MirrorRecords.isMirror(record.getConfig())) {
+                    } else if (!MirrorRecords.isMirror(record.getConfig()) && !TableImage.isTable(record.getConfig())) {
                         configs.changed(record.getConfig());
                     }
                 }

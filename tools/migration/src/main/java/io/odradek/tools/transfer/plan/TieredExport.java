@@ -80,7 +80,8 @@ final class TieredExport {
                 || record.getFeature().getName().equals("tiered.storage.version")
                 || record.getFeature().getName().equals("schema.validation.version")
                 || record.getFeature().getName().equals("mirror.version")
-                || record.getFeature().getName().equals("rack.rules.version");
+                || record.getFeature().getName().equals("rack.rules.version")
+                || record.getFeature().getName().equals("iceberg.version");
     }
 
     private static boolean isMetadata(ConfigRecord setting) {
