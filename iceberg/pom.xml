@@ -7,9 +7,14 @@
   <properties>
     <iceberg.version>1.12.0</iceberg.version>
     <hadoop.version>3.4.2</hadoop.version>
+    <shared.libraries>jackson-annotations,jackson-core,jackson-databind,avro,slf4j-api,jspecify,zstd-jni,snappy-java,aircompressor,error_prone_annotations,httpclient5,httpcore5,httpcore5-h2,commons-codec,commons-compress,commons-io,commons-lang3</shared.libraries>
   </properties>
   <dependencies>
-    <dependency><groupId>io.odradek</groupId><artifactId>odradek-schemas-formats</artifactId></dependency>
+    <!-- The distribution has these in libs and libs/schemas. -->
+    <dependency><groupId>io.odradek</groupId><artifactId>odradek-config</artifactId><scope>provided</scope></dependency>
+    <dependency><groupId>io.odradek</groupId><artifactId>odradek-schemas-client</artifactId><scope>provided</scope></dependency>
+    <dependency><groupId>io.odradek</groupId><artifactId>odradek-tools</artifactId><scope>provided</scope></dependency>
+    <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-registry-prometheus</artifactId><scope>provided</scope></dependency>
     <!-- The table format: metadata, schema evolution, and commits that retry on conflicts. -->
     <dependency><groupId>org.apache.iceberg</groupId><artifactId>iceberg-api</artifactId><version>${iceberg.version}</version></dependency>
     <dependency><groupId>org.apache.iceberg</groupId><artifactId>iceberg-core</artifactId><version>${iceberg.version}</version></dependency>
@@ -31,7 +36,58 @@
     <dependency><groupId>org.apache.hadoop.thirdparty</groupId><artifactId>hadoop-shaded-guava</artifactId><version>1.4.0</version><scope>runtime</scope></dependency>
     <dependency><groupId>com.fasterxml.woodstox</groupId><artifactId>woodstox-core</artifactId><version>7.1.1</version><scope>runtime</scope></dependency>
     <dependency><groupId>org.apache.commons</groupId><artifactId>commons-collections4</artifactId><version>4.5.0</version><scope>runtime</scope></dependency>
-    <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-simple</artifactId><scope>test</scope></dependency>
+    <!-- The files of an external catalog's tables, with the credentials that it hands out. The rest of the SDK is in libs/s3. -->
+    <dependency><groupId>org.apache.iceberg</groupId><artifactId>iceberg-aws</artifactId><version>${iceberg.version}</version><scope>runtime</scope></dependency>
+    <dependency>
+      <groupId>software.amazon.awssdk</groupId><artifactId>url-connection-client</artifactId><version>${aws.version}</version><scope>runtime</scope>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
     <dependency><groupId>io.odradek</groupId><artifactId>odradek-testing</artifactId></dependency>
   </dependencies>
+  <build>
+    <!-- target/libs and target/sbom.json become the distribution's libs/iceberg. -->
+    <plugins>
+      <plugin>
+        <artifactId>maven-jar-plugin</artifactId>
+        <configuration><outputDirectory>${project.basedir}/target/libs</outputDirectory></configuration>
+      </plugin>
+      <plugin>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>collect-jars</id>
+            <phase>package</phase>
+            <goals><goal>copy-dependencies</goal></goals>
+            <configuration>
+              <outputDirectory>${project.basedir}/target/libs</outputDirectory>
+              <includeScope>runtime</includeScope>
+              <excludeArtifactIds>${shared.libraries}</excludeArtifactIds>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.cyclonedx</groupId>
+        <artifactId>cyclonedx-maven-plugin</artifactId>
+        <version>2.9.3</version>
+        <executions>
+          <execution>
+            <id>sbom</id>
+            <phase>${phase.archive}</phase>
+            <goals><goal>makeBom</goal></goals>
+            <configuration>
+              <outputFormat>json</outputFormat>
+              <outputName>sbom</outputName>
+              <includeProvidedScope>false</includeProvidedScope>
+              <includeTestScope>false</includeTestScope>
+              <!-- It would differ in every build. -->
+              <includeBomSerialNumber>false</includeBomSerialNumber>
+              <skipNotDeployed>false</skipNotDeployed>
+              <skipAttach>true</skipAttach>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
 </project>

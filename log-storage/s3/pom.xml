@@ -5,7 +5,6 @@
   <artifactId>odradek-log-storage-s3</artifactId>
   <name>Odradek :: log-storage :: s3</name>
   <properties>
-    <aws.version>2.59.7</aws.version>
     <!-- The SDK's own version. Unlike 2.x, it ignores the node's -Dslf4j.provider. -->
     <slf4j.version>1.7.36</slf4j.version>
   </properties>

@@ -96,6 +96,18 @@
       <excludes><exclude>kafka-clients-*.jar</exclude><exclude>odradek-client-*.jar</exclude><exclude>libraries.txt</exclude></excludes>
       <fileMode>0644</fileMode>
     </fileSet>
+    <!-- Only on the class path of kafka-iceberg.sh. -->
+    <fileSet>
+      <directory>${project.basedir}/../iceberg/target/libs</directory>
+      <outputDirectory>libs/iceberg</outputDirectory>
+      <fileMode>0644</fileMode>
+    </fileSet>
+    <fileSet>
+      <directory>${project.basedir}/../iceberg/target</directory>
+      <outputDirectory>libs/iceberg</outputDirectory>
+      <includes><include>sbom.json</include></includes>
+      <fileMode>0644</fileMode>
+    </fileSet>
     <!-- Where Kafka's quickstart looks for it. -->
     <fileSet>
       <directory>connect/target/libs</directory>

@@ -1,96 +1,107 @@
 package io.odradek.iceberg.commit;
 
+import io.odradek.iceberg.row.Row;
+import io.odradek.iceberg.store.TableFiles;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
 import org.apache.iceberg.DataFile;
-import org.apache.iceberg.FileFormat;
 import org.apache.iceberg.PartitionKey;
 import org.apache.iceberg.PartitionSpec;
 import org.apache.iceberg.Schema;
 import org.apache.iceberg.Table;
-import org.apache.iceberg.TableProperties;
-import org.apache.iceberg.data.GenericFileWriterFactory;
 import org.apache.iceberg.data.InternalRecordWrapper;
 import org.apache.iceberg.data.Record;
-import org.apache.iceberg.io.OutputFileFactory;
-import org.apache.iceberg.io.RollingDataWriter;
-import org.apache.iceberg.types.Types.StructType;
-import org.apache.iceberg.util.PropertyUtil;
+import org.apache.iceberg.io.DataWriter;
+import org.apache.iceberg.io.FileWriterFactory;
 import org.jspecify.annotations.Nullable;
 
 /** Writes rows to new Parquet files, one for each partition of the table and each schema. Confined to one thread. */
-final class DataFiles {
+public final class DataFiles {
     /** An open file buffers its rows, and old records can belong to any number of the table's partitions. */
-    static final int OPEN_FILES_MAX = 16;
+    public static final int OPEN_FILES_MAX = 4;
 
-    private record Shape(Schema schema, InternalRecordWrapper wrapper, PartitionKey partition) {}
+    private record Shape(
+            Schema schema,
+            PartitionSpec spec,
+            FileWriterFactory<Record> writers,
+            InternalRecordWrapper wrapper,
+            PartitionKey partition) {}
 
     private final Table table;
-    private final PartitionSpec spec;
-    private final OutputFileFactory names;
-    private final SequencedMap<PartitionKey, RollingDataWriter<Record>> open = new LinkedHashMap<>(16, 0.75f, true);
+    private final long fileBytes;
+    private final SequencedMap<PartitionKey, DataWriter<Record>> open = new LinkedHashMap<>(16, 0.75f, true);
     private final List<DataFile> closed = new ArrayList<>();
     private @Nullable Shape shape;
 
-    DataFiles(Table table) {
+    /** @param fileBytes see {@link TableFiles#writers}. The caller limits the size of a file, by {@link #close} */
+    public DataFiles(Table table, long fileBytes) {
         this.table = table;
-        this.spec = table.spec();
-        this.names = OutputFileFactory.builderFor(table, 0, 0)
-                .format(FileFormat.PARQUET)
-                .build();
+        this.fileBytes = fileBytes;
     }
 
-    void write(Record row) throws IOException {
-        Shape current = shapeOf(row.struct());
-        current.partition.partition(current.wrapper.wrap(row));
-        RollingDataWriter<Record> file = open.get(current.partition);
+    /** Writes the row unless that would close another file. If not, it returns the row's partition. */
+    public @Nullable PartitionKey writeIfOpen(Row row) {
+        Shape current = shapeOf(row);
+        DataWriter<Record> file = open.get(current.partition);
         if (file == null) {
-            if (open.size() == OPEN_FILES_MAX) {
-                closeOldest();
-            }
             PartitionKey partition = current.partition.copy();
-            file = create(current.schema, partition);
+            if (open.size() == OPEN_FILES_MAX) {
+                return partition;
+            }
+            file = current.writers.newDataWriter(
+                    TableFiles.create(table), current.spec, current.spec.isPartitioned() ? partition : null);
             open.put(partition, file);
         }
-        file.write(row);
+        file.write(row.values());
+        return null;
     }
 
-    private Shape shapeOf(StructType columns) throws IOException {
-        if (shape == null || !shape.schema.asStruct().equals(columns)) {
-            close();
-            var schema = new Schema(columns.fields());
-            shape = new Shape(schema, new InternalRecordWrapper(columns), new PartitionKey(spec, schema));
+    public void write(Row row) {
+        while (writeIfOpen(row) != null) {
+            closeOldest();
         }
+    }
+
+    /** With the row's partition. */
+    private Shape shapeOf(Row row) {
+        if (shape == null
+                || !shape.schema.asStruct().equals(row.schema().asStruct())
+                || !shape.spec.equals(row.spec())) {
+            var _ = close();
+            shape = new Shape(
+                    row.schema(),
+                    row.spec(),
+                    TableFiles.writers(table, row.schema(), fileBytes),
+                    new InternalRecordWrapper(row.schema().asStruct()),
+                    new PartitionKey(row.spec(), row.schema()));
+        }
+        shape.partition.partition(shape.wrapper.wrap(row.values()));
         return shape;
     }
 
-    private RollingDataWriter<Record> create(Schema schema, PartitionKey partition) {
-        long targetBytes = PropertyUtil.propertyAsLong(
-                table.properties(),
-                TableProperties.WRITE_TARGET_FILE_SIZE_BYTES,
-                TableProperties.WRITE_TARGET_FILE_SIZE_BYTES_DEFAULT);
-        var writers = new GenericFileWriterFactory.Builder(table)
-                .dataSchema(schema)
-                .dataFileFormat(FileFormat.PARQUET)
-                .build();
-        return new RollingDataWriter<>(
-                writers, names, table.io(), targetBytes, spec, spec.isPartitioned() ? partition : null);
+    private void closeOldest() {
+        DataWriter<Record> file = open.pollFirstEntry().getValue();
+        try {
+            file.close();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        closed.add(file.toDataFile());
     }
 
-    private void closeOldest() throws IOException {
-        RollingDataWriter<Record> file = open.pollFirstEntry().getValue();
-        file.close();
-        closed.addAll(file.result().dataFiles());
-    }
-
-    /** Returns all files that have been written. */
-    List<DataFile> close() throws IOException {
+    /** Returns all files that have been written, those of a partition in the order of their rows. More rows may follow. */
+    public List<DataFile> close() {
         while (!open.isEmpty()) {
             closeOldest();
         }
-        return closed;
+        return closed();
+    }
+
+    public List<DataFile> closed() {
+        return List.copyOf(closed);
     }
 }

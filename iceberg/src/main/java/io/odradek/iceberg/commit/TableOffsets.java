@@ -1,60 +1,91 @@
 package io.odradek.iceberg.commit;
 
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.apache.iceberg.Snapshot;
 import org.apache.iceberg.Table;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Each partition's next offset, as a property of the table. The snapshot that sets it has a copy in its summary, because a
- * rollback removes rows but leaves the properties.
+ * Each partition's {@link Position}, as properties of the table. The snapshot that sets one has a copy of the offset in its
+ * summary, because a rollback removes rows but leaves the properties.
  */
 public final class TableOffsets {
+    private static final String OFFSET = "odradek.offset.";
+    private static final String DETAILS = "odradek.position.";
+    private static final Pattern DETAILS_FORMAT = Pattern.compile("last=(-?\\d{1,18}):(\\S*) caught-up=(\\d{1,18})");
+
     private TableOffsets() {}
 
-    static String key(int partition) {
-        return "odradek.offset." + partition;
+    /** Adds the position to the properties and the summary of a commit. */
+    public static void set(GuardedCommit commit, int partition, Position position) {
+        commit.setWithSummary(OFFSET + partition, Long.toString(position.next()));
+        commit.set(
+                DETAILS + partition,
+                "last=" + position.lastOffset() + ":" + position.lastFingerprint() + " caught-up="
+                        + position.caughtUpMs());
     }
 
     /**
      * As of the table's last refresh; empty if nothing of the partition has been committed.
      *
-     * @throws TableStoppedException if the table's rows do not end at that offset
+     * @throws TableStoppedException if the table's rows do not end there
      */
-    public static OptionalLong next(Table table, int partition) {
-        String stored = table.properties().get(key(partition));
-        Snapshot snapshot = table.currentSnapshot();
-        while (snapshot != null
-                && snapshot.parentId() != null
-                && !snapshot.summary().containsKey(key(partition))) {
-            snapshot = table.snapshot(snapshot.parentId());
-            if (snapshot == null) {
-                // The earlier snapshots have expired.
-                return parse(table, partition, stored);
-            }
-        }
-        String written = snapshot == null ? null : snapshot.summary().get(key(partition));
-        if (!Objects.equals(stored, written)) {
+    public static Optional<Position> of(Table table, int partition) {
+        if (isRolledBack(table, partition)) {
             throw new TableStoppedException(
-                    ("Table %s has the rows of partition %d up to offset %s, but its property %s is %s. If the table was rolled back,"
-                                    + " set the property to that offset, or remove it if there is none, to write the missing records again.")
+                    "Table %s was rolled back: it has partition %d up to offset %s, but had it up to %s. kafka-iceberg.sh --resume writes the missing records again."
                             .formatted(
                                     table.name(),
                                     partition,
-                                    Objects.requireNonNullElse(written, "none"),
-                                    key(partition),
-                                    Objects.requireNonNullElse(stored, "not set")));
+                                    Objects.requireNonNullElse(written(table, partition), "none"),
+                                    table.properties().getOrDefault(OFFSET + partition, "none")));
         }
-        return parse(table, partition, stored);
+        OptionalLong next = rowsEnd(table, partition);
+        if (next.isEmpty()) {
+            return Optional.empty();
+        }
+        Matcher details = DETAILS_FORMAT.matcher(table.properties().getOrDefault(DETAILS + partition, ""));
+        return Optional.of(
+                details.matches()
+                        ? new Position(
+                                next.getAsLong(),
+                                Long.parseLong(details.group(1)),
+                                details.group(2),
+                                Long.parseLong(details.group(3)))
+                        : Position.at(next.getAsLong(), 0));
     }
 
-    private static OptionalLong parse(Table table, int partition, @Nullable String offset) {
+    public static boolean isRolledBack(Table table, int partition) {
+        return !Objects.equals(table.properties().get(OFFSET + partition), written(table, partition));
+    }
+
+    /** The offset up to which the current snapshot has the partition, even after a rollback. */
+    public static OptionalLong rowsEnd(Table table, int partition) {
+        String offset = written(table, partition);
         try {
             return offset == null ? OptionalLong.empty() : OptionalLong.of(Long.parseLong(offset));
         } catch (NumberFormatException _) {
             throw new TableStoppedException(
-                    "The property %s of table %s is not an offset.".formatted(key(partition), table.name()));
+                    "The property %s of table %s is not an offset.".formatted(OFFSET + partition, table.name()));
         }
+    }
+
+    private static @Nullable String written(Table table, int partition) {
+        String key = OFFSET + partition;
+        Snapshot snapshot = table.currentSnapshot();
+        while (snapshot != null
+                && snapshot.parentId() != null
+                && !snapshot.summary().containsKey(key)) {
+            snapshot = table.snapshot(snapshot.parentId());
+            if (snapshot == null) {
+                // The earlier snapshots have expired.
+                return table.properties().get(key);
+            }
+        }
+        return snapshot == null ? null : snapshot.summary().get(key);
     }
 }

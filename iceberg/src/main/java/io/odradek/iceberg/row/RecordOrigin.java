@@ -25,6 +25,9 @@ public record RecordOrigin(int partition, long offset, long timestampMs, byte @N
 
     static final String COLUMN = "kafka";
 
+    public static final String PARTITION_COLUMN = COLUMN + ".partition";
+    public static final String KEY_COLUMN = COLUMN + ".key";
+
     private static final Struct HEADER = new Struct(
             false, () -> List.of(new Field(0, "key", Primitive.STRING), new Field(1, "value", Primitive.BYTES)));
     private static final ListOf HEADERS = new ListOf(HEADER);

@@ -1,43 +1,61 @@
 package io.odradek.iceberg.row;
 
+import io.odradek.config.table.PartitionTerm;
 import io.odradek.schemas.format.FieldException;
 import io.odradek.schemas.format.InvalidPayloadException;
 import io.odradek.schemas.format.ParsedSchema;
 import io.odradek.schemas.format.ValueType;
+import io.odradek.schemas.format.ValueType.Field;
+import io.odradek.schemas.format.ValueType.Primitive;
+import io.odradek.schemas.format.ValueType.Struct;
 import io.odradek.schemas.format.framing.Payload;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.apache.iceberg.PartitionSpec;
 import org.apache.iceberg.Schema;
 import org.apache.iceberg.Table;
 import org.apache.iceberg.UpdateSchema;
 import org.apache.iceberg.data.GenericRecord;
 import org.apache.iceberg.data.Record;
 import org.apache.iceberg.exceptions.CommitFailedException;
+import org.apache.iceberg.exceptions.CommitStateUnknownException;
 import org.apache.iceberg.types.Types.NestedField;
 import org.apache.iceberg.types.Types.StructType;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Makes the rows of one table: the struct {@code kafka}, and the fields of the record's value. A value that is no struct has
- * the column {@code value}. Confined to one thread.
+ * the column {@code value}. It changes the table's schema and partitioning first if a row needs that, and then throws
+ * {@link CommitFailedException} if other writers keep changing the table, or the catalog keeps no change. Confined to one thread.
  */
 public final class RowFactory {
     private static final int LAYOUTS_MAX = 100;
-    private static final int CHANGES_MAX = 10;
+    private static final int CHANGES_MAX = 20;
+
+    private static final Struct INVALID = new Struct(
+            false, () -> List.of(new Field(0, "value", Primitive.BYTES), new Field(1, "error", Primitive.STRING)));
 
     /** @param spread whether the value's fields are columns of the row itself */
-    private record Layout(ColumnSlot origin, ColumnSlot value, boolean spread) {}
+    private record Layout(
+            Schema schema,
+            PartitionSpec spec,
+            ColumnSlot origin,
+            @Nullable ColumnSlot value,
+            boolean spread) {}
 
     private final Table table;
+    private final List<PartitionTerm> partitioning;
 
-    /** Valid for {@link #schema}. By identity, because a parsed schema keeps its types. */
-    private final IdentityHashMap<ValueType, Layout> layouts = new IdentityHashMap<>();
+    /** All for the same schema of the table. By identity, because a parsed schema keeps its types. */
+    private final IdentityHashMap<@Nullable ValueType, Layout> layouts = new IdentityHashMap<>();
 
-    private Schema schema;
-
-    public RowFactory(Table table) {
+    public RowFactory(Table table, List<PartitionTerm> partitioning) {
         this.table = table;
-        this.schema = table.schema();
+        this.partitioning = partitioning;
     }
 
     /** The columns of a new table. The others come with its first records. */
@@ -46,18 +64,57 @@ public final class RowFactory {
     }
 
     /**
-     * Changes the table's schema first if the record needs more or wider columns; an invalid record changes nothing.
+     * A record that does not match its schema changes nothing.
      *
-     * @throws InvalidPayloadException if the record does not match its schema, or has a value that no column can hold
-     * @throws CommitFailedException if another writer has changed the table meanwhile, or the catalog keeps no change
+     * @throws InvalidPayloadException for such a record, or if it has a value that no column can hold
      */
-    public Record row(RecordOrigin origin, ParsedSchema valueSchema, Payload payload) throws InvalidPayloadException {
-        Layout layout = layout(valueSchema, payload);
-        var value = new RowBuilder(layout.value);
+    public Row row(RecordOrigin origin, ParsedSchema valueSchema, Payload payload) throws InvalidPayloadException {
+        ValueType type = valueSchema.valueType(payload.path(), payload.bytes());
+        if (!layouts.containsKey(type)) {
+            var error = valueSchema.validate(payload.path(), payload.bytes());
+            if (error.isPresent()) {
+                throw new InvalidPayloadException(error.get());
+            }
+        }
+        Layout layout = layout(type);
+        var value = new RowBuilder(Objects.requireNonNull(layout.value));
         valueSchema.visit(payload.path(), payload.bytes(), value);
-        Record row = layout.spread && value.result() instanceof Record fields ? fields : GenericRecord.create(schema);
-        if (!layout.spread) {
-            row.set(layout.value.position(), value.result());
+        return row(layout, origin, value.result());
+    }
+
+    /** With the value's bytes. */
+    Row raw(SourceRecord record) throws InvalidPayloadException {
+        return row(layout(Primitive.BYTES), record.origin(), wrap(record.value()));
+    }
+
+    Row withoutValue(RecordOrigin origin) throws InvalidPayloadException {
+        return row(layout(null), origin, null);
+    }
+
+    /** With the value's bytes, and why the record has no other row. A timestamp that no column can hold is left out. */
+    public Row invalid(SourceRecord record, String error) {
+        Layout layout = layout(INVALID);
+        List<ColumnSlot> columns = Objects.requireNonNull(layout.value).parts();
+        Record values = GenericRecord.create(layout.schema);
+        values.set(columns.get(0).position(), wrap(record.value()));
+        values.set(columns.get(1).position(), error);
+        try {
+            return row(layout, record.origin(), values);
+        } catch (InvalidPayloadException _) {
+            RecordOrigin origin = record.origin();
+            var timeless = new RecordOrigin(origin.partition(), origin.offset(), -1, origin.key(), origin.headers());
+            return invalid(new SourceRecord(timeless, record.value()), error);
+        }
+    }
+
+    private static @Nullable ByteBuffer wrap(byte @Nullable [] bytes) {
+        return bytes == null ? null : ByteBuffer.wrap(bytes);
+    }
+
+    private static Row row(Layout layout, RecordOrigin origin, @Nullable Object value) throws InvalidPayloadException {
+        Record row = layout.spread && value instanceof Record fields ? fields : GenericRecord.create(layout.schema);
+        if (!layout.spread && layout.value != null) {
+            row.set(layout.value.position(), value);
         }
         var kafka = new RowBuilder(layout.origin);
         try {
@@ -66,52 +123,65 @@ public final class RowFactory {
             throw new InvalidPayloadException(e.toError());
         }
         row.set(layout.origin.position(), kafka.result());
-        return row;
+        return new Row(row, layout.schema, layout.spec);
     }
 
-    private Layout layout(ParsedSchema valueSchema, Payload payload) throws InvalidPayloadException {
-        ValueType type = valueSchema.valueType(payload.path(), payload.bytes());
+    /** @param type null for a record without a value */
+    private Layout layout(@Nullable ValueType type) {
         Layout known = layouts.get(type);
         if (known != null) {
             return known;
         }
-        var error = valueSchema.validate(payload.path(), payload.bytes());
-        if (error.isPresent()) {
-            throw new InvalidPayloadException(error.get());
-        }
         var types = new ColumnTypes();
         List<NestedField> wanted = new ArrayList<>(List.of(types.column(RecordOrigin.COLUMN, RecordOrigin.TYPE)));
-        NestedField value = types.column("value", type);
-        boolean spread = value.type().isStructType();
-        wanted.addAll(spread ? value.type().asStructType().fields() : List.of(value));
-
-        List<ColumnSlot> slots = fit(StructType.of(wanted)).parts();
+        NestedField value = type == null ? null : types.column("value", type);
+        boolean spread = value != null && value.type().isStructType();
+        if (value != null) {
+            wanted.addAll(spread ? value.type().asStructType().fields() : List.of(value));
+        }
+        StructType named = fit(StructType.of(wanted), type != null);
+        Schema schema = table.schema();
+        List<ColumnSlot> slots = ColumnSlot.of(0, named, schema.asStruct()).parts();
+        List<ColumnSlot> ofValue = slots.subList(1, slots.size());
         ColumnSlot valueSlot =
-                spread ? new ColumnSlot(0, schema.asStruct(), slots.subList(1, slots.size())) : slots.get(1);
-        var layout = new Layout(slots.getFirst(), valueSlot, spread);
+                spread ? new ColumnSlot(0, schema.asStruct(), ofValue) : value == null ? null : ofValue.getFirst();
+        var layout = new Layout(schema, table.spec(), slots.getFirst(), valueSlot, spread);
+        layouts.values().removeIf(other -> !other.schema.sameSchema(schema) || !other.spec.equals(layout.spec));
+        if (layouts.size() == LAYOUTS_MAX) {
+            layouts.clear();
+        }
         layouts.put(type, layout);
         return layout;
     }
 
-    /** Checks again after a change, because the catalog may have others' changes too by then. */
-    private ColumnSlot fit(StructType wanted) {
-        for (int changes = 0; ; changes++) {
-            table.refresh();
+    /**
+     * Returns the wanted columns under their names in the table. It checks again after a change, because the catalog may have
+     * others' changes too by then.
+     *
+     * @param hasValue whether the table must then have the columns of its partitioning
+     */
+    private StructType fit(StructType wanted, boolean hasValue) {
+        for (int changes = 0; changes < CHANGES_MAX; changes++) {
             Schema current = table.schema();
             StructType named = ColumnSlot.named(wanted, current.asStruct()).asStructType();
             UpdateSchema update = table.updateSchema().unionByNameWith(new Schema(named.fields()));
-            if (update.apply().sameSchema(current)) {
-                if (!current.sameSchema(schema) || layouts.size() == LAYOUTS_MAX) {
-                    layouts.clear();
-                    schema = current;
+            Optional<String> missing = Partitioning.missingColumn(table, partitioning);
+            try {
+                if (!update.apply().sameSchema(current)) {
+                    update.commit();
+                } else if (Partitioning.isApplied(table, partitioning) || (missing.isPresent() && !hasValue)) {
+                    return named;
+                } else if (missing.isPresent()) {
+                    throw Partitioning.invalid(partitioning, "it has no column " + missing.get());
+                } else {
+                    Partitioning.apply(table, partitioning);
                 }
-                return ColumnSlot.of(0, named, schema.asStruct());
+            } catch (CommitFailedException | CommitStateUnknownException _) {
+                // The next round shows what is left to do.
             }
-            if (changes == CHANGES_MAX) {
-                throw new CommitFailedException(
-                        "Table %s still lacks columns after %d changes of its schema", table.name(), changes);
-            }
-            update.commit();
+            table.refresh();
         }
+        throw new CommitFailedException(
+                "Table %s still lacks columns after %d changes of its schema", table.name(), CHANGES_MAX);
     }
 }

@@ -10,7 +10,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.iceberg.MemoryCatalog;
-import io.odradek.iceberg.commit.TableAppend;
+import io.odradek.iceberg.commit.DataFiles;
+import io.odradek.iceberg.commit.GuardedCommit;
 import io.odradek.schemas.format.InvalidPayloadException;
 import io.odradek.schemas.format.ParseMode;
 import io.odradek.schemas.format.ParsedSchema;
@@ -22,7 +23,6 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
 import org.apache.iceberg.Table;
 import org.apache.iceberg.data.Record;
 import org.apache.iceberg.exceptions.CommitFailedException;
@@ -33,8 +33,8 @@ import org.junit.jupiter.api.Test;
 final class RowFactoryTest {
     private final MemoryCatalog catalog = new MemoryCatalog();
     private final Table table = catalog.load();
-    private final RowFactory rows = new RowFactory(table);
-    private final TableAppend append = new TableAppend(table, Map.of(0, OptionalLong.empty()));
+    private final RowFactory rows = new RowFactory(table, List.of());
+    private final DataFiles files = new DataFiles(table, 1 << 20);
     private long offset;
 
     private static ParsedSchema parse(SchemaType type, String text) throws Exception {
@@ -51,12 +51,13 @@ final class RowFactoryTest {
 
     private void write(RecordOrigin origin, ParsedSchema schema, String json) throws Exception {
         var payload = new Payload(FIRST, ByteBuffer.wrap(schema.fromJson(FIRST, json.replace('\'', '"'))));
-        append.add(0, offset++, rows.row(origin, schema, payload));
+        offset++;
+        files.write(rows.row(origin, schema, payload));
     }
 
     /** Each row's columns that are not null, without the record's origin. */
     private List<String> read() throws Exception {
-        assertEquals(TableAppend.Outcome.COMMITTED, append.commit());
+        assertEquals(GuardedCommit.Outcome.COMMITTED, new GuardedCommit(table, _ -> true).append(files.close()));
         return catalog.rows().stream()
                 .map(RowFactoryTest::print)
                 .sorted()

@@ -233,6 +233,25 @@ public final class RestSchemaClient implements SchemaClient {
         }
     }
 
+    /**
+     * The schema that a record names.
+     *
+     * @param subject selects the context of a numeric id
+     */
+    public ParsedSchema parsed(SchemaId id, String subject) {
+        Key key = new Key(id, subject);
+        try {
+            return cache.get(key, () -> load(key)).linked.parsed();
+        } catch (SchemaClientException e) {
+            throw e.within("schema " + id);
+        }
+    }
+
+    /** A subject's latest schema as of now. It is not cached. */
+    public ParsedSchema parsedLatest(String subject) {
+        return linker.link(subject, version(subject, LATEST).source()).parsed();
+    }
+
     private Cached load(Key key) {
         SchemaVersion schema = orIfNotFound(
                 () -> switch (key.id) {

@@ -13,6 +13,9 @@ public final class OdradekOnlyConfigs {
     /** The metadata of deleted topics is stored as configs of brokers with such names. */
     private static final String DELETED_TOPIC = "deleted-topic/";
 
+    /** The same for Iceberg tables; see tables.proto. */
+    private static final String TABLES = "iceberg/tables";
+
     private OdradekOnlyConfigs() {}
 
     /** Returns the dynamic configs that Apache Kafka supports. */
@@ -22,6 +25,10 @@ public final class OdradekOnlyConfigs {
         for (ConfigRecord setting : settings) {
             if (setting.getResourceName().startsWith(DELETED_TOPIC)) {
                 reportDeletedTopic(setting, settings, findings);
+            } else if (setting.getResourceName().equals(TABLES)) {
+                findings.skipped()
+                        .add("the Iceberg table %s: Apache Kafka does not write it; its files stay"
+                                .formatted(setting.getKey()));
             } else if (controller.isOwnSetting(setting.getKey())) {
                 findings.skipped().add(DynamicConfigMigration.name(setting) + reason(setting.getKey()));
             } else {

@@ -1,0 +1,63 @@
+package io.odradek.iceberg.catalog;
+
+import io.odradek.config.TopicKeys;
+import io.odradek.wire.api.TableAction;
+import io.odradek.wire.api.TableState;
+import io.odradek.wire.message.AlterTableRequest;
+import io.odradek.wire.message.DescribeTablesResponse.DescribedTable;
+import io.odradek.wire.message.DescribeTablesResponse.TableConfig;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.Collectors;
+
+/**
+ * A table as its cluster describes it. Immutable.
+ *
+ * @param storeUrl the brokers' object store; empty without one
+ * @param configs its topic's; empty unless the table is active
+ */
+public record TableSpec(DescribedTable described, String clusterId, String storeUrl, Map<String, String> configs) {
+    public TableSpec(DescribedTable described, String clusterId, String storeUrl) {
+        this(
+                described,
+                clusterId,
+                storeUrl,
+                described.configs().stream()
+                        .collect(Collectors.toUnmodifiableMap(TableConfig::name, TableConfig::value)));
+    }
+
+    public String name() {
+        return described.name();
+    }
+
+    public String topic() {
+        return described.topic();
+    }
+
+    public boolean is(TableState state) {
+        return described.state().equals(state.name());
+    }
+
+    public boolean isRegistered() {
+        return !described.writerId().equals(new UUID(0, 0));
+    }
+
+    public boolean isCompacted() {
+        return TopicKeys.CLEANUP_POLICY.key().in(configs).contains("compact");
+    }
+
+    /** Whether both are the same table of the same topic, although a worker may have registered it in between. */
+    public boolean isSameTable(TableSpec later) {
+        return name().equals(later.name())
+                && described.topicId().equals(later.described.topicId())
+                && (!isRegistered() || described.writerId().equals(later.described.writerId()));
+    }
+
+    public AlterTableRequest.Builder request(TableAction action) {
+        return AlterTableRequest.builder()
+                .action(action.name())
+                .topic(topic())
+                .table(name())
+                .writerId(described.writerId());
+    }
+}

@@ -1,0 +1,97 @@
+package io.odradek.iceberg.row;
+
+import io.odradek.common.schemas.client.SchemaClientException;
+import io.odradek.config.SchemaValidationKeys;
+import io.odradek.config.table.TableKeys;
+import io.odradek.config.table.TableMode;
+import io.odradek.schemas.format.InvalidPayloadException;
+import io.odradek.schemas.format.MessagePath;
+import io.odradek.schemas.format.ParsedSchema;
+import io.odradek.schemas.format.framing.Payload;
+import io.odradek.schemas.format.framing.RecordFrame;
+import io.odradek.schemas.format.framing.RecordPart;
+import io.odradek.schemas.format.framing.SchemaId;
+import java.nio.ByteBuffer;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Turns one topic's records into rows, as its {@code iceberg.mode} says. It remembers schemas, so it serves one batch of records. */
+public final class RecordConverter {
+    private final RowFactory rows;
+    private final SchemaLookup registry;
+    private final TableMode mode;
+    private final String subject;
+
+    private @Nullable SchemaId lastId;
+    private @Nullable ParsedSchema lastSchema;
+
+    /** @param configs the topic's */
+    public RecordConverter(RowFactory rows, SchemaLookup registry, String topic, Map<String, String> configs) {
+        this.rows = rows;
+        this.registry = registry;
+        this.mode = TableKeys.MODE.in(configs);
+        String context = SchemaValidationKeys.CONTEXT.in(configs);
+        this.subject = mode.subject().isEmpty()
+                ? (context.equals(".") ? "" : ":" + context + ":") + topic + "-value"
+                : mode.subject();
+    }
+
+    /** @throws InvalidPayloadException only if the record itself is the cause, and not the registry or the catalog */
+    public Row row(SourceRecord record) throws InvalidPayloadException {
+        byte[] value = record.value();
+        if (value == null || mode.kind() == TableMode.Kind.KEY_VALUE) {
+            return value == null && mode.kind() != TableMode.Kind.KEY_VALUE
+                    ? rows.withoutValue(record.origin())
+                    : rows.raw(record);
+        }
+        if (mode.kind() == TableMode.Kind.VALUE_SCHEMA_LATEST) {
+            ParsedSchema schema = latest();
+            return rows.row(record.origin(), schema, new Payload(message(schema), ByteBuffer.wrap(value)));
+        }
+        RecordFrame frame = RecordFrame.read(ByteBuffer.wrap(value), idHeader(record.origin()));
+        ParsedSchema schema = byId(frame.id());
+        return rows.row(record.origin(), schema, frame.payload(schema.type()));
+    }
+
+    private static @Nullable ByteBuffer idHeader(RecordOrigin origin) {
+        byte[] last = null;
+        for (RecordOrigin.Header header : origin.headers()) {
+            if (header.key().equals(RecordPart.VALUE.headerName())) {
+                last = header.value();
+            }
+        }
+        return last == null ? null : ByteBuffer.wrap(last);
+    }
+
+    private ParsedSchema byId(SchemaId id) throws InvalidPayloadException {
+        if (lastSchema == null || !id.equals(lastId)) {
+            try {
+                lastSchema = registry.byId(id, subject);
+                lastId = id;
+            } catch (SchemaClientException e) {
+                if (e.isCausedByData()) {
+                    throw new InvalidPayloadException("", String.valueOf(e.getMessage()));
+                }
+                throw e;
+            }
+        }
+        return lastSchema;
+    }
+
+    private ParsedSchema latest() {
+        if (lastSchema == null) {
+            lastSchema = registry.latest(subject);
+        }
+        return lastSchema;
+    }
+
+    private MessagePath message(ParsedSchema schema) {
+        String name = mode.protobufName();
+        return name.isEmpty()
+                ? MessagePath.FIRST
+                : schema.messagePath(name)
+                        .orElseThrow(() -> new IllegalArgumentException(
+                                "The latest schema of %s has no message %s: correct iceberg.mode."
+                                        .formatted(subject, name)));
+    }
+}

@@ -1,0 +1,20 @@
+package io.odradek.iceberg.runtime;
+
+import io.odradek.iceberg.catalog.BrokerTables;
+import io.odradek.iceberg.write.WriterContext;
+import org.apache.kafka.clients.consumer.Consumer;
+
+/**
+ * What the tasks of a worker share.
+ *
+ * @param group the workers' consumer group
+ */
+record TaskContext(
+        Consumer<byte[], byte[]> consumer,
+        String group,
+        BrokerTables cluster,
+        WriterContext writers,
+        Jobs jobs,
+        UpkeepSchedule.Settings upkeep,
+        MemoryPlan memory,
+        WorkerMetrics metrics) {}

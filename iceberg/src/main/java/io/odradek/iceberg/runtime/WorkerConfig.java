@@ -1,0 +1,160 @@
+package io.odradek.iceberg.runtime;
+
+import io.odradek.common.objectstore.runtime.ObjectStores;
+import io.odradek.common.text.ConfigProviders;
+import io.odradek.common.text.Spelling;
+import io.odradek.config.key.ConfigKey;
+import io.odradek.config.table.TableKeys;
+import io.odradek.iceberg.catalog.ClusterTables;
+import io.odradek.iceberg.catalog.EmbeddedWarehouse;
+import io.odradek.iceberg.catalog.RestWarehouse;
+import io.odradek.iceberg.catalog.Warehouse;
+import io.odradek.log.io.NioDisk;
+import io.odradek.tools.cli.CommandException;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.apache.iceberg.CatalogProperties;
+import org.apache.kafka.clients.consumer.ConsumerConfig;
+import org.apache.kafka.clients.consumer.CooperativeStickyAssignor;
+import org.apache.kafka.common.config.SslConfigs;
+
+/** The settings of a worker or a command: those of a Kafka client, the registry's client, the catalog and the object store. */
+record WorkerConfig(Map<String, String> properties) {
+    private static final String CATALOG = TableKeys.PREFIX + "catalog.";
+
+    static final ConfigKey<Boolean> UPKEEP = ConfigKey.ofBoolean("iceberg.upkeep.enable", true, "");
+    static final ConfigKey<Long> RETENTION_MS = ConfigKey.ofLong("iceberg.snapshot.retention.ms", 86_400_000, 1, "");
+    static final ConfigKey<Integer> RETENTION_COUNT =
+            ConfigKey.ofInt("iceberg.snapshot.retention.count", 100, 1, 10_000, "");
+    static final String METRICS = "metrics.listener";
+
+    private static final List<ConfigKey<?>> KEYS = List.of(UPKEEP, RETENTION_MS, RETENTION_COUNT);
+    private static final List<String> OTHER_PREFIXES = List.of(
+            CATALOG,
+            "schema.registry.",
+            "basic.auth.",
+            "bearer.auth.",
+            "remote.log.storage.",
+            "config.providers",
+            METRICS);
+
+    /** Exactness depends on them. */
+    private static final Map<String, String> FIXED = Map.of(
+            ConsumerConfig.ISOLATION_LEVEL_CONFIG, "read_committed",
+            ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "none",
+            ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, "false",
+            ConsumerConfig.ALLOW_AUTO_CREATE_TOPICS_CONFIG, "false");
+
+    /** Fetches are held for each broker, and a poll's records are decompressed at once. */
+    private static final Map<String, String> DEFAULTS = Map.of(
+            ConsumerConfig.GROUP_ID_CONFIG, "odradek-iceberg",
+            ConsumerConfig.CLIENT_ID_CONFIG, "odradek-iceberg",
+            ConsumerConfig.METADATA_MAX_AGE_CONFIG, "30000",
+            ConsumerConfig.FETCH_MAX_BYTES_CONFIG, "4194304",
+            ConsumerConfig.MAX_POLL_RECORDS_CONFIG, "200");
+
+    private static final Map<String, String> CLASSIC_DEFAULTS = Map.of(
+            ConsumerConfig.PARTITION_ASSIGNMENT_STRATEGY_CONFIG, CooperativeStickyAssignor.class.getName(),
+            ConsumerConfig.SESSION_TIMEOUT_MS_CONFIG, "15000",
+            ConsumerConfig.HEARTBEAT_INTERVAL_MS_CONFIG, "1000");
+
+    /** @throws CommandException if a setting is invalid, unknown or cannot be followed */
+    static WorkerConfig of(Properties given) {
+        try {
+            ConfigProviders.resolve(given);
+        } catch (IOException e) {
+            throw new CommandException(String.valueOf(e.getMessage()), e);
+        }
+        Map<String, String> properties = new TreeMap<>();
+        given.stringPropertyNames()
+                .forEach(key -> properties.put(key, given.getProperty(key).strip()));
+        properties.values().removeIf(String::isEmpty);
+        // An empty value switches the check of the host name off.
+        given.stringPropertyNames().stream()
+                .filter(key -> key.endsWith(SslConfigs.SSL_ENDPOINT_IDENTIFICATION_ALGORITHM_CONFIG))
+                .forEach(key -> properties.putIfAbsent(key, ""));
+        properties.forEach(WorkerConfig::check);
+        var config = new WorkerConfig(properties);
+        config.checkCatalog();
+        return config;
+    }
+
+    private static void check(String key, String value) {
+        Optional<ConfigKey<?>> own =
+                KEYS.stream().filter(each -> each.name().equals(key)).findFirst();
+        own.flatMap(each -> each.validationError(value)).ifPresent(error -> {
+            throw new CommandException(error);
+        });
+        if (FIXED.containsKey(key) && !value.equalsIgnoreCase(FIXED.get(key))) {
+            throw new CommandException("A worker always has %s=%s: remove it.".formatted(key, FIXED.get(key)));
+        }
+        if (TableKeys.ALL.stream().anyMatch(each -> each.name().equals(key))) {
+            throw new CommandException(key + " is a topic config: set it with kafka-configs.sh.");
+        }
+        if (own.isEmpty() && key.startsWith(TableKeys.PREFIX) && !key.startsWith(CATALOG)) {
+            String hint =
+                    Spelling.didYouMean(key, KEYS.stream().map(ConfigKey::name).collect(Collectors.toSet()));
+            throw new CommandException(
+                    "%s is not a setting of the worker%s.".formatted(key, hint.isEmpty() ? "" : " (" + hint + ")"));
+        }
+    }
+
+    private void checkCatalog() {
+        Map<String, String> catalog = catalog();
+        String uri = catalog.getOrDefault(CatalogProperties.URI, "");
+        if (!catalog.isEmpty() && !uri.matches("(?i)https?://[^/\\s]+\\S*")) {
+            throw new CommandException(
+                    "%s%s needs iceberg.catalog.uri, the http:// or https:// address of an external REST catalog. The embedded catalog needs no such setting."
+                            .formatted(CATALOG, catalog.keySet().iterator().next()));
+        }
+        if (!catalog.getOrDefault("type", "rest").equalsIgnoreCase("rest")
+                || catalog.containsKey(CatalogProperties.CATALOG_IMPL)) {
+            throw new CommandException(
+                    "An external catalog must have Iceberg's REST API: remove iceberg.catalog.type and iceberg.catalog.catalog-impl.");
+        }
+    }
+
+    private Map<String, String> catalog() {
+        Map<String, String> catalog = new TreeMap<>();
+        properties.forEach((key, value) -> {
+            if (key.startsWith(CATALOG)) {
+                catalog.put(key.substring(CATALOG.length()), value);
+            }
+        });
+        return catalog;
+    }
+
+    Warehouse warehouse(ClusterTables cluster) {
+        return catalog().isEmpty()
+                ? new EmbeddedWarehouse(cluster, properties, store -> ObjectStores.open(store, new NioDisk()))
+                : new RestWarehouse(catalog());
+    }
+
+    String group() {
+        return String.valueOf(consumer().get(ConsumerConfig.GROUP_ID_CONFIG));
+    }
+
+    Map<String, Object> client() {
+        Map<String, Object> client = new HashMap<>(properties);
+        client.keySet()
+                .removeIf(key -> key.startsWith(TableKeys.PREFIX)
+                        || OTHER_PREFIXES.stream().anyMatch(key::startsWith));
+        return client;
+    }
+
+    Map<String, Object> consumer() {
+        Map<String, Object> consumer = new HashMap<>(DEFAULTS);
+        if (!properties.getOrDefault(ConsumerConfig.GROUP_PROTOCOL_CONFIG, "").equalsIgnoreCase("consumer")) {
+            consumer.putAll(CLASSIC_DEFAULTS);
+        }
+        consumer.putAll(client());
+        consumer.putAll(FIXED);
+        return consumer;
+    }
+}

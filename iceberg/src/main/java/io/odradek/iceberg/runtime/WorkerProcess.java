@@ -1,0 +1,76 @@
+package io.odradek.iceberg.runtime;
+
+import io.odradek.iceberg.catalog.BrokerTables;
+import io.odradek.iceberg.catalog.Warehouse;
+import io.odradek.iceberg.row.SchemaLookup;
+import io.odradek.iceberg.upkeep.SnapshotExpiry;
+import io.odradek.iceberg.upsert.KeyIndex;
+import io.odradek.iceberg.write.WriterContext;
+import io.odradek.schemas.client.RestSchemaClient;
+import io.odradek.schemas.format.ParsedSchema;
+import io.odradek.schemas.format.framing.SchemaId;
+import io.odradek.tools.cli.ShutdownHooks;
+import io.odradek.tools.schemas.RegistryProperties;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.common.serialization.ByteArrayDeserializer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Assembles a worker, and runs it until the process is told to end. */
+final class WorkerProcess {
+    private static final Logger LOG = LoggerFactory.getLogger(WorkerProcess.class);
+    private static final int SHUTDOWN_SECONDS = 28;
+
+    private record Registry(RestSchemaClient client) implements SchemaLookup {
+        @Override
+        public ParsedSchema byId(SchemaId id, String subject) {
+            return client.parsed(id, subject);
+        }
+
+        @Override
+        public ParsedSchema latest(String subject) {
+            return client.parsedLatest(subject);
+        }
+    }
+
+    private WorkerProcess() {}
+
+    static void run(WorkerConfig config, BrokerTables cluster, Warehouse warehouse) throws InterruptedException {
+        var memory = new MemoryPlan(Runtime.getRuntime().maxMemory());
+        var keys = new KeyIndex(memory.keyIndexBytes());
+        Map<String, String> settings = config.properties();
+        var upkeep = new UpkeepSchedule.Settings(
+                WorkerConfig.UPKEEP.in(settings),
+                new SnapshotExpiry(WorkerConfig.RETENTION_MS.in(settings), WorkerConfig.RETENTION_COUNT.in(settings)),
+                new Semaphore(1));
+        var results = new LinkedBlockingQueue<Runnable>();
+        var finished = new CountDownLatch(1);
+        try (var metrics = new WorkerMetrics(keys);
+                var registry = new RestSchemaClient(RegistryProperties.settings(settings));
+                var control = new Jobs("odradek-iceberg-control", 1, results);
+                var jobs = new Jobs(
+                        "odradek-iceberg-table",
+                        memory.threads(Runtime.getRuntime().availableProcessors()),
+                        results);
+                var consumer = new KafkaConsumer<>(
+                        config.consumer(), new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
+            Optional.ofNullable(settings.get(WorkerConfig.METRICS)).ifPresent(metrics::listen);
+            var writers = new WriterContext(cluster, warehouse, new Registry(registry), keys, memory.fileBytes());
+            var context = new TaskContext(consumer, config.group(), cluster, writers, jobs, upkeep, memory, metrics);
+            var worker = new Worker(context, control, results);
+            ShutdownHooks.stopGracefully(worker::stop, finished, SHUTDOWN_SECONDS);
+            LOG.info(
+                    "Iceberg worker started in group {}, with {}",
+                    config.group(),
+                    warehouse.address().isEmpty() ? "the embedded catalog" : "the catalog at " + warehouse.address());
+            worker.run();
+        } finally {
+            finished.countDown();
+        }
+    }
+}

@@ -1,0 +1,171 @@
+package io.odradek.iceberg.write;
+
+import io.odradek.iceberg.catalog.TableChangedException;
+import io.odradek.iceberg.commit.Position;
+import io.odradek.iceberg.commit.TableStoppedException;
+import io.odradek.iceberg.row.SourceRecord;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Follows the consumption of one partition, and throws {@link TableStoppedException} where the log does not continue the
+ * table. It begins by reading the table's last record again, because an unclean election, a restore or a mirror's failover can
+ * put other records at offsets that the table has. Pure.
+ */
+public final class PartitionCursor {
+    /**
+     * @param compacted whether records can be missing between others
+     * @param tombstoneRetentionMs for how long the log keeps a deletion that the table needs; the maximum if it needs none
+     */
+    public record Log(String topic, int partition, boolean compacted, long tombstoneRetentionMs) {}
+
+    private final Log log;
+
+    /** Its next offset is where the cursor began. */
+    private Position start;
+
+    /** Whether any log start will do, because the table has nothing of the partition and never needed it. */
+    private boolean isFloating;
+
+    /** Whether the record at the start's last offset is still to come. */
+    private boolean isVerifying;
+
+    private long next;
+    private @Nullable SourceRecord last;
+    private long caughtUpMs;
+    private long confirmedMs;
+
+    /** The end of the log at some time, which is the next value of {@link #caughtUpMs}. */
+    private long targetOffset = -1;
+
+    private long targetMs;
+
+    /** @param start null to begin at the log's start */
+    public PartitionCursor(Log log, @Nullable Position start) {
+        this.log = log;
+        this.isFloating = start == null;
+        this.start = start == null ? Position.at(0, 0) : start;
+        this.isVerifying = this.start.lastOffset() >= 0;
+        this.next = this.start.next();
+        this.caughtUpMs = this.start.caughtUpMs();
+    }
+
+    /** Where the consumer must seek to, at first and after {@link #onOutOfRange}. */
+    public long fetchOffset() {
+        return isVerifying ? start.lastOffset() : next;
+    }
+
+    /** Returns whether the record is new to the table. */
+    public boolean accept(SourceRecord record, long nowMs) {
+        long offset = record.origin().offset();
+        if (offset < next) {
+            if (!isVerifying
+                    || offset != start.lastOffset()
+                    || !record.fingerprint().equals(start.lastFingerprint())) {
+                throw reused("has another record at offset " + offset);
+            }
+            isVerifying = false;
+            return false;
+        }
+        advance(offset, nowMs);
+        if (caughtUpMs == 0) {
+            caughtUpMs = nowMs;
+        }
+        isFloating = false;
+        last = record;
+        next = offset + 1;
+        return true;
+    }
+
+    /** There is no further record before this offset. */
+    public void advance(long offset, long nowMs) {
+        if (isVerifying && offset > start.lastOffset()) {
+            if (!log.compacted) {
+                throw reused("has no committed record at offset " + start.lastOffset());
+            }
+            isVerifying = false;
+        }
+        if (offset > next) {
+            if (caughtUpMs > 0 && nowMs - caughtUpMs > log.tombstoneRetentionMs) {
+                throw new TableStoppedException(
+                        "The table was behind %s for longer than delete.retention.ms, so it may have missed tombstones after offset %d. kafka-iceberg.sh --delete has it written again; --resume continues it, and may keep rows of deleted keys."
+                                .formatted(name(), next));
+            }
+            next = offset;
+        }
+    }
+
+    /** What the log had at that time ends at most this far ahead. */
+    public void onLag(long lag, long timeMs) {
+        if (isVerifying || lag < 0) {
+            return;
+        }
+        if (targetOffset < 0 || lag == 0) {
+            targetOffset = next + lag;
+            targetMs = timeMs;
+        }
+        if (next >= targetOffset) {
+            isFloating = false;
+            confirmedMs = targetMs;
+            caughtUpMs = Math.max(caughtUpMs, targetMs);
+            targetOffset = -1;
+        }
+    }
+
+    /**
+     * The log does not have the offset that was fetched.
+     *
+     * @throws TableChangedException if it has lost records that this cursor has accepted
+     */
+    public void onOutOfRange(long fetchedOffset, long logStartOffset) {
+        if (fetchedOffset >= logStartOffset) {
+            if (next != start.next() || (start.lastOffset() >= 0 && !isVerifying)) {
+                throw new TableChangedException(name() + " was truncated");
+            }
+            throw reused("ends before offset " + fetchedOffset);
+        }
+        if (logStartOffset > next && !isFloating) {
+            throw new TableStoppedException(
+                    "Offsets %d to %d of %s were deleted before the table had them. kafka-iceberg.sh --resume continues it without them."
+                            .formatted(next, logStartOffset - 1, name()));
+        }
+        isVerifying = false;
+        next = Math.max(next, logStartOffset);
+        start = new Position(next, start.lastOffset(), start.lastFingerprint(), start.caughtUpMs());
+    }
+
+    private TableStoppedException reused(String difference) {
+        return new TableStoppedException(
+                "The table has %s up to offset %d, but the log %s: it has lost records, and reuses their offsets. kafka-iceberg.sh --delete has the table written again; --resume --partition %d --offset OFFSET continues it from the first new record."
+                        .formatted(name(), next, difference, log.partition));
+    }
+
+    private String name() {
+        return log.topic + "-" + log.partition;
+    }
+
+    /** Empty until the start of the log is known. */
+    public Optional<Position> position() {
+        if (isFloating) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                last == null
+                        ? new Position(next, start.lastOffset(), start.lastFingerprint(), caughtUpMs)
+                        : new Position(next, last.origin().offset(), last.fingerprint(), caughtUpMs));
+    }
+
+    /** Whether a table with this position should be told the current one. */
+    public boolean hasMovedFrom(@Nullable Position stored) {
+        // Without a recent time, a restart would have to assume that the table has missed tombstones.
+        return !isFloating
+                && (stored == null
+                        || next != stored.next()
+                        || caughtUpMs - stored.caughtUpMs() > Math.max(log.tombstoneRetentionMs / 4, 60_000));
+    }
+
+    /** The cursor has passed all that the log had at this time; 0 until it has seen that. */
+    public long confirmedMs() {
+        return confirmedMs;
+    }
+}

@@ -1,0 +1,62 @@
+package io.odradek.iceberg.write;
+
+import io.odradek.config.table.TableKeys;
+import io.odradek.iceberg.catalog.TableSpec;
+import io.odradek.iceberg.commit.TableStoppedException;
+import java.util.Map;
+import org.apache.iceberg.Table;
+import org.apache.iceberg.util.PropertyUtil;
+
+/** The properties in which a table remembers how it was begun, and why it is stopped. */
+final class TableTraits {
+    /** The reason. It is stored because its evidence can leave the log, and because all workers must see it. */
+    static final String STOPPED = "odradek.stopped";
+
+    private static final String UPSERT = "odradek.upsert";
+
+    /** The topic's number of partitions when the table was created. Later ones are needed from offset 0. */
+    private static final String PARTITIONS = "odradek.partitions";
+
+    private TableTraits() {}
+
+    static Map<String, String> ofNewTable(TableSpec spec) {
+        boolean upsert = TableKeys.upsert(spec.configs()).orElse(spec.isCompacted());
+        return Map.of(
+                UPSERT,
+                Boolean.toString(upsert),
+                PARTITIONS,
+                Integer.toString(spec.described().partitions()));
+    }
+
+    static boolean hasUpserts(Table table) {
+        return PropertyUtil.propertyAsBoolean(table.properties(), UPSERT, false);
+    }
+
+    static boolean isAddedPartition(Table table, int partition) {
+        return partition >= PropertyUtil.propertyAsInt(table.properties(), PARTITIONS, Integer.MAX_VALUE);
+    }
+
+    static void requireMatch(TableSpec spec, Table table) {
+        boolean upsert = hasUpserts(table);
+        if (TableKeys.upsert(spec.configs()).orElse(upsert) != upsert) {
+            throw new TableStoppedException(
+                    "The table was created with iceberg.upsert=%s, which cannot be changed. Restore that, or run kafka-iceberg.sh --delete to have it written again."
+                            .formatted(upsert));
+        }
+        requireNoPartitionSpec(spec, upsert);
+    }
+
+    private static void requireNoPartitionSpec(TableSpec spec, boolean upsert) {
+        if (upsert && spec.configs().containsKey(TableKeys.PARTITION_SPEC.name())) {
+            throw new TableStoppedException(
+                    "A table with upserts is partitioned by kafka.partition. Remove iceberg.partition.spec, or set iceberg.upsert=false for a new table.");
+        }
+    }
+
+    static void requireRunning(Table table) {
+        String reason = table.properties().get(STOPPED);
+        if (reason != null) {
+            throw new TableStoppedException(reason);
+        }
+    }
+}

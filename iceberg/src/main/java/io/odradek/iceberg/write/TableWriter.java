@@ -1,0 +1,190 @@
+package io.odradek.iceberg.write;
+
+import io.odradek.config.TopicKeys;
+import io.odradek.iceberg.catalog.TableChangedException;
+import io.odradek.iceberg.catalog.TablePart;
+import io.odradek.iceberg.catalog.TableSpec;
+import io.odradek.iceberg.commit.GuardedCommit;
+import io.odradek.iceberg.commit.Position;
+import io.odradek.iceberg.commit.TableOffsets;
+import io.odradek.iceberg.commit.TableStoppedException;
+import io.odradek.iceberg.row.SourceRecord;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import org.apache.iceberg.Table;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Continues some partitions from where their table has them. Its methods block, and throw {@link TableChangedException} if
+ * another writer was first, and {@link TableStoppedException}. After any exception it may only be {@linkplain #abort aborted}.
+ * Confined to one thread at a time.
+ */
+public final class TableWriter {
+    private static final Logger LOG = LoggerFactory.getLogger(TableWriter.class);
+
+    /** From this number on, files are committed without waiting for the lag. */
+    private static final int FILES_MAX = 50;
+
+    private final WriterContext context;
+    private final TableSpec spec;
+    private final Table table;
+    private final InvalidRows invalid;
+    private final Consumer<CommitSummary> listener;
+
+    /** As the table has them. */
+    private final Map<Integer, Optional<Position>> starts = new TreeMap<>();
+
+    private final Map<Integer, Position> ends = new TreeMap<>();
+    private PendingRows pending;
+
+    /** While this is set, the table may have the pending files. */
+    private boolean isCommitting;
+
+    /**
+     * Loads or creates the table.
+     *
+     * @param spec a registered table
+     * @param listener is told of each commit
+     */
+    public TableWriter(
+            WriterContext context, TableSpec spec, Set<Integer> partitions, Consumer<CommitSummary> listener) {
+        this.context = context;
+        this.spec = spec;
+        this.listener = listener;
+        this.table = context.open(spec, TablePart.ROWS, TableTraits.ofNewTable(spec));
+        this.invalid = new InvalidRows(context, spec);
+        invalid.complete(table);
+        TableTraits.requireRunning(table);
+        TableTraits.requireMatch(spec, table);
+        partitions.forEach(partition -> starts.put(partition, TableOffsets.of(table, partition)));
+        this.pending = new PendingRows(context, spec, table, invalid);
+    }
+
+    /** The committed positions. */
+    public Map<Integer, Position> positions() {
+        Map<Integer, Position> positions = new TreeMap<>();
+        starts.forEach((partition, start) -> start.ifPresent(found -> positions.put(partition, found)));
+        return positions;
+    }
+
+    /** A cursor for each partition, at its committed position. */
+    public Map<Integer, PartitionCursor> cursors() {
+        long retentionMs = TableTraits.hasUpserts(table) && spec.isCompacted()
+                ? TopicKeys.DELETE_RETENTION_MS.key().in(spec.configs())
+                : Long.MAX_VALUE;
+        Map<Integer, PartitionCursor> cursors = new TreeMap<>();
+        starts.forEach((partition, start) -> cursors.put(
+                partition,
+                new PartitionCursor(
+                        new PartitionCursor.Log(spec.topic(), partition, spec.isCompacted(), retentionMs),
+                        start.orElse(TableTraits.isAddedPartition(table, partition) ? Position.at(0, 0) : null))));
+        return cursors;
+    }
+
+    /** Writes files, and commits if they or their keys would take too much memory. */
+    public void write(Chunk chunk) {
+        List<SourceRecord> records = chunk.records();
+        int taken = records.isEmpty() ? 0 : pending.write(records);
+        while (taken < records.size()) {
+            Map<Integer, SourceRecord> last = new HashMap<>();
+            records.subList(0, taken).forEach(record -> last.put(record.origin().partition(), record));
+            last.forEach((partition, record) -> ends.put(
+                    partition,
+                    Position.after(
+                            record, start(partition).map(Position::caughtUpMs).orElse(0L))));
+            commit();
+            records = records.subList(taken, records.size());
+            taken = pending.write(records);
+        }
+        ends.putAll(chunk.ends());
+        if (TableTraits.hasUpserts(table)
+                || pending.files().size() + invalid.closeFiles().size() >= FILES_MAX) {
+            commit();
+        }
+    }
+
+    /** Does nothing unless a position has moved. */
+    public void commit() {
+        if (ends.isEmpty()) {
+            return;
+        }
+        // The records may be those of a new topic with the same name.
+        var _ = context.cluster().requireActive(spec);
+        table.refresh();
+        if (!continues(table) || !GuardedCommit.retrying(table, this::attempt)) {
+            throw new TableChangedException("another commit has continued it");
+        }
+        CommitSummary summary = pending.summary(ends);
+        ends.forEach((partition, end) -> starts.put(partition, Optional.of(end)));
+        ends.clear();
+        pending = new PendingRows(context, spec, table, invalid);
+        invalid.complete(table);
+        isCommitting = false;
+        listener.accept(summary);
+    }
+
+    private GuardedCommit.Outcome attempt() {
+        isCommitting = true;
+        var commit = new GuardedCommit(table, this::continues);
+        ends.forEach((partition, end) -> TableOffsets.set(commit, partition, end));
+        return pending.commit(commit);
+    }
+
+    private boolean continues(Table current) {
+        WriterContext.requireOwned(spec, current);
+        TableTraits.requireRunning(current);
+        return ends.keySet().stream()
+                .allMatch(partition -> TableOffsets.of(current, partition).equals(start(partition)));
+    }
+
+    private Optional<Position> start(int partition) {
+        return Objects.requireNonNull(starts.get(partition), "The writer does not have this partition");
+    }
+
+    /** Commits, and then stops the table for all workers, unless another one or an operator has moved a partition. */
+    public void stop(TableStoppedException reason) {
+        commit();
+        var _ = context.cluster().requireActive(spec);
+        boolean stopped = GuardedCommit.retrying(table, () -> {
+            var commit = new GuardedCommit(
+                    table,
+                    current -> continues(current)
+                            && starts.keySet().stream()
+                                    .allMatch(partition ->
+                                            TableOffsets.of(current, partition).equals(start(partition))));
+            commit.set(TableTraits.STOPPED, reason.getMessage());
+            return commit.append(List.of());
+        });
+        throw stopped ? reason : new TableChangedException("another commit has continued it");
+    }
+
+    /** Notices a stop, a rollback or another writer while there is nothing to commit, and returns the upkeep of the table as it is now. */
+    public TableUpkeep refresh() {
+        table.refresh();
+        var _ = continues(table);
+        starts.forEach((partition, start) -> {
+            if (!TableOffsets.of(table, partition).equals(start)) {
+                throw new TableChangedException("another commit has continued it");
+            }
+        });
+        return new TableUpkeep(context, table, new InvalidRows(context, spec), Set.copyOf(starts.keySet()));
+    }
+
+    /** Deletes the files that the table cannot have. Others are left to the upkeep. */
+    public void abort() {
+        try {
+            if (!isCommitting) {
+                pending.files().forEach(file -> table.io().deleteFile(file.location()));
+            }
+        } catch (RuntimeException e) {
+            LOG.debug("Failed to delete the uncommitted files of table {}", spec.name(), e);
+        }
+    }
+}
