@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.apache.iceberg.CatalogProperties;
 import org.apache.iceberg.Schema;
 import org.apache.iceberg.Table;
@@ -31,11 +32,13 @@ public final class RestWarehouse implements Warehouse {
             "rest.client.socket-timeout-ms", "60000");
 
     private final Map<String, String> properties = new HashMap<>(DEFAULTS);
+    private final Supplier<RESTCatalog> clients;
     private final String address;
     private @Nullable RESTCatalog catalog;
 
     /** @param settings those of Iceberg's {@code RESTCatalog} */
-    public RestWarehouse(Map<String, String> settings) {
+    public RestWarehouse(Map<String, String> settings, Supplier<RESTCatalog> clients) {
+        this.clients = clients;
         properties.putAll(settings);
         URI uri = URI.create(Objects.requireNonNull(settings.get(CatalogProperties.URI)));
         address = uri.getScheme() + "://" + uri.getRawAuthority().replaceFirst(".*@", "");
@@ -48,7 +51,7 @@ public final class RestWarehouse implements Warehouse {
 
     private synchronized RESTCatalog catalog() {
         if (catalog == null) {
-            var connected = new RESTCatalog();
+            var connected = clients.get();
             connected.initialize("iceberg", properties);
             catalog = connected;
         }

@@ -13,7 +13,6 @@ import io.odradek.iceberg.write.TableUpkeep;
 import io.odradek.iceberg.write.TableWriter;
 import io.odradek.wire.api.TableAction;
 import io.odradek.wire.message.AlterTableRequest;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -22,8 +21,6 @@ import java.util.SortedSet;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import org.apache.kafka.clients.consumer.OffsetAndMetadata;
-import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -54,6 +51,7 @@ final class TableTask {
     private final TableHealth health;
     private final WorkerMetrics.OfTable metrics;
     private final UpkeepSchedule upkeep;
+    private final GroupOffsets groupOffsets;
     private final Backoff backoff = Backoff.exponential(250, 10_000);
 
     private TableSpec spec;
@@ -80,6 +78,7 @@ final class TableTask {
         this.health = new TableHealth(spec.name());
         this.metrics = context.metrics().of(spec.name());
         this.upkeep = new UpkeepSchedule(context.upkeep(), lagMs, nowMs);
+        this.groupOffsets = new GroupOffsets(context.consumer(), spec.topic());
         this.completeMs = nowMs;
     }
 
@@ -111,6 +110,7 @@ final class TableTask {
 
     /** Called about every second. */
     void sample(long nowMs) {
+        groupOffsets.send();
         if (running != null) {
             running.source.sampleLogEnds(nowMs);
             long caughtUpMs = running.source.caughtUpMs();
@@ -178,7 +178,7 @@ final class TableTask {
         running = new Running(
                 opened.writer, new TableSource(context.consumer(), spec.topic(), opened.cursors, opened.positions));
         hasCommitted = false;
-        showLag(opened.positions);
+        groupOffsets.set(opened.positions);
         LOG.info("Writing partitions {} of topic {} to table {}", partitions, spec.topic(), spec.name());
     }
 
@@ -236,19 +236,8 @@ final class TableTask {
                     spec.name(),
                     summary.firstError());
         }
-        showLag(summary.positions());
-    }
-
-    private void showLag(Map<Integer, Position> positions) {
-        Map<TopicPartition, OffsetAndMetadata> offsets = new HashMap<>();
-        positions.forEach((partition, position) ->
-                offsets.put(new TopicPartition(spec.topic(), partition), new OffsetAndMetadata(position.next())));
-        if (!offsets.isEmpty() && !isClosed) {
-            context.consumer().commitAsync(offsets, (_, failure) -> {
-                if (failure != null) {
-                    LOG.debug("Failed to commit the group's offsets of topic {}", spec.topic(), failure);
-                }
-            });
+        if (!isClosed) {
+            groupOffsets.set(summary.positions());
         }
     }
 

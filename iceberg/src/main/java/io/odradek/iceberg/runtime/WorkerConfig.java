@@ -20,6 +20,7 @@ import java.util.Properties;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.apache.iceberg.CatalogProperties;
+import org.apache.iceberg.rest.RESTCatalog;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.CooperativeStickyAssignor;
 import org.apache.kafka.common.config.SslConfigs;
@@ -133,7 +134,7 @@ record WorkerConfig(Map<String, String> properties) {
     Warehouse warehouse(ClusterTables cluster) {
         return catalog().isEmpty()
                 ? new EmbeddedWarehouse(cluster, properties, store -> ObjectStores.open(store, new NioDisk()))
-                : new RestWarehouse(catalog());
+                : new RestWarehouse(catalog(), RESTCatalog::new);
     }
 
     String group() {

@@ -9,13 +9,13 @@ import io.odradek.iceberg.write.WriterContext;
 import io.odradek.schemas.client.RestSchemaClient;
 import io.odradek.schemas.format.ParsedSchema;
 import io.odradek.schemas.format.framing.SchemaId;
-import io.odradek.tools.cli.ShutdownHooks;
 import io.odradek.tools.schemas.RegistryProperties;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
+import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.slf4j.Logger;
@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
 /** Assembles a worker, and runs it until the process is told to end. */
 final class WorkerProcess {
     private static final Logger LOG = LoggerFactory.getLogger(WorkerProcess.class);
-    private static final int SHUTDOWN_SECONDS = 28;
+    private static final Duration LEAVE_TIMEOUT = Duration.ofSeconds(5);
 
     private record Registry(RestSchemaClient client) implements SchemaLookup {
         @Override
@@ -49,7 +49,6 @@ final class WorkerProcess {
                 new SnapshotExpiry(WorkerConfig.RETENTION_MS.in(settings), WorkerConfig.RETENTION_COUNT.in(settings)),
                 new Semaphore(1));
         var results = new LinkedBlockingQueue<Runnable>();
-        var finished = new CountDownLatch(1);
         try (var metrics = new WorkerMetrics(keys);
                 var registry = new RestSchemaClient(RegistryProperties.settings(settings));
                 var control = new Jobs("odradek-iceberg-control", 1, results);
@@ -63,14 +62,13 @@ final class WorkerProcess {
             var writers = new WriterContext(cluster, warehouse, new Registry(registry), keys, memory.fileBytes());
             var context = new TaskContext(consumer, config.group(), cluster, writers, jobs, upkeep, memory, metrics);
             var worker = new Worker(context, control, results);
-            ShutdownHooks.stopGracefully(worker::stop, finished, SHUTDOWN_SECONDS);
+            StopSignals.handle(worker::stop);
             LOG.info(
                     "Iceberg worker started in group {}, with {}",
                     config.group(),
                     warehouse.address().isEmpty() ? "the embedded catalog" : "the catalog at " + warehouse.address());
             worker.run();
-        } finally {
-            finished.countDown();
+            consumer.close(CloseOptions.timeout(LEAVE_TIMEOUT));
         }
     }
 }

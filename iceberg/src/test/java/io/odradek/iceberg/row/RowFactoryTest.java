@@ -9,9 +9,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.odradek.iceberg.MemoryCatalog;
+import io.odradek.iceberg.TestSite;
 import io.odradek.iceberg.commit.DataFiles;
 import io.odradek.iceberg.commit.GuardedCommit;
+import io.odradek.iceberg.upkeep.FileMerge;
 import io.odradek.schemas.format.InvalidPayloadException;
 import io.odradek.schemas.format.ParseMode;
 import io.odradek.schemas.format.ParsedSchema;
@@ -19,22 +20,26 @@ import io.odradek.schemas.format.SchemaLimits;
 import io.odradek.schemas.format.SchemaType;
 import io.odradek.schemas.format.builtin.SchemaFormats;
 import io.odradek.schemas.format.framing.Payload;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.apache.iceberg.Table;
 import org.apache.iceberg.data.Record;
 import org.apache.iceberg.exceptions.CommitFailedException;
+import org.apache.iceberg.expressions.Expressions;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /** Writes rows to Parquet, and reads them back. JSON is written with single quotes. */
 final class RowFactoryTest {
-    private final MemoryCatalog catalog = new MemoryCatalog();
+    private final TestSite catalog = new TestSite(TestSite.Catalog.EMBEDDED);
     private final Table table = catalog.load();
     private final RowFactory rows = new RowFactory(table, List.of());
     private final DataFiles files = new DataFiles(table, 1 << 20);
+    private final List<Row> written = new ArrayList<>();
     private long offset;
 
     private static ParsedSchema parse(SchemaType type, String text) throws Exception {
@@ -52,12 +57,29 @@ final class RowFactoryTest {
     private void write(RecordOrigin origin, ParsedSchema schema, String json) throws Exception {
         var payload = new Payload(FIRST, ByteBuffer.wrap(schema.fromJson(FIRST, json.replace('\'', '"'))));
         offset++;
-        files.write(rows.row(origin, schema, payload));
+        written.add(rows.row(origin, schema, payload));
     }
 
     /** Each row's columns that are not null, without the record's origin. */
-    private List<String> read() throws Exception {
+    private List<String> read() {
+        written.forEach(files::write);
         assertEquals(GuardedCommit.Outcome.COMMITTED, new GuardedCommit(table, _ -> true).append(files.close()));
+        return printed();
+    }
+
+    /** The same after a merge, for which the rows are written to several files. */
+    private List<String> readMerged() throws IOException {
+        for (int copy = 0; copy < 7; copy++) {
+            written.forEach(files::write);
+            var _ = files.close();
+        }
+        List<String> before = read();
+        assertTrue(new FileMerge(table, 1 << 20).run(Expressions.alwaysTrue()));
+        assertEquals(before, printed());
+        return before.stream().distinct().toList();
+    }
+
+    private List<String> printed() {
         return catalog.rows().stream()
                 .map(RowFactoryTest::print)
                 .sorted()
@@ -106,7 +128,7 @@ final class RowFactoryTest {
         assertEquals(
                 List.of("{total=123.37 huge=123.37 day=1969-12-31 time=00:00:00.001 at=1969-12-31T23:59:59.999999Z"
                         + " local=9999-12-31T23:59:59.999 id=f23e4567-e89b-12d3-a456-426614174000 raw=<hi>}"),
-                read());
+                readMerged());
         assertEquals(
                 "total decimal(9, 2), huge string, day date, time time, at timestamptz, local timestamp, id uuid, raw binary",
                 columns());
@@ -124,7 +146,7 @@ final class RowFactoryTest {
         assertEquals(
                 List.of("{grid=[[1, null], null, []] by=[x:{Card={n=2}}, y:{string=😀}] none={}"
                         + " kids=[{'grid':[null],'by':{},'none':{},'kids':[]}, null]}"),
-                read());
+                readMerged());
     }
 
     @Test
@@ -141,7 +163,7 @@ final class RowFactoryTest {
                         "{big_id=18446744073709551615 took=[-1:-1.500000000] any={'a':true}}",
                         "{a_b=1.0 _=true _other=[more:[1], last:null]}",
                         "{value=alone}"),
-                read());
+                readMerged());
     }
 
     @Test
@@ -189,7 +211,10 @@ final class RowFactoryTest {
     @Test
     void aCatalogThatKeepsNoChangeIsNotAskedForever() {
         int[] commits = {0};
-        catalog.network = _ -> assertTrue(++commits[0] < 100);
+        catalog.network = _ -> {
+            assertTrue(++commits[0] < 100);
+            return true;
+        };
         assertThrows(CommitFailedException.class, () -> write(avro("{'name':'n','type':'int'}"), "{'n':1}"));
     }
 

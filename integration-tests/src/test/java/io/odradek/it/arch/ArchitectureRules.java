@@ -31,17 +31,20 @@ import java.util.stream.Stream;
  */
 record ArchitectureRules(String root) {
     /** The other packages that each top-level package may depend on. */
-    static final Map<String, List<String>> ALLOWED_DEPENDENCIES = Map.of(
-            "common", List.of("log.io", "log.shard"),
-            "log", List.of("common"),
-            "wire", List.of(),
-            "raft", List.of("log", "common"),
-            "config", List.of("wire", "log.io", "common"),
-            "controller", List.of("raft", "wire", "log", "config", "common"),
-            "broker", List.of("log", "wire", "controller", "config", "common"),
-            "client", List.of("wire", "log.batch", "common"),
-            "schemas", List.of("common", "log.shard"),
-            "tools", List.of("client", "wire", "log", "common"));
+    static final Map<String, List<String>> ALLOWED_DEPENDENCIES = Map.ofEntries(
+            Map.entry("common", List.of("log.io", "log.shard")),
+            Map.entry("log", List.of("common")),
+            Map.entry("wire", List.of()),
+            Map.entry("raft", List.of("log", "common")),
+            Map.entry("config", List.of("wire", "log.io", "common")),
+            Map.entry("controller", List.of("raft", "wire", "log", "config", "common")),
+            Map.entry("broker", List.of("log", "wire", "controller", "config", "common")),
+            Map.entry("client", List.of("wire", "log.batch", "common")),
+            Map.entry("schemas", List.of("common", "log.shard")),
+            Map.entry("tools", List.of("client", "wire", "log", "common")),
+            Map.entry(
+                    "iceberg",
+                    List.of("schemas", "tools.cli", "tools.schemas", "client", "config", "wire", "log.io", "common")));
 
     /** Deterministic state machines and formats: (state, input, now) → outputs. */
     static final List<String> PURE = List.of(

@@ -168,6 +168,7 @@ final class ArchitectureTest {
         addDependencyCheck(checks, "client", "client.KnowsRaft");
         addDependencyCheck(checks, "tools", "tools.KnowsController");
         addDependencyCheck(checks, "schemas", "schemas.KnowsController");
+        addDependencyCheck(checks, "iceberg", "iceberg.KnowsController");
         checks.add(new Check(
                 "broker uses only the controller's image package",
                 ArchitectureRules::brokerUsesOnlyTheImage,

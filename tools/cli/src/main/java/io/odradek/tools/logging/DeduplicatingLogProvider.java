@@ -4,7 +4,7 @@ import org.slf4j.ILoggerFactory;
 import org.slf4j.simple.SimpleServiceProvider;
 
 /**
- * The commands' SLF4J provider: slf4j-simple with repeated messages suppressed. Loaded by the class name in
+ * The commands' SLF4J provider: slf4j-simple with libraries' repeated messages suppressed. Loaded by the class name in
  * {@code slf4j.provider}.
  */
 public final class DeduplicatingLogProvider extends SimpleServiceProvider {
@@ -24,6 +24,8 @@ public final class DeduplicatingLogProvider extends SimpleServiceProvider {
     @Override
     public ILoggerFactory getLoggerFactory() {
         ILoggerFactory simple = super.getLoggerFactory();
-        return name -> new DeduplicatingLogger(simple.getLogger(name), filter);
+        return name -> name.startsWith("io.odradek.")
+                ? simple.getLogger(name)
+                : new DeduplicatingLogger(simple.getLogger(name), filter);
     }
 }

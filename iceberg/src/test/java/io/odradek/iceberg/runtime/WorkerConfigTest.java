@@ -1,0 +1,48 @@
+package io.odradek.iceberg.runtime;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.odradek.iceberg.TestSite;
+import io.odradek.tools.cli.CommandException;
+import io.odradek.tools.cli.PropertyArguments;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+final class WorkerConfigTest {
+    private static WorkerConfig of(String... settings) {
+        return WorkerConfig.of(PropertyArguments.parse(List.of(settings)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "isolation.level=read_uncommitted, always has isolation.level=read_committed",
+        "auto.offset.reset=latest, always has",
+        "iceberg.upkeep.enabled=false, iceberg.upkeep.enable",
+        "iceberg.upkeep.enable=no, true or false",
+        "iceberg.mode=key_value, topic config",
+        "iceberg.catalog.warehouse=lake, needs iceberg.catalog.uri",
+        "iceberg.catalog.uri=thrift://hive:9083, REST catalog"
+    })
+    void aSettingThatWouldBeIgnoredIsRefused(String setting, String reason) {
+        String message = String.valueOf(
+                assertThrows(CommandException.class, () -> of(setting)).getMessage());
+        assertTrue(message.contains(reason), message);
+    }
+
+    @Test
+    void theCatalogsSecretsReachNeitherKafkaNorMessages() {
+        WorkerConfig config = of(
+                "iceberg.catalog.uri=https://u:secret@host:8/p?t=secret ",
+                "iceberg.catalog.token=secret",
+                "client.rack=a");
+        assertEquals(Map.of("client.rack", "a"), config.client());
+        assertEquals(
+                "https://host:8",
+                config.warehouse(new TestSite(TestSite.Catalog.EMBEDDED)).address());
+    }
+}

@@ -1,0 +1,127 @@
+package io.odradek.iceberg.upkeep;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.odradek.iceberg.TestLog;
+import io.odradek.iceberg.TestSite;
+import io.odradek.iceberg.catalog.TablePart;
+import io.odradek.iceberg.write.TableUpkeep;
+import io.odradek.schemas.format.SchemaType;
+import io.odradek.testing.Seeds;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.stream.Stream;
+import org.apache.iceberg.exceptions.CommitFailedException;
+import org.junit.jupiter.api.Test;
+
+final class UpkeepTest {
+    private final TestSite site = new TestSite(TestSite.Catalog.EMBEDDED);
+    private final TestLog log = new TestLog();
+
+    private long files(String ending) {
+        return site.store.objects.keySet().stream()
+                .filter(key -> key.endsWith(ending))
+                .count();
+    }
+
+    /** In Redpanda's issue 25249, the second table's snapshots never expired. */
+    @Test
+    void bothTablesAreMergedAndLoseTheirOldSnapshotsWithTheirFiles() throws Exception {
+        site.configs.put("iceberg.mode", "value_schema_id_prefix");
+        int schema = site.register(SchemaType.AVRO, "'long'");
+        for (int i = 0; i < MergePolicy.FAN_IN; i++) {
+            log.append(0, null, site.encode(schema, "1"));
+            log.append(0, "junk");
+            assertEquals(
+                    i == MergePolicy.FAN_IN - 1, log.writeAll(site).refresh().merge());
+        }
+        log.reader(site, Set.of(1)).writer.refresh().expire(new SnapshotExpiry(1, 1), Long.MAX_VALUE);
+        assertEquals(2 * MergePolicy.FAN_IN + 2, files(".parquet"), "only the owner of partition 0 expires");
+        // Files go with the snapshot that has removed them.
+        Stream.of(TablePart.values())
+                .forEach(part -> site.warehouse
+                        .load(site.spec(), part)
+                        .orElseThrow()
+                        .newAppend()
+                        .commit());
+        log.writeAll(site).refresh().expire(new SnapshotExpiry(1, 100), Long.MAX_VALUE);
+        assertEquals(2, files(".parquet"));
+        for (TablePart part : TablePart.values()) {
+            assertEquals(MergePolicy.FAN_IN, site.rows(part).size());
+        }
+    }
+
+    @Test
+    void deletedRowsAreDroppedWithTheirDeleteFiles() {
+        site.configs.put("cleanup.policy", "compact");
+        log.append(0, "a", "b", "c");
+        log.append(1, "gone");
+        log.writeAll(site);
+        log.append(0, "b", null);
+        log.append(1, "gone", null);
+        assertTrue(log.writeAll(site).refresh().merge());
+        Map<String, String> summary = site.load().currentSnapshot().summary();
+        assertEquals(
+                List.of("2", "1", "0"),
+                Stream.of("total-records", "total-data-files", "total-delete-files")
+                        .map(summary::get)
+                        .toList());
+        log.append(0, "c");
+        log.writeAll(site);
+        assertEquals(List.of("0:0", "0:4"), site.origins(TablePart.ROWS));
+    }
+
+    @Test
+    void onlyOldFilesOfTheWorkerThatNothingRefersToAreSwept() {
+        site.configs.put("cleanup.policy", "compact");
+        log.append(0, "a", "b", "a");
+        TableUpkeep upkeep = log.writeAll(site).refresh();
+        site.store.objects.put("iceberg/t/rows/data/2020-01-01/foreign.parquet", new byte[1]);
+        Set<String> kept = Set.copyOf(site.store.objects.keySet());
+        log.append(0, "c");
+        site.network = _ -> false;
+        assertThrows(CommitFailedException.class, () -> log.writeAll(site));
+        int withOrphans = site.store.objects.size();
+
+        LocalDate today = LocalDate.now(ZoneOffset.UTC);
+        upkeep.sweep(today.plusDays(OrphanSweep.GRACE_DAYS - 1));
+        assertEquals(withOrphans, site.store.objects.size());
+        upkeep.sweep(today.plusDays(OrphanSweep.GRACE_DAYS + 1));
+        assertEquals(kept, site.store.objects.keySet());
+        site.warehouse.delete(site.spec());
+        assertEquals(Set.of(), site.store.objects.keySet());
+    }
+
+    @Test
+    void mergingKeepsFewFilesAndRewritesEachRowRarely() {
+        for (long seed : Seeds.stream(30).toArray()) {
+            var random = new SplittableRandom(seed);
+            var policy = new MergePolicy(1_000_000);
+            long commitBytes = 1L << random.nextInt(4, 19);
+            List<MergePolicy.Candidate<Integer>> files = new ArrayList<>();
+            long written = 0;
+            long rewritten = 0;
+            for (int i = 0; i < 3000; i++) {
+                long bytes = 1 + random.nextLong(commitBytes);
+                written += bytes;
+                files.add(new MergePolicy.Candidate<>(2 * i, bytes, bytes, 0, 0));
+                files.removeIf(file -> !policy.concerns(file));
+                var group = policy.choose(files);
+                long total = MergePolicy.total(group);
+                if (files.removeAll(group)) {
+                    rewritten += total;
+                    files.add(new MergePolicy.Candidate<>(2 * i + 1, total, total, 0, 0));
+                }
+                assertTrue(files.size() < 4 * MergePolicy.FAN_IN && total <= policy.fileBytes(), "seed " + seed);
+            }
+            assertTrue(rewritten < 8 * written, "seed " + seed + ": " + rewritten / written);
+        }
+    }
+}
