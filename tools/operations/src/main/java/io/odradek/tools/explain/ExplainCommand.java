@@ -10,6 +10,7 @@ import io.odradek.tools.explain.gather.BootstrapProbe;
 import io.odradek.tools.explain.gather.BucketAudit;
 import io.odradek.tools.explain.gather.DiagnosisTiming;
 import io.odradek.tools.history.HistoryClient;
+import io.odradek.tools.history.HistoryOptions;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

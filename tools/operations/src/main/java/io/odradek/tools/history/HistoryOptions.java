@@ -1,10 +1,8 @@
-package io.odradek.tools.explain;
+package io.odradek.tools.history;
 
 import io.odradek.common.history.HistoryQuery;
 import io.odradek.common.history.HistorySubject;
 import io.odradek.tools.cli.CommandException;
-import io.odradek.tools.history.HistoryText;
-import io.odradek.tools.history.HistoryTime;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.ZonedDateTime;
@@ -16,13 +14,13 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The options of {@code kafka-explain.sh --history}, and the query that they describe. */
-final class HistoryOptions {
+public final class HistoryOptions {
     /** The options that mean nothing without {@code --history}, and those that mean nothing with it. */
-    static final List<String> DEPENDENT = List.of("from", "to", "limit", "transactional-id");
+    public static final List<String> DEPENDENT = List.of("from", "to", "limit", "transactional-id");
 
-    static final List<String> INCOMPATIBLE = List.of("stop", "addresses", "set", "broker-defaults", "sample-ms");
+    public static final List<String> INCOMPATIBLE = List.of("stop", "addresses", "set", "broker-defaults", "sample-ms");
 
-    static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(10);
+    public static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(10);
 
     private static final Duration DEFAULT_RANGE = Duration.ofHours(24);
 
@@ -52,12 +50,12 @@ final class HistoryOptions {
                     + HistoryQuery.LIMIT_MAX + ".")
     private int limit = HistoryQuery.LIMIT_MAX;
 
-    boolean isRequested() {
+    public boolean isRequested() {
         return history;
     }
 
     /** Without {@code --to}, the range has no end, because a node's clock may be ahead of this one. */
-    HistoryQuery query(
+    public HistoryQuery query(
             @Nullable String topic,
             @Nullable Integer partition,
             @Nullable String group,
