@@ -7,6 +7,7 @@ import io.odradek.tools.explain.facts.NodeAddress;
 import io.odradek.tools.explain.facts.ProposedConfigChange;
 import io.odradek.tools.explain.facts.QuorumFacts;
 import io.odradek.tools.explain.facts.Reachability;
+import io.odradek.tools.explain.facts.TableFacts;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -17,9 +18,13 @@ import java.util.stream.Stream;
  * Selects the rules that apply to each question of {@code kafka-explain.sh}, and orders them so that causes come before
  * their effects. Pure.
  */
-record DiagnosisRules(ClusterFacts facts, SuggestedCommands commands) {
+record DiagnosisRules(ClusterFacts facts, TableFacts tables, SuggestedCommands commands) {
     /** A question about one topic or group reports open transactions sooner than the cluster-wide check does. */
     private static final long MIN_TRANSACTION_AGE_MS = 5_000;
+
+    DiagnosisRules(ClusterFacts facts, SuggestedCommands commands) {
+        this(facts, TableFacts.NONE, commands);
+    }
 
     List<Finding> cluster() {
         return cluster(false);
@@ -35,7 +40,8 @@ record DiagnosisRules(ClusterFacts facts, SuggestedCommands commands) {
                 traffic.quotas(_ -> true),
                 new RackRules(facts, commands).traffic(),
                 ShareGroupRules.blockedByDeadLetters(facts, commands, _ -> true),
-                GroupRules.ofAll(facts, commands, false),
+                GroupRules.ofAll(facts, commands, tables.groups(), false),
+                new TableRules(facts, tables, commands).findings(false),
                 new SecurityRules(facts.brokers(), securityLegacy, commands).findings(),
                 traffic.unmeasured(true)));
     }
@@ -60,6 +66,7 @@ record DiagnosisRules(ClusterFacts facts, SuggestedCommands commands) {
                 traffic.writes(),
                 traffic.quotas(_ -> true),
                 new TopicRules(facts).findings(),
+                new TableRules(facts, tables, commands).findings(true),
                 traffic.unmeasured(false)));
     }
 
@@ -76,7 +83,8 @@ record DiagnosisRules(ClusterFacts facts, SuggestedCommands commands) {
                 traffic.quotas(series -> !series.label("quota").equals("producer_byte_rate")
                         && (series.label("client_id").isEmpty() || clients.contains(series.label("client_id")))),
                 ShareGroupRules.blockedByDeadLetters(facts, commands, name::equals),
-                GroupRules.ofAll(facts, commands, true),
+                GroupRules.ofAll(facts, commands, tables.groups(), true),
+                new TableRules(facts, tables, commands).findings(true),
                 traffic.unmeasured(false)));
     }
 

@@ -5,6 +5,7 @@ import io.odradek.tools.explain.facts.DeletedTopicFacts;
 import io.odradek.tools.explain.facts.GroupFacts;
 import io.odradek.tools.explain.facts.NodeAddress;
 import io.odradek.tools.explain.facts.ProposedConfigChange;
+import io.odradek.tools.explain.facts.TableFacts;
 import io.odradek.tools.explain.gather.DiagnosisTiming;
 import io.odradek.tools.explain.gather.FactCollector;
 import io.odradek.tools.state.PartitionView;
@@ -71,11 +72,13 @@ public final class Explainer {
         return explain("Is anything wrong with the cluster?", (survey, next) -> {
             boolean securityLegacy = survey.isSecurityLegacy();
             var mirrors = new MirrorRules(survey.mirrors(List.of()), next);
-            ClusterFacts facts = survey.cluster();
+            TableFacts tables = survey.tables("");
+            ClusterFacts facts = survey.cluster(tables.groups());
+            var diagnosis = new DiagnosisRules(facts, survey.withAges(tables, facts), next);
             Set<String> topics =
                     facts.partitions().stream().map(PartitionView::topic).collect(Collectors.toSet());
             return rules(survey.deletedTopics(topics, null), next)
-                    .addToCluster(mirrors.addToCluster(new DiagnosisRules(facts, next).cluster(securityLegacy)));
+                    .addToCluster(mirrors.addToCluster(diagnosis.cluster(securityLegacy)));
         });
     }
 
@@ -96,10 +99,11 @@ public final class Explainer {
 
     public Explanation group(String group) {
         return explain("Is group " + group + " making progress?", (survey, next) -> {
+            TableFacts tables = survey.tables("").ofGroup(group);
             ClusterFacts facts = survey.group(group);
             GroupFacts found = facts.after().groups().get(group);
             return rules(survey.deletedTopics(found == null ? Set.of() : found.topics(), group), next)
-                    .addToGroup(new DiagnosisRules(facts, next).group(group));
+                    .addToGroup(new DiagnosisRules(facts, survey.withAges(tables, facts), next).group(group));
         });
     }
 
@@ -127,8 +131,10 @@ public final class Explainer {
     private Explanation partitions(String subject, String topic, Predicate<Integer> wanted) {
         return explain("Is anything wrong with " + subject + "?", (survey, next) -> {
             var mirrors = new MirrorRules(survey.mirrors(List.of(topic)), next);
-            ClusterFacts facts = survey.topic(topic, one -> wanted.test(one.id().partition()));
-            List<Finding> findings = mirrors.addToTopic(new DiagnosisRules(facts, next).topic(subject), topic, wanted);
+            TableFacts tables = topic.isEmpty() ? TableFacts.NONE : survey.tables(topic);
+            ClusterFacts facts = survey.topic(topic, one -> wanted.test(one.id().partition()), tables.groups());
+            var diagnosis = new DiagnosisRules(facts, survey.withAges(tables, facts), next);
+            List<Finding> findings = mirrors.addToTopic(diagnosis.topic(subject), topic, wanted);
             return rules(survey.deletedTopics(Set.of(topic), null), next).addToTopic(findings);
         });
     }

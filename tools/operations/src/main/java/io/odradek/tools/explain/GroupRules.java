@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.apache.kafka.common.TopicPartition;
@@ -17,7 +18,8 @@ import org.apache.kafka.common.TopicPartition;
  */
 record GroupRules(ClusterFacts facts, SuggestedCommands commands, GroupFacts before, GroupFacts now, boolean targeted) {
 
-    static List<Finding> ofAll(ClusterFacts facts, SuggestedCommands commands, boolean targeted) {
+    /** @param workers the groups that write Iceberg tables */
+    static List<Finding> ofAll(ClusterFacts facts, SuggestedCommands commands, Set<String> workers, boolean targeted) {
         List<Finding> findings = new ArrayList<>();
         for (GroupFacts now : new TreeMap<>(facts.after().groups()).values()) {
             var rules =
@@ -25,7 +27,7 @@ record GroupRules(ClusterFacts facts, SuggestedCommands commands, GroupFacts bef
             findings.addAll(
                     now.type() == GroupFacts.Type.SHARE
                             ? new ShareGroupRules(rules.progress(), commands, targeted).findings()
-                            : rules.findings());
+                            : rules.findings(workers.contains(now.id())));
         }
         return findings;
     }
@@ -34,12 +36,15 @@ record GroupRules(ClusterFacts facts, SuggestedCommands commands, GroupFacts bef
         return new GroupProgress(facts, before, now);
     }
 
-    private List<Finding> findings() {
+    private List<Finding> findings(boolean writesTables) {
         if (before.notReady() && now.notReady()) {
             return List.of(notReady());
         }
         if (before.rebalancing() && now.rebalancing() && !isReconciling()) {
             return List.of(rebalancing());
+        }
+        if (writesTables) {
+            return targeted ? List.of(workers()) : List.of();
         }
         GroupProgress group = progress();
         List<TopicPartition> known = group.known().stream()
@@ -265,6 +270,14 @@ record GroupRules(ClusterFacts facts, SuggestedCommands commands, GroupFacts bef
                                         ? ""
                                         : " remote.log.manager.fetch.max.bytes.per.second limits such reads to %s/s per broker."
                                                 .formatted(FindingFormat.bytes(rate))));
+    }
+
+    /** {@link TableRules} judge their progress. */
+    private Finding workers() {
+        return Finding.ok(
+                "group-state",
+                "Group %s writes Iceberg tables, and has %s. Its offsets only show the tables' lag: workers never read them."
+                        .formatted(now.id(), FindingFormat.count(now.members().size(), "member")));
     }
 
     private Finding state(List<TopicPartition> known) {

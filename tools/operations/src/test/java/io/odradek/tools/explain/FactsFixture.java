@@ -10,6 +10,7 @@ import io.odradek.tools.explain.facts.MissingFact;
 import io.odradek.tools.explain.facts.NodeAddress;
 import io.odradek.tools.explain.facts.QuorumFacts;
 import io.odradek.tools.explain.facts.Reachability;
+import io.odradek.tools.explain.facts.TableFacts;
 import io.odradek.tools.state.ConfigView;
 import io.odradek.tools.state.PartitionView;
 import io.odradek.tools.state.QuorumView;
@@ -35,6 +36,7 @@ final class FactsFixture {
     ClusterSample before = ClusterSample.NONE;
     ClusterSample after = ClusterSample.NONE;
     LogFacts logs = LogFacts.NONE;
+    TableFacts tables = TableFacts.NONE;
 
     FactsFixture() {
         IntStream.rangeClosed(1, 3).forEach(id -> broker(id, false, Reachability.ANSWERS, Map.of()));
@@ -75,6 +77,7 @@ final class FactsFixture {
     DiagnosisRules rules() {
         return new DiagnosisRules(
                 new ClusterFacts(List.copyOf(brokers.values()), quorum, partitions, topics, before, after, logs, gaps),
+                tables,
                 COMMANDS);
     }
 

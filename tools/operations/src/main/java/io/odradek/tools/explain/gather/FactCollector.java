@@ -18,6 +18,7 @@ import io.odradek.tools.explain.facts.NodeAddress;
 import io.odradek.tools.explain.facts.ProposedConfigChange;
 import io.odradek.tools.explain.facts.QuorumFacts;
 import io.odradek.tools.explain.facts.Reachability;
+import io.odradek.tools.explain.facts.TableFacts;
 import io.odradek.tools.explain.facts.TieringFacts;
 import io.odradek.tools.explain.facts.TransactionFacts;
 import io.odradek.tools.partitions.StopSafety;
@@ -133,14 +134,47 @@ public final class FactCollector {
         return reports.mirrors(responsive.getFirst(), names);
     }
 
-    public ClusterFacts cluster() {
-        return sampleTwice(everyPartition(), everyGroup(false), false);
+    /**
+     * Call it before collecting {@link ClusterFacts}, which list what is missing, and {@link #withAges} afterwards.
+     *
+     * @param topic empty for all
+     */
+    public TableFacts tables(String topic) {
+        return new TableFacts(reports.tables(responsive.getFirst(), topic), Map.of());
     }
 
-    public ClusterFacts topic(String topic, Predicate<PartitionView> wanted) {
+    /** Looks up which records the tables should have by now, where their groups have overdue ones. */
+    public TableFacts withAges(TableFacts tables, ClusterFacts facts) {
+        Map<TopicPartition, Long> ages = new HashMap<>();
+        for (var table : tables.tables()) {
+            GroupFacts group = facts.after().groups().get(table.group());
+            long delayMs = facts.topics()
+                    .getOrDefault(table.topic(), ConfigView.UNKNOWN)
+                    .number("delivery.delay.ms", 0);
+            for (TopicPartition partition : TableFacts.partitions(table)) {
+                Long offset = group == null ? null : group.committed().get(partition);
+                if (offset != null && facts.logs().isOverdue(partition, offset)) {
+                    ages.put(partition, Math.min(delayMs, Long.MAX_VALUE / 2) + TableFacts.allowedLagMs(table));
+                }
+            }
+        }
+        return new TableFacts(tables.tables(), logs.recent(ages, facts.after()));
+    }
+
+    /** @param workers groups that are covered even if they have no members */
+    public ClusterFacts cluster(Set<String> workers) {
+        List<PartitionView> partitions = everyPartition();
+        Map<String, GroupFacts> watched = new HashMap<>(everyGroup(false));
+        watched.putAll(groups.describe(
+                workers.stream().filter(name -> !watched.containsKey(name)).toList()));
+        return sampleTwice(partitions, watched, false);
+    }
+
+    /** @param workers the groups to cover */
+    public ClusterFacts topic(String topic, Predicate<PartitionView> wanted, Set<String> workers) {
         List<PartitionView> partitions =
                 topics.partitions(List.of(topic)).stream().filter(wanted).toList();
-        return partitions.isEmpty() ? nodes() : sampleTwice(partitions, Map.of(), false);
+        return partitions.isEmpty() ? nodes() : sampleTwice(partitions, groups.describe(workers), false);
     }
 
     /** The result covers the partitions that the group consumes, and its partition of the offsets topic. */

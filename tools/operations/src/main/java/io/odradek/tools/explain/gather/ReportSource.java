@@ -17,6 +17,9 @@ import io.odradek.wire.message.DescribeClientActivityRequest;
 import io.odradek.wire.message.DescribeClientActivityResponse;
 import io.odradek.wire.message.DescribeMirrorsRequest;
 import io.odradek.wire.message.DescribeMirrorsResponse;
+import io.odradek.wire.message.DescribeTablesRequest;
+import io.odradek.wire.message.DescribeTablesResponse;
+import io.odradek.wire.message.DescribeTablesResponse.DescribedTable;
 import io.odradek.wire.message.DescribeTieredPartitionsRequest;
 import io.odradek.wire.message.DescribeTieredPartitionsResponse;
 import java.util.Collection;
@@ -89,6 +92,20 @@ record ReportSource(Map<String, ?> settings, Collection<Node> nodes, HedgedAdmin
             int broker, List<String> topics, boolean live) {
         return request(
                 List.of(broker), new DescribeMirrorsRequest("", topics, live, false), DescribeMirrorsResponse.class);
+    }
+
+    /**
+     * A cluster with a broker that lacks the API has no tables.
+     *
+     * @param topic empty for all
+     */
+    List<DescribedTable> tables(int broker, String topic) {
+        var results = request(List.of(broker), new DescribeTablesRequest(topic, false), DescribeTablesResponse.class);
+        results.failures().values().stream()
+                .filter(failure -> !(failure instanceof UnsupportedVersionException))
+                .forEach(failure -> calls.recordMissing("Iceberg tables", failure));
+        DescribeTablesResponse response = results.values().get(broker);
+        return response == null ? List.of() : response.tables();
     }
 
     private HedgedAdminCalls.Results<Integer, DescribeClientActivityResponse> requestActivity(
