@@ -19,6 +19,7 @@ import io.odradek.http.console.pages.ReassignmentPages;
 import io.odradek.http.console.pages.ReassignmentPlanPages;
 import io.odradek.http.console.pages.SchemaActionPages;
 import io.odradek.http.console.pages.SchemaPages;
+import io.odradek.http.console.pages.TablePage;
 import io.odradek.http.console.pages.TopicConsumersPage;
 import io.odradek.http.console.pages.TopicPages;
 import io.odradek.http.console.pages.TransactionPages;
@@ -53,6 +54,7 @@ final class ConsoleRoutes {
         routes.put("GET /api/topic/delete-records", PartitionActionPages::planDeletion);
         routes.put("POST /api/topic/delete-records", PartitionActionPages::deleteRecords);
         routes.put("GET /api/mirrors", MirrorPage::list);
+        routes.put("GET /api/tables", TablePage::list);
         routes.put("GET /api/deleted", DeletedTopicPages::list);
         routes.put("POST /api/deleted/restore", DeletedTopicPages::restore);
         routes.put("POST /api/deleted/purge", DeletedTopicPages::purge);

@@ -10,7 +10,7 @@ const MENU = [
   { page: 'cluster', title: 'Cluster', key: 'c', icon: 'M2 10h4l2-6 4 12 2-6h4' },
   { page: 'brokers', title: 'Brokers', key: 'b', icon: 'M3 3h14v5H3zM3 12h14v5H3zM6 5.5h.1M6 14.5h.1', below: ['broker'] },
   { page: 'quorum', title: 'Quorum', key: 'r', icon: 'M8 3h4v4H8zM2 13h4v4H2zM14 13h4v4h-4zM8 7l-4 6M12 7l4 6M6 15h8' },
-  { page: 'topics', title: 'Topics', key: 't', icon: 'M2 6l8-4 8 4-8 4zM2 10l8 4 8-4M2 14l8 4 8-4', below: ['topic', 'reassignments', 'mirrors', 'deleted'] },
+  { page: 'topics', title: 'Topics', key: 't', icon: 'M2 6l8-4 8 4-8 4zM2 10l8 4 8-4M2 14l8 4 8-4', below: ['topic', 'reassignments', 'mirrors', 'tables', 'deleted'] },
   { page: 'schemas', title: 'Schemas', key: 's', icon: 'M8 3H7a2 2 0 00-2 2v3l-2 2 2 2v3a2 2 0 002 2h1M12 3h1a2 2 0 012 2v3l2 2-2 2v3a2 2 0 01-2 2h-1', below: ['subject'], needs: 'schemas' },
   { page: 'groups', title: 'Groups', key: 'g', icon: 'M2 10h15M7 10V4h10M7 10v6h10M15 2l2 2-2 2M15 8l2 2-2 2M15 14l2 2-2 2', below: ['group'] },
   { page: 'transactions', title: 'Transactions', key: 'x', icon: 'M3 7h13M13 4l3 3-3 3M17 13H4M7 10l-3 3 3 3' },

@@ -15,7 +15,7 @@ const COLUMNS = [
 ];
 const TIERED_COLUMNS = [...COLUMNS, { title: 'Remote size', look: 'figure', cell: ({ remoteBytes }) => bytes(remoteBytes) }];
 
-const TABS = { topics: 'All', reassignments: 'Reassignments', mirrors: 'Mirrors', deleted: 'Deleted' };
+const TABS = { topics: 'All', reassignments: 'Reassignments', mirrors: 'Mirrors', tables: 'Tables', deleted: 'Deleted' };
 
 export const TopicTabs = ({ current }) => html`<${Tabs} of=${TABS} current=${current} link=${href} />`;
 
