@@ -221,3 +221,29 @@ groups:
         annotations:
           summary: "A failover of mirror {{ $labels.mirror }} would give up {{ $value | humanizeDuration }} of copied records to keep transactions whole."
           action: "kafka-cluster-mirrors.sh --describe shows which topic holds back the cut. A failover with --keep records keeps them."
+
+      # Every broker reports all tables.
+      - alert: KafkaTableStopped
+        expr: max by (job) (odradek_iceberg_tables{state="STOPPED"}) > 0
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $value }} Iceberg tables are stopped until an operator decides how they continue. Retention does not wait for them."
+          action: "kafka-iceberg.sh --describe shows the causes, and docs/operate/iceberg.md has the decision for each."
+
+      - alert: KafkaTableNotWritten
+        expr: max by (job, state) (odradek_iceberg_tables{state=~"FAILING|PENDING"}) > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $value }} Iceberg tables are {{ $labels.state }}."
+          action: "kafka-explain.sh shows the causes, and the workers' log has the details."
+
+      # A table stays ACTIVE when its workers are gone.
+      - alert: KafkaTableWorkersDown
+        expr: max by (job) (odradek_iceberg_tables{state="ACTIVE"}) > 0 and max by (job) (kafka_consumergroup_members{consumergroup="odradek-iceberg"}) == 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "No worker writes {{ $value }} Iceberg tables. Retention does not wait for them."
+          action: "Start a worker with kafka-iceberg.sh --run. If workers exit on their own, their log shows why."

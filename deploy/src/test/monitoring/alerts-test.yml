@@ -251,6 +251,40 @@ tests:
           - {labels: '{alertname="KafkaMirrorFailed", mirror="acls"}', value: 1}
           - {labels: '{alertname="KafkaMirrorRecoveryPointOld", mirror="held"}', value: 1}
 
+  - name: Iceberg tables that recover or are retained, and others that are stopped, fail, are never begun or lose their workers
+    interval: 1m
+    input_series:
+      - {series: 'odradek_iceberg_tables{job="brief", instance="a", state="STOPPED"}', values: '1 0x29'}
+      - {series: 'odradek_iceberg_tables{job="brief", instance="a", state="FAILING"}', values: '1x8 0x21'}
+      - {series: 'odradek_iceberg_tables{job="brief", instance="a", state="ACTIVE"}', values: '3x30'}
+      - {series: 'kafka_consumergroup_members{job="brief", instance="a", consumergroup="odradek-iceberg"}', values: '0x8 1x21'}
+      - {series: 'kafka_consumergroup_members{job="brief", instance="a", consumergroup="other"}', values: '0x30'}
+      - {series: 'odradek_iceberg_tables{job="retired", instance="a", state="ACTIVE"}', values: '0x30'}
+      - {series: 'odradek_iceberg_tables{job="retired", instance="a", state="RETAINED"}', values: '1x30'}
+      - {series: 'kafka_consumergroup_members{job="retired", instance="a", consumergroup="odradek-iceberg"}', values: '0x30'}
+      - {series: 'odradek_iceberg_tables{job="broken", instance="a", state="STOPPED"}', values: '2x30'}
+      - {series: 'odradek_iceberg_tables{job="broken", instance="b", state="STOPPED"}', values: '2x30'}
+      - {series: 'odradek_iceberg_tables{job="broken", instance="a", state="FAILING"}', values: '1x30'}
+      - {series: 'odradek_iceberg_tables{job="broken", instance="a", state="PENDING"}', values: '1x30'}
+      - {series: 'odradek_iceberg_tables{job="broken", instance="a", state="ACTIVE"}', values: '1x30'}
+      - {series: 'kafka_consumergroup_members{job="broken", instance="b", consumergroup="odradek-iceberg"}', values: '0x30'}
+    promql_expr_test:
+      - eval_time: 30m
+        expr: 'group by (alertname, job, state) (count_over_time(ALERTS{alertname=~"KafkaTable.*", alertstate="firing"}[30m]))'
+        exp_samples:
+          - {labels: '{alertname="KafkaTableStopped", job="broken"}', value: 1}
+          - {labels: '{alertname="KafkaTableNotWritten", job="broken", state="FAILING"}', value: 1}
+          - {labels: '{alertname="KafkaTableNotWritten", job="broken", state="PENDING"}', value: 1}
+          - {labels: '{alertname="KafkaTableWorkersDown", job="broken"}', value: 1}
+    alert_rule_test:
+      - eval_time: 30m
+        alertname: KafkaTableStopped
+        exp_alerts:
+          - exp_labels: {severity: warning, job: broken}
+            exp_annotations:
+              summary: "2 Iceberg tables are stopped until an operator decides how they continue. Retention does not wait for them."
+              action: "kafka-iceberg.sh --describe shows the causes, and docs/operate/iceberg.md has the decision for each."
+
   - name: a rack is excused
     interval: 15s
     input_series:

@@ -19,7 +19,7 @@ final class MetricsReference {
 
             A node serves Prometheus metrics at `http://HOST:PORT/metrics` if `metrics.listener=HOST:PORT` is set. Names follow Apache Kafka's MBeans, as its JMX
             exporter writes them, and consumer group metrics follow kafka_exporter. `MetricsReferenceTest` generates this page from a running node.
-            A controller-only node has only the last four sections.
+            A controller-only node has only the four sections from [Quorum](#quorum) on. [Iceberg workers](#iceberg-workers) serve their own metrics.
 
             Each metric has at most 10,000 series, the first in name order. A topic or group with nothing to report has no series.
 
@@ -148,6 +148,8 @@ final class MetricsReference {
             odradek_mirror_lag_seconds | s | It also rises while the mirror is paused, or the source is unreachable.
             odradek_mirror_recovery_point_seconds | s | What a failover would lose. Far above the lag: a topic that shares transactions with this one holds back its cut.
             odradek_mirror_problems | problems | Above 0: `--describe` lists them. One broker reports each mirror.
+            ## Iceberg tables
+            odradek_iceberg_tables | tables | `STOPPED` or `FAILING`: `kafka-iceberg.sh --describe` shows the causes. `ACTIVE` does not mean that a worker runs. Every broker reports the same, and nothing without tables.
             ## Schema registry and REST proxy
             odradek_schema_registry_unavailable | 0 or 1 | 1 for long: validated topics reject writes, and new ids cannot be looked up. `/health/schemas-ready` gives the reason.
             odradek_schema_registry_offset | offset | Stays behind the other brokers': this one cannot read `_schemas`. It is 0 until a listener or a validated record needs the registry.
@@ -160,7 +162,7 @@ final class MetricsReference {
             odradek_schema_validation_checked_records_total | records | 0 while producers write: the topic's validation is off, or this broker leads none of its partitions.
             odradek_schema_validation_invalid_records_total | records | Rising: a producer uses an unregistered schema, or none. Let it reach 0 in audit mode before enforcing.
             odradek_schema_validation_unchecked_records_total | records | Rising: the registry is unavailable, or validation is at a limit; `reason` says which.
-            odradek_http_responses_total | responses | `5xx` rising: `_schemas` or a topic has no leader, or a listener is at its limit of requests. Serializers cause some `4xx` in normal operation.
+            odradek_http_responses_total | responses | `5xx` rising: `_schemas` or a topic has no leader, or a listener is at its limit of requests. Serializers cause some `4xx` in normal operation. The listener `iceberg-catalog` is the [embedded catalog](../operate/iceberg.md#the-embedded-catalog).
             ## Quorum
             kafka_controller_kafkacontroller_activecontrollercount | 0 or 1 | The sum over all controllers should be 1. 0 for more than 1 s: the quorum has no majority.
             kafka_controller_kafkacontroller_activebrokercount | brokers | Fewer than were started: some are down, or cannot reach the controllers.
@@ -203,6 +205,26 @@ final class MetricsReference {
             system_cpu_usage | 0 to 1 | Near 1 while `process_cpu_usage` is not: other processes are using the CPUs.
             system_cpu_count | processors | Fewer than the machine has: the container's CPU limit applies.
             system_load_average_1m | threads | Above `system_cpu_count`: runnable threads are waiting for a CPU.
+            """;
+
+    /** A worker is no part of a node, so this section is not checked against a scrape. */
+    private static final String WORKERS = """
+
+            ## Iceberg workers
+
+            A [worker](../operate/iceberg.md) serves these, and the JVM's memory metrics, if its own settings have `metrics.listener`. It has the series of a table
+            while it has some of its partitions, and the counters restart when those change. The lag in records is `kafka_consumergroup_lag` of the workers' group.
+
+            | metric | type | unit | description | interpretation |
+            |---|---|---|---|---|
+            | `odradek_iceberg_lag_seconds` | gauge, by `table` | s | Time since the table last had all that its partitions had | Up to about `iceberg.target.lag.ms` is normal. Rising beyond: the worker is catching up, or cannot write. It restarts at 0 with the counters. |
+            | `odradek_iceberg_failing` | gauge, by `table` | 0 or 1 | Whether writing or the upkeep fails | 1: the worker's log has the cause. It retries. |
+            | `odradek_iceberg_stopped` | gauge, by `table` | 0 or 1 | Whether the table needs an operator's decision | 1: see [stopped tables](../operate/iceberg.md#stopped-tables). |
+            | `odradek_iceberg_records_total` | counter, by `table` | records | Committed records, including the invalid ones | Its rate stays below the topic's: add workers. |
+            | `odradek_iceberg_invalid_records_total` | counter, by `table` | records | Records that could not become rows | Rising: the column `error` of `TABLE_dlq` and the log have the reason. |
+            | `odradek_iceberg_commits_total` | counter, by `table` | commits | Commits of records or positions | Each adds a snapshot, so a high rate shortens the table's history. |
+            | `odradek_iceberg_failures_total` | counter, by `table` | attempts | Failed attempts to open or write the table | Rising while the table is not failing: the registry, the catalog or the store fails intermittently. |
+            | `odradek_iceberg_key_index_bytes` | gauge | bytes | Heap of the cached keys of tables with upserts | Near 30 % of the heap: commits read the keys that do not fit from the files. Raise `-Xmx`. |
             """;
 
     private static final Pattern META = Pattern.compile("# (HELP|TYPE) (\\S+) (.*)");
@@ -250,7 +272,7 @@ final class MetricsReference {
             throw new AssertionError(
                     "Add a line to MetricsReference.NOTES for each of these metrics: " + metrics.keySet());
         }
-        return page.toString();
+        return page.append(WORKERS).toString();
     }
 
     private static Map<String, ScrapedMetric> read(String scraped) {

@@ -38,6 +38,7 @@ final class MetricsReferenceTest {
                         .all()
                         .get();
             }
+            TestNode.createTable(node);
             TestNode.triggerThrottleAndError(node);
             try (Node _ = TestNode.startMirror(node, source)) {
                 scraped = TestNode.scrape(node);

@@ -40,9 +40,13 @@ final class MonitoringFilesTest {
         properties.put("remote.log.storage.system.enable", "true");
         try (Node node = TestNode.start(properties)) {
             Map<String, Object> settings = Map.of(
-                    "bootstrap.servers", "127.0.0.1:" + node.kafkaPort("PLAINTEXT"),
-                    "group.id", "weavers",
-                    "auto.offset.reset", "earliest");
+                    "bootstrap.servers",
+                    "127.0.0.1:" + node.kafkaPort("PLAINTEXT"),
+                    // An alert names this group.
+                    "group.id",
+                    "odradek-iceberg",
+                    "auto.offset.reset",
+                    "earliest");
             try (var producer = new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer());
                     var consumer = new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {
                 producer.send(new ProducerRecord<>("wool", "thread")).get();
@@ -52,6 +56,7 @@ final class MonitoringFilesTest {
                     read = consumer.poll(Duration.ofSeconds(1)).count();
                 }
                 consumer.commitSync();
+                TestNode.createTable(node);
                 TestNode.triggerThrottleAndError(node);
                 try (Node _ = TestNode.startMirror(node, source)) {
                     // A scrape omits the sources that time out on a busy node.

@@ -113,6 +113,14 @@ public final class TestNode {
         }
     }
 
+    /** The series of Iceberg tables do not exist without one. */
+    static void createTable(Node node) throws Exception {
+        try (Admin admin = Admin.create(Map.of("bootstrap.servers", "127.0.0.1:" + node.kafkaPort("PLAINTEXT")))) {
+            var topic = new NewTopic("flax", 1, (short) 1).configs(Map.of("iceberg.mode", "key_value"));
+            admin.createTopics(List.of(topic)).all().get();
+        }
+    }
+
     /** Causes a throttled request and a rejected one; their series do not exist until then. */
     static void triggerThrottleAndError(Node node) throws Exception {
         Map<String, Object> settings =
