@@ -10,7 +10,7 @@ for jar in "$ODRADEK_HOME"/libs/{iceberg,schemas,s3}/*.jar "$ODRADEK_HOME"/libs/
 done
 CLASSPATH=${jars#:}${CLASSPATH:+:$CLASSPATH}
 
-options=(--sun-misc-unsafe-memory-access=allow -XX:+ExitOnOutOfMemoryError -Dorg.slf4j.simpleLogger.log.org.apache.{hadoop,iceberg,parquet}=error)
+options=(--sun-misc-unsafe-memory-access=allow -XX:+ExitOnOutOfMemoryError -Dorg.slf4j.simpleLogger.log.org.apache.{hadoop,iceberg,parquet}"=error")
 case " $* " in *' --run '*)
   KAFKA_HEAP_OPTS=${KAFKA_HEAP_OPTS:--Xmx1g}
   options+=(-Dorg.slf4j.simpleLogger.{log.io.odradek.iceberg=info,showDateTime=true,showThreadName=false,showShortLogName=true}
