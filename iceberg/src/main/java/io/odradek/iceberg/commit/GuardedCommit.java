@@ -45,9 +45,8 @@ public final class GuardedCommit {
         properties.put(property, value);
     }
 
-    void setWithSummary(String property, String value) {
-        set(property, value);
-        summary.put(property, value);
+    void summarize(String key, String value) {
+        summary.put(key, value);
     }
 
     public Outcome append(List<DataFile> files) {

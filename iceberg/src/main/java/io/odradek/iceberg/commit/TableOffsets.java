@@ -7,22 +7,27 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.iceberg.Snapshot;
 import org.apache.iceberg.Table;
+import org.apache.iceberg.util.SnapshotUtil;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Each partition's {@link Position}, as properties of the table. The snapshot that sets one has a copy of the offset in its
- * summary, because a rollback removes rows but leaves the properties.
+ * Each partition's {@link Position}, as properties of the table. The snapshot that sets one has the offsets before and
+ * after it in its summary, because a rollback removes rows but leaves the properties.
  */
 public final class TableOffsets {
     private static final String OFFSET = "odradek.offset.";
+    private static final String RANGE = "..";
     private static final String DETAILS = "odradek.position.";
     private static final Pattern DETAILS_FORMAT = Pattern.compile("last=(-?\\d{1,18}):(\\S*) caught-up=(\\d{1,18})");
 
     private TableOffsets() {}
 
-    /** Adds the position to the properties and the summary of a commit. */
-    public static void set(GuardedCommit commit, int partition, Position position) {
-        commit.setWithSummary(OFFSET + partition, Long.toString(position.next()));
+    /** Adds the position to the properties and the summary of a commit, given the table as that commit expects it. */
+    public static void set(GuardedCommit commit, Table table, int partition, Position position) {
+        commit.set(OFFSET + partition, Long.toString(position.next()));
+        commit.summarize(
+                OFFSET + partition,
+                Objects.requireNonNullElse(written(table, partition), "") + RANGE + position.next());
         commit.set(
                 DETAILS + partition,
                 "last=" + position.lastOffset() + ":" + position.lastFingerprint() + " caught-up="
@@ -76,16 +81,24 @@ public final class TableOffsets {
 
     private static @Nullable String written(Table table, int partition) {
         String key = OFFSET + partition;
-        Snapshot snapshot = table.currentSnapshot();
-        while (snapshot != null
-                && snapshot.parentId() != null
-                && !snapshot.summary().containsKey(key)) {
-            snapshot = table.snapshot(snapshot.parentId());
-            if (snapshot == null) {
-                // The earlier snapshots have expired.
-                return table.properties().get(key);
+        Snapshot oldest = null;
+        for (Snapshot snapshot : SnapshotUtil.currentAncestors(table)) {
+            String range = snapshot.summary().get(key);
+            if (range != null) {
+                return range.substring(range.indexOf(RANGE) + RANGE.length());
+            }
+            oldest = snapshot;
+        }
+        if (oldest == null || oldest.parentId() == null) {
+            return null;
+        }
+        // The snapshot that set it has expired. A later one with the partition was rolled back, and began there.
+        for (Snapshot snapshot : table.snapshots()) {
+            String range = snapshot.summary().get(key);
+            if (range != null && snapshot.sequenceNumber() > oldest.sequenceNumber()) {
+                return range.startsWith(RANGE) ? null : range.substring(0, range.indexOf(RANGE));
             }
         }
-        return snapshot == null ? null : snapshot.summary().get(key);
+        return table.properties().get(key);
     }
 }

@@ -21,10 +21,14 @@ import org.jspecify.annotations.Nullable;
  * @param parts those of the value's fields in order, or the one of its items
  */
 record ColumnSlot(int position, Type type, List<ColumnSlot> parts) {
+    /** Begins the comment of a column that has another name than its field. Tables store it, so it never changes. */
+    static final String SOURCE = "Written from ";
+
     /**
-     * Renames the wanted fields to their columns: the first of NAME, NAME__2 and so on that can hold the type, or is free.
-     * Letter case does not tell columns apart, because it does not in most query engines. Dots become underscores,
-     * because Iceberg separates nested names with them.
+     * Renames the wanted fields to their columns: the first of NAME, NAME__2 and so on that is this field's and can hold its
+     * type, or is free. Letter case does not tell columns apart, because it does not in most query engines. Dots become
+     * underscores, because Iceberg separates nested names with them. A column with another name than its field has that
+     * in its comment, so that fields whose names collide keep their columns in whatever order they come.
      *
      * @param table the type at this place in the table; null if there is none yet
      */
@@ -51,19 +55,29 @@ record ColumnSlot(int position, Type type, List<ColumnSlot> parts) {
             String base = field.name().isEmpty() ? "_" : field.name().replace('.', '_');
             String name = base;
             NestedField column = table.caseInsensitiveField(name);
-            for (int n = 2;
-                    taken.contains(lower(name)) || (column != null && !holds(column.type(), field.type()));
-                    n++) {
+            for (int n = 2; taken.contains(lower(name)) || (column != null && !isColumnOf(column, field)); n++) {
                 name = base + "__" + n;
                 column = table.caseInsensitiveField(name);
             }
             taken.add(lower(name));
+            String comment = name.equals(sourceOf(field)) ? null : SOURCE + sourceOf(field);
             fields.add(NestedField.optional(
                     field.fieldId(),
                     column == null ? name : column.name(),
-                    named(field.type(), column == null ? null : column.type())));
+                    named(field.type(), column == null ? null : column.type()),
+                    column == null ? comment : column.doc()));
         }
         return StructType.of(fields);
+    }
+
+    private static boolean isColumnOf(NestedField column, NestedField field) {
+        return sourceOf(column).equals(sourceOf(field)) && holds(column.type(), field.type());
+    }
+
+    /** The full name of the field in the records' schemas. */
+    private static String sourceOf(NestedField column) {
+        String comment = column.doc();
+        return comment != null && comment.startsWith(SOURCE) ? comment.substring(SOURCE.length()) : column.name();
     }
 
     private static String lower(String name) {

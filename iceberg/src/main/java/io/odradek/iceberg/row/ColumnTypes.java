@@ -12,6 +12,7 @@ import io.odradek.schemas.format.ValueType.Temporal;
 import io.odradek.schemas.format.ValueType.Union;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import org.apache.iceberg.types.Type;
 import org.apache.iceberg.types.Types;
 import org.apache.iceberg.types.Types.NestedField;
@@ -59,14 +60,14 @@ final class ColumnTypes {
         Type container = switch ((ValueType.Container) type) {
             case ListOf list -> Types.ListType.ofOptional(nextId(), of(list.items()));
             case MapOf map -> Types.MapType.ofOptional(nextId(), nextId(), scalar(map.keys()), of(map.values()));
-            case Struct struct -> struct(struct.fields(), struct.isOpen());
-            case Union union -> struct(withSimpleNames(union.branches()), false);
+            case Struct struct -> struct(struct.fields(), struct.isOpen(), name -> name);
+            case Union union -> struct(union.branches(), false, name -> name.substring(name.lastIndexOf('.') + 1));
         };
         enclosing.removeLast();
         return container;
     }
 
-    private Type struct(List<Field> fields, boolean open) {
+    private Type struct(List<Field> fields, boolean open, UnaryOperator<String> columnName) {
         if (fields.isEmpty() || lastId + fields.size() > COLUMNS_MAX) {
             return TEXT;
         }
@@ -75,20 +76,20 @@ final class ColumnTypes {
         lastId += fields.size();
         List<NestedField> columns = new ArrayList<>();
         for (Field field : fields) {
-            columns.add(NestedField.optional(firstId + field.index(), field.name(), of(field.type())));
+            columns.add(NestedField.optional(
+                    firstId + field.index(),
+                    columnName.apply(field.name()),
+                    of(field.type()),
+                    ColumnSlot.SOURCE + field.name()));
         }
         if (open) {
             columns.add(NestedField.optional(
-                    nextId(), OTHER_MEMBERS, Types.MapType.ofOptional(nextId(), nextId(), TEXT, TEXT)));
+                    nextId(),
+                    OTHER_MEMBERS,
+                    Types.MapType.ofOptional(nextId(), nextId(), TEXT, TEXT),
+                    ColumnSlot.SOURCE + "the members that the schema does not declare"));
         }
         return Types.StructType.of(columns);
-    }
-
-    private static List<Field> withSimpleNames(List<Field> branches) {
-        return branches.stream()
-                .map(each -> new Field(
-                        each.index(), each.name().substring(each.name().lastIndexOf('.') + 1), each.type()))
-                .toList();
     }
 
     /** A decimal that Iceberg has no type for stays exact as text. A duration is a number of seconds. */

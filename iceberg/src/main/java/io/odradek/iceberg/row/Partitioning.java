@@ -18,7 +18,7 @@ import org.apache.iceberg.transforms.Transforms;
  * Gives a table the partitioning that its topic asks for. A property holds what was last applied, so a change that someone
  * makes in an external catalog stays.
  */
-final class Partitioning {
+public final class Partitioning {
     private static final String APPLIED = "odradek.partition.spec";
 
     private Partitioning() {}
@@ -27,8 +27,8 @@ final class Partitioning {
         return PartitionTerm.format(terms).equals(table.properties().getOrDefault(APPLIED, "()"));
     }
 
-    /** The first column of the terms that the table lacks. */
-    static Optional<String> missingColumn(Table table, List<PartitionTerm> terms) {
+    /** The first column of the terms that the table lacks. Until a record brings it, the former partitioning stays. */
+    public static Optional<String> missingColumn(Table table, List<PartitionTerm> terms) {
         return terms.stream()
                 .map(PartitionTerm::column)
                 .filter(column -> table.schema().caseInsensitiveFindField(column) == null)
@@ -62,7 +62,7 @@ final class Partitioning {
         transaction.commitTransaction();
     }
 
-    static IllegalArgumentException invalid(List<PartitionTerm> terms, String reason) {
+    private static IllegalArgumentException invalid(List<PartitionTerm> terms, String reason) {
         return new IllegalArgumentException("iceberg.partition.spec=%s does not fit the table: %s. Correct it."
                 .formatted(PartitionTerm.format(terms), reason));
     }

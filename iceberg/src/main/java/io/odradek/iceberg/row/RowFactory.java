@@ -14,7 +14,6 @@ import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import org.apache.iceberg.PartitionSpec;
 import org.apache.iceberg.Schema;
 import org.apache.iceberg.Table;
@@ -139,7 +138,7 @@ public final class RowFactory {
         if (value != null) {
             wanted.addAll(spread ? value.type().asStructType().fields() : List.of(value));
         }
-        StructType named = fit(StructType.of(wanted), type != null);
+        StructType named = fit(StructType.of(wanted));
         Schema schema = table.schema();
         List<ColumnSlot> slots = ColumnSlot.of(0, named, schema.asStruct()).parts();
         List<ColumnSlot> ofValue = slots.subList(1, slots.size());
@@ -157,22 +156,18 @@ public final class RowFactory {
     /**
      * Returns the wanted columns under their names in the table. It checks again after a change, because the catalog may have
      * others' changes too by then.
-     *
-     * @param hasValue whether the table must then have the columns of its partitioning
      */
-    private StructType fit(StructType wanted, boolean hasValue) {
+    private StructType fit(StructType wanted) {
         for (int changes = 0; changes < CHANGES_MAX; changes++) {
             Schema current = table.schema();
             StructType named = ColumnSlot.named(wanted, current.asStruct()).asStructType();
             UpdateSchema update = table.updateSchema().unionByNameWith(new Schema(named.fields()));
-            Optional<String> missing = Partitioning.missingColumn(table, partitioning);
             try {
                 if (!update.apply().sameSchema(current)) {
                     update.commit();
-                } else if (Partitioning.isApplied(table, partitioning) || (missing.isPresent() && !hasValue)) {
+                } else if (Partitioning.isApplied(table, partitioning)
+                        || Partitioning.missingColumn(table, partitioning).isPresent()) {
                     return named;
-                } else if (missing.isPresent()) {
-                    throw Partitioning.invalid(partitioning, "it has no column " + missing.get());
                 } else {
                     Partitioning.apply(table, partitioning);
                 }

@@ -7,7 +7,6 @@ import io.odradek.wire.api.TableState;
 import io.odradek.wire.message.AlterTableRequest;
 import java.util.Optional;
 import java.util.SortedSet;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -17,7 +16,7 @@ final class TableHealth {
 
     private final String table;
     private String problem = "";
-    private String upkeepProblem = "";
+    private String warning = "";
     private boolean isStopped;
 
     /** Whether the table was complete or was committed since the last failure, so that another's report is outdated. */
@@ -47,13 +46,17 @@ final class TableHealth {
         isProven = true;
     }
 
-    /** @param failure null after a success */
-    void onUpkeep(@Nullable Throwable failure) {
-        String text = failure == null ? "" : "Records are written, but the upkeep fails: " + Jobs.describe(failure);
-        if (failure != null && !text.equals(upkeepProblem)) {
-            LOG.warn("Table {}: {}", table, text, failure);
+    void setWarning(Optional<String> reason) {
+        String text = reason.map("Records are written, but "::concat).orElse("");
+        if (!text.isEmpty() && !text.equals(warning)) {
+            LOG.warn("Table {}: {}", table, text);
         }
-        upkeepProblem = text;
+        warning = text;
+    }
+
+    /** Whether writing has failed or stopped, and not succeeded since. */
+    boolean isFailing() {
+        return !problem.isEmpty();
     }
 
     boolean isStopped() {
@@ -61,12 +64,12 @@ final class TableHealth {
     }
 
     boolean hasProblem() {
-        return !problem.isEmpty() || !upkeepProblem.isEmpty();
+        return !problem.isEmpty() || !warning.isEmpty();
     }
 
     /** The request that brings the cluster's record up to date, if this worker is the one to send it. */
     Optional<AlterTableRequest> report(TableSpec described, SortedSet<Integer> partitions) {
-        String own = problem.isEmpty() ? upkeepProblem : problem;
+        String own = problem.isEmpty() ? warning : problem;
         String recorded = described.described().problem();
         boolean isReporter =
                 !recorded.isEmpty() && partitions.contains(described.described().problemPartition());

@@ -35,6 +35,9 @@ final class TableTask {
     /** The first commit comes early: it shows a new table soon, and finds out whether the partitions' last owner was faster. */
     private static final long FIRST_COMMIT_MS = 1_000;
 
+    /** After a failure it takes only this much until a commit succeeds, so that failing tables cannot use up the budget. */
+    private static final long TRIAL_BYTES = 64 << 10;
+
     private static final long NEVER = Long.MAX_VALUE;
 
     private record Opened(
@@ -104,6 +107,14 @@ final class TableTask {
         return waitingBytes() + jobBytes;
     }
 
+    /** It also pauses when it has enough for a job. */
+    void setPaused(boolean paused) {
+        if (running != null) {
+            long bytesMax = health.isFailing() ? TRIAL_BYTES : context.memory().chunkBytes();
+            running.source.setPaused(paused || running.source.bytes() >= bytesMax);
+        }
+    }
+
     boolean hasJob() {
         return hasJob;
     }
@@ -144,7 +155,7 @@ final class TableTask {
         } else if (nowMs >= commitAtMs) {
             commit();
         } else if (upkeep.isDue(nowMs)) {
-            start(() -> maintain(now.writer), failure -> health.onUpkeep(failure.orElse(null)));
+            start(() -> maintain(now.writer), health::setWarning);
         } else if (now.source.bytes() >= context.memory().chunkBytes()) {
             spill();
         }
@@ -182,16 +193,17 @@ final class TableTask {
         LOG.info("Writing partitions {} of topic {} to table {}", partitions, spec.topic(), spec.name());
     }
 
-    /** On a job's thread. A failure of the upkeep itself does not interrupt the writing. */
-    private Optional<Throwable> maintain(TableWriter writer) {
+    /** On a job's thread. Returns a warning: a failure of the upkeep itself does not interrupt the writing. */
+    private Optional<String> maintain(TableWriter writer) {
         TableUpkeep table = writer.refresh();
         try {
             upkeep.run(table);
-            return Optional.empty();
+            return writer.warning();
         } catch (TableChangedException e) {
             throw e;
         } catch (RuntimeException e) {
-            return Optional.of(e);
+            LOG.debug("The upkeep of table {} has failed", spec.name(), e);
+            return Optional.of("the upkeep fails: " + Jobs.describe(e));
         }
     }
 
@@ -251,7 +263,7 @@ final class TableTask {
     private <T> void start(Supplier<T> job, Consumer<T> onSuccess) {
         Running before = running;
         hasJob = true;
-        context.jobs()
+        (health.isFailing() ? context.retries() : context.jobs())
                 .run(
                         job,
                         result -> finish(before, () -> onSuccess.accept(result)),

@@ -8,6 +8,7 @@ import org.apache.kafka.clients.consumer.Consumer;
  * What the tasks of a worker share.
  *
  * @param group the workers' consumer group
+ * @param retries runs the jobs of failing tables, which may hang again, apart from those of the others
  */
 record TaskContext(
         Consumer<byte[], byte[]> consumer,
@@ -15,6 +16,7 @@ record TaskContext(
         BrokerTables cluster,
         WriterContext writers,
         Jobs jobs,
+        Jobs retries,
         UpkeepSchedule.Settings upkeep,
         MemoryPlan memory,
         WorkerMetrics metrics) {}

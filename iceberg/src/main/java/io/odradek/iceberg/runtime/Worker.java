@@ -63,7 +63,7 @@ final class Worker implements ConsumerRebalanceListener {
         this.consumer = context.consumer();
         this.results = results;
         this.discovery = new TableDiscovery(
-                context.cluster(), context.writers().warehouse(), control, context.jobs(), this::onTables);
+                context.cluster(), context.writers().warehouse(), control, context.retries(), this::onTables);
     }
 
     /** Any thread may call it. */
@@ -143,11 +143,7 @@ final class Worker implements ConsumerRebalanceListener {
                     .max(Comparator.comparingLong(TableTask::waitingBytes))
                     .ifPresent(TableTask::spill);
         }
-        for (TableTask task : tasks.values()) {
-            task.source()
-                    .ifPresent(source ->
-                            source.setPaused(total >= memory.recordBytes() || source.bytes() >= memory.chunkBytes()));
-        }
+        tasks.values().forEach(task -> task.setPaused(total >= memory.recordBytes()));
     }
 
     private List<AlterTableRequest> reports() {
@@ -279,10 +275,11 @@ final class Worker implements ConsumerRebalanceListener {
         }
     }
 
+    /** A task has a fixed set of partitions, so it ends when it gains one too. */
     @Override
     public void onPartitionsAssigned(Collection<TopicPartition> partitions) {
+        onPartitionsRevoked(partitions);
         partitions.forEach(this::park);
-        isAssignmentStale = true;
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.odradek.iceberg.runtime;
 
+import io.odradek.common.schemas.client.SchemaClientSettings;
 import io.odradek.iceberg.catalog.BrokerTables;
 import io.odradek.iceberg.catalog.Warehouse;
 import io.odradek.iceberg.row.SchemaLookup;
@@ -24,6 +25,7 @@ import org.slf4j.LoggerFactory;
 /** Assembles a worker, and runs it until the process is told to end. */
 final class WorkerProcess {
     private static final Logger LOG = LoggerFactory.getLogger(WorkerProcess.class);
+    private static final Duration REGISTRY_TIMEOUT = Duration.ofSeconds(10);
     private static final Duration LEAVE_TIMEOUT = Duration.ofSeconds(5);
 
     private record Registry(RestSchemaClient client) implements SchemaLookup {
@@ -40,6 +42,17 @@ final class WorkerProcess {
 
     private WorkerProcess() {}
 
+    /** The tasks retry, without holding a thread meanwhile. */
+    private static SchemaClientSettings registrySettings(Map<String, String> properties) {
+        SchemaClientSettings given = RegistryProperties.settings(properties);
+        SchemaClientSettings.Limits limits = given.limits();
+        return new SchemaClientSettings(
+                given.urls(),
+                given.authorization(),
+                given.tls(),
+                new SchemaClientSettings.Limits(REGISTRY_TIMEOUT, 0, limits.cachedCharsMax(), limits.jsonCharsMax()));
+    }
+
     static void run(WorkerConfig config, BrokerTables cluster, Warehouse warehouse) throws InterruptedException {
         var memory = new MemoryPlan(Runtime.getRuntime().maxMemory());
         var keys = new KeyIndex(memory.keyIndexBytes());
@@ -50,8 +63,9 @@ final class WorkerProcess {
                 new Semaphore(1));
         var results = new LinkedBlockingQueue<Runnable>();
         try (var metrics = new WorkerMetrics(keys);
-                var registry = new RestSchemaClient(RegistryProperties.settings(settings));
+                var registry = new RestSchemaClient(registrySettings(settings));
                 var control = new Jobs("odradek-iceberg-control", 1, results);
+                var retries = new Jobs("odradek-iceberg-retry", 1, results);
                 var jobs = new Jobs(
                         "odradek-iceberg-table",
                         memory.threads(Runtime.getRuntime().availableProcessors()),
@@ -60,7 +74,8 @@ final class WorkerProcess {
                         config.consumer(), new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
             Optional.ofNullable(settings.get(WorkerConfig.METRICS)).ifPresent(metrics::listen);
             var writers = new WriterContext(cluster, warehouse, new Registry(registry), keys, memory.fileBytes());
-            var context = new TaskContext(consumer, config.group(), cluster, writers, jobs, upkeep, memory, metrics);
+            var context =
+                    new TaskContext(consumer, config.group(), cluster, writers, jobs, retries, upkeep, memory, metrics);
             var worker = new Worker(context, control, results);
             StopSignals.handle(worker::stop);
             LOG.info(

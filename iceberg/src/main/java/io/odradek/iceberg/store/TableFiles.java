@@ -64,7 +64,14 @@ public final class TableFiles {
                 .dataSchema(schema)
                 .dataFileFormat(FileFormat.PARQUET)
                 .deleteFileFormat(FileFormat.PARQUET)
-                .writerProperties(Map.of(TableProperties.PARQUET_ROW_GROUP_SIZE_BYTES, Long.toString(fileBytes / 2)))
+                .writerProperties(Map.of(
+                        TableProperties.PARQUET_ROW_GROUP_SIZE_BYTES,
+                        Long.toString(fileBytes / 2),
+                        // Offsets and keys rarely repeat, and trying a dictionary costs more than writing the values.
+                        TableProperties.PARQUET_DICT_ENCODING_ENABLED_COLUMN_PREFIX + "kafka.offset",
+                        "false",
+                        TableProperties.PARQUET_DICT_ENCODING_ENABLED_COLUMN_PREFIX + "kafka.key",
+                        "false"))
                 .build();
     }
 

@@ -52,7 +52,7 @@ final class InvalidRows {
 
     Table table() {
         if (table == null) {
-            table = context.open(spec, TablePart.INVALID_ROWS, Map.of());
+            table = context.open(spec, TablePart.INVALID_ROWS, Map::of);
         }
         return table;
     }

@@ -119,7 +119,7 @@ public final class PartitionCursor {
      */
     public void onOutOfRange(long fetchedOffset, long logStartOffset) {
         if (fetchedOffset >= logStartOffset) {
-            if (next != start.next() || (start.lastOffset() >= 0 && !isVerifying)) {
+            if (next != start.next()) {
                 throw new TableChangedException(name() + " was truncated");
             }
             throw reused("ends before offset " + fetchedOffset);

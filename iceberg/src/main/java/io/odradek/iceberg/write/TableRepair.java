@@ -46,7 +46,7 @@ public record TableRepair(ClusterTables cluster, Warehouse warehouse, TableSpec 
                 } else {
                     moves.add(new Move(partition, end, next));
                 }
-                TableOffsets.set(commit, partition, position);
+                TableOffsets.set(commit, table, partition, position);
             });
         });
         return moves;

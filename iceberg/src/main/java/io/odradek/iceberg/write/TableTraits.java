@@ -21,6 +21,7 @@ final class TableTraits {
 
     static Map<String, String> ofNewTable(TableSpec spec) {
         boolean upsert = TableKeys.upsert(spec.configs()).orElse(spec.isCompacted());
+        requireNoPartitionSpec(spec, upsert);
         return Map.of(
                 UPSERT,
                 Boolean.toString(upsert),

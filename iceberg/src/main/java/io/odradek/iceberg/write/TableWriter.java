@@ -1,6 +1,7 @@
 package io.odradek.iceberg.write;
 
 import io.odradek.config.TopicKeys;
+import io.odradek.config.table.TableKeys;
 import io.odradek.iceberg.catalog.TableChangedException;
 import io.odradek.iceberg.catalog.TablePart;
 import io.odradek.iceberg.catalog.TableSpec;
@@ -8,6 +9,7 @@ import io.odradek.iceberg.commit.GuardedCommit;
 import io.odradek.iceberg.commit.Position;
 import io.odradek.iceberg.commit.TableOffsets;
 import io.odradek.iceberg.commit.TableStoppedException;
+import io.odradek.iceberg.row.Partitioning;
 import io.odradek.iceberg.row.SourceRecord;
 import java.util.HashMap;
 import java.util.List;
@@ -58,7 +60,7 @@ public final class TableWriter {
         this.context = context;
         this.spec = spec;
         this.listener = listener;
-        this.table = context.open(spec, TablePart.ROWS, TableTraits.ofNewTable(spec));
+        this.table = context.open(spec, TablePart.ROWS, () -> TableTraits.ofNewTable(spec));
         this.invalid = new InvalidRows(context, spec);
         invalid.complete(table);
         TableTraits.requireRunning(table);
@@ -133,7 +135,7 @@ public final class TableWriter {
     private GuardedCommit.Outcome attempt() {
         isCommitting = true;
         var commit = new GuardedCommit(table, this::continues);
-        ends.forEach((partition, end) -> TableOffsets.set(commit, partition, end));
+        ends.forEach((partition, end) -> TableOffsets.set(commit, table, partition, end));
         return pending.commit(commit);
     }
 
@@ -175,6 +177,13 @@ public final class TableWriter {
             }
         });
         return new TableUpkeep(context, table, new InvalidRows(context, spec), Set.copyOf(starts.keySet()));
+    }
+
+    /** What is wrong although records are written; empty if nothing is. */
+    public Optional<String> warning() {
+        return Partitioning.missingColumn(table, TableKeys.PARTITION_SPEC.in(spec.configs()))
+                .filter(_ -> table.schema().columns().size() > 1)
+                .map("iceberg.partition.spec is not in effect, because no record has had the column %s."::formatted);
     }
 
     /** Deletes the files that the table cannot have. Others are left to the upkeep. */

@@ -11,6 +11,7 @@ import io.odradek.iceberg.row.SchemaLookup;
 import io.odradek.iceberg.upsert.KeyIndex;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.apache.iceberg.Table;
 import org.apache.iceberg.TableProperties;
 import org.apache.iceberg.exceptions.AlreadyExistsException;
@@ -28,9 +29,9 @@ public record WriterContext(
      *
      * @throws TableStoppedException if it has another writer
      */
-    Table open(TableSpec spec, TablePart part, Map<String, String> properties) {
+    Table open(TableSpec spec, TablePart part, Supplier<Map<String, String>> properties) {
         Table table = warehouse.load(spec, part).orElseGet(() -> {
-            Map<String, String> all = new HashMap<>(properties);
+            Map<String, String> all = new HashMap<>(properties.get());
             all.putAll(TableOwner.properties(spec));
             try {
                 return warehouse.create(spec, part, RowFactory.initialSchema(), all);

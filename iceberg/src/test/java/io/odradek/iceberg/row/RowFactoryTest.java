@@ -20,12 +20,16 @@ import io.odradek.schemas.format.SchemaLimits;
 import io.odradek.schemas.format.SchemaType;
 import io.odradek.schemas.format.builtin.SchemaFormats;
 import io.odradek.schemas.format.framing.Payload;
+import io.odradek.testing.Seeds;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Random;
 import org.apache.iceberg.Table;
 import org.apache.iceberg.data.Record;
 import org.apache.iceberg.exceptions.CommitFailedException;
@@ -170,7 +174,7 @@ final class RowFactoryTest {
     void everyChangeOfTheSchemaFindsAColumn() throws Exception {
         ParsedSchema first = avro("{'name':'n','type':'int'},{'name':'gone','type':{'type':'array','items':'float'}}");
         write(first, "{'n':1,'gone':[0.5]}");
-        write(avro("{'name':'added','type':'string'},{'name':'N','type':'long'}"), "{'added':'a','N':4294967296}");
+        write(avro("{'name':'added','type':'string'},{'name':'n','type':'long'}"), "{'added':'a','n':4294967296}");
         write(
                 avro("{'name':'n','type':'double'},{'name':'gone','type':{'type':'array','items':'double'}}"),
                 "{'n':2.5,'gone':[0.1]}");
@@ -206,6 +210,42 @@ final class RowFactoryTest {
         write(parse(PROTOBUF, text + "message M30 {}"), "{'b':{'a':{}}}");
         assertEquals(List.of("{b={'a':{}}}"), read());
         assertTrue(catalog.load().schema().highestFieldId() <= 2000);
+    }
+
+    /** Each value names its field, and each schema has some of the fields, in any order. */
+    @Test
+    void fieldsWhoseNamesCollideKeepTheirColumns() throws Exception {
+        var random = new Random(Seeds.first());
+        List<String> names = new ArrayList<>(List.of("p", "P", "p__2", "a.b", "a_b", "", "_", "kafka", "Kafka"));
+        for (int version = 0; version < 8; version++) {
+            Collections.shuffle(names, random);
+            List<String> some = names.subList(0, 2 + random.nextInt(names.size() - 1));
+            String properties =
+                    some.stream().map("'%s':{'type':'string'}"::formatted).collect(joining(","));
+            write(
+                    parse(JSON, "{'type':'object','additionalProperties':false,'properties':{" + properties + "}}"),
+                    some.stream().map("'%1$s':'%1$s'"::formatted).collect(joining(",", "{", "}")));
+        }
+        var _ = read();
+        List<Record> stored = catalog.rows();
+        for (var column : catalog.load().schema().columns().subList(1, 1 + names.size())) {
+            var values = stored.stream()
+                    .map(row -> row.getField(column.name()))
+                    .filter(Objects::nonNull)
+                    .distinct()
+                    .toList();
+            assertEquals(1, values.size(), column.name() + " has " + values);
+        }
+    }
+
+    @Test
+    void branchesWithOneSimpleNameKeepTheirColumns() throws Exception {
+        String branch = "{'type':'record','name':'%s.Created','fields':[{'name':'by','type':'string'}]}";
+        for (List<String> order : List.of(List.of("shop", "billing"), List.of("billing", "shop"))) {
+            String union = order.stream().map(branch::formatted).collect(joining(","));
+            write(avro("{'name':'e','type':[" + union + "]}"), "{'e':{'shop.Created':{'by':'shop'}}}");
+        }
+        assertEquals(List.of("{e={Created={by=shop}}}", "{e={Created={by=shop}}}"), read());
     }
 
     @Test

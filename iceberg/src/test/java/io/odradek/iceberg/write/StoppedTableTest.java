@@ -171,6 +171,30 @@ final class StoppedTableTest {
         assertRows("0:0", "0:1", "0:2", "1:0");
     }
 
+    @Test
+    void aRollbackIsNoticedAlthoughThePartitionsEarlierSnapshotsHaveExpired() {
+        log.append(0, "a");
+        log.writeAll(site);
+        log.append(1, "b");
+        log.writeAll(site);
+        long kept = site.load().currentSnapshot().snapshotId();
+        site.load().expireSnapshots().expireOlderThan(Long.MAX_VALUE).commit();
+        log.append(0, "c");
+        log.writeAll(site);
+        site.load().manageSnapshots().rollbackTo(kept).commit();
+        assertStopped("it has partition 0 up to offset 1, but had it up to 2");
+        resume(Map.of());
+        assertRows("0:0", "0:1", "1:0");
+    }
+
+    @Test
+    void noTableIsCreatedForConfigsThatContradictEachOther() {
+        site.configs.putAll(Map.of("cleanup.policy", "compact", "iceberg.partition.spec", "()"));
+        assertStopped("Remove iceberg.partition.spec");
+        site.configs.put("iceberg.upsert", "false");
+        assertRows();
+    }
+
     /** Also Iceberg's issue 15293, where nothing was committed after the cluster was created again. */
     @Test
     void aSecondClusterWritesATableOnlyAfterItHasTakenItOver() {

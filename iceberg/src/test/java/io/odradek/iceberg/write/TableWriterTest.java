@@ -13,6 +13,7 @@ import io.odradek.iceberg.commit.DataFiles;
 import io.odradek.schemas.format.SchemaType;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.iceberg.Schema;
@@ -106,7 +107,7 @@ final class TableWriterTest {
     @Test
     void aPartitioningThatDoesNotFitFailsUntilItIsCorrected() throws Exception {
         produce(avro("{'name':'n','type':'int'}"), "{'n':1}");
-        for (String spec : List.of("(missing)", "(hour(n))", "(kafka.headers)")) {
+        for (String spec : List.of("(hour(n))", "(kafka.headers)")) {
             site.configs.put("iceberg.partition.spec", spec);
             String message = String.valueOf(assertThrows(IllegalArgumentException.class, () -> log.writeAll(site))
                     .getMessage());
@@ -127,6 +128,17 @@ final class TableWriterTest {
                     spec);
         }
         assertEquals(6, site.rows().size());
+    }
+
+    @Test
+    void aPartitionColumnThatOlderRecordsLackAppliesFromTheFirstThatHasIt() throws Exception {
+        site.configs.put("iceberg.partition.spec", "(region)");
+        produce(avro("{'name':'n','type':'int'}"), "{'n':1}");
+        assertTrue(log.writeAll(site).warning().orElseThrow().contains("no record has had the column region"));
+        produce(avro("{'name':'region','type':'string'}"), "{'region':'eu'}");
+        assertEquals(Optional.empty(), log.writeAll(site).warning());
+        assertEquals(List.of("eu", "null"), column(TablePart.ROWS, "region"));
+        assertTrue(site.load().spec().isPartitioned());
     }
 
     @Test
