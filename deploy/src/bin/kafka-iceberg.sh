@@ -10,11 +10,13 @@ for jar in "$ODRADEK_HOME"/libs/{iceberg,schemas,s3}/*.jar "$ODRADEK_HOME"/libs/
 done
 CLASSPATH=${jars#:}${CLASSPATH:+:$CLASSPATH}
 
-options=(--sun-misc-unsafe-memory-access=allow -XX:+ExitOnOutOfMemoryError -Dorg.slf4j.simpleLogger.log.org.apache.{hadoop,iceberg,parquet}"=error")
+log=-Dorg.slf4j.simpleLogger
+options='--sun-misc-unsafe-memory-access=allow -XX:+ExitOnOutOfMemoryError'
+for library in hadoop iceberg parquet; do options+=" $log.log.org.apache.$library=error"; done
 case " $* " in *' --run '*)
   KAFKA_HEAP_OPTS=${KAFKA_HEAP_OPTS:--Xmx1g}
-  options+=(-Dorg.slf4j.simpleLogger.{log.io.odradek.iceberg=info,showDateTime=true,showThreadName=false,showShortLogName=true}
-    "-Dorg.slf4j.simpleLogger.dateTimeFormat=yyyy-MM-dd'T'HH:mm:ss.SSSXXX") ;;
+  options+=" $log.log.io.odradek.iceberg=info $log.showThreadName=false $log.showShortLogName=true"
+  options+=" $log.showDateTime=true $log.dateTimeFormat=yyyy-MM-dd'T'HH:mm:ss.SSSXXX" ;;
 esac
-KAFKA_OPTS="${options[*]} ${KAFKA_OPTS:-}"
+KAFKA_OPTS="$options ${KAFKA_OPTS:-}"
 run_tool io.odradek.iceberg.runtime.IcebergCommand "$@"

@@ -1,6 +1,5 @@
 package io.odradek.config;
 
-import io.odradek.config.table.TableKeys;
 import io.odradek.common.rack.LeaderPreference;
 import io.odradek.config.key.ConfigKey;
 import io.odradek.config.key.ConfigKey.Trait;
@@ -8,6 +7,7 @@ import io.odradek.config.key.ConfigType;
 import io.odradek.config.key.ResourceKey;
 import io.odradek.config.key.ResourceKey.Synonym;
 import io.odradek.config.key.ValueRule;
+import io.odradek.config.table.TableKeys;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;

@@ -7,14 +7,14 @@ import static io.odradek.common.objectstore.StoreSetting.AZURE_CONNECTION_STRING
 import static io.odradek.common.objectstore.StoreSetting.AZURE_ENDPOINT;
 import static io.odradek.common.objectstore.StoreSetting.AZURE_SAS_TOKEN;
 
-import java.util.regex.Matcher;
-import java.util.Objects;
-import java.util.regex.Pattern;
 import java.util.Base64;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Validates the settings of Azure Blob Storage. No message shows a credential. */

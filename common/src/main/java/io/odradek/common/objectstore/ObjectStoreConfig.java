@@ -76,10 +76,14 @@ public final class ObjectStoreConfig {
     public String uri() {
         return switch (location) {
             case StoreLocation.Directory directory ->
-                "file:///" + (directory.root() + "/").replace(File.separatorChar, '/').replaceFirst("^/", "");
+                "file:///"
+                        + (directory.root() + "/")
+                                .replace(File.separatorChar, '/')
+                                .replaceFirst("^/", "");
             case StoreLocation.S3 s3 -> "s3://" + s3.bucket() + "/" + s3.prefix();
             case StoreLocation.Azure azure ->
-                "abfss://%s@%s.dfs.core.windows.net/%s".formatted(azure.container(), AzureSettings.account(this), azure.prefix());
+                "abfss://%s@%s.dfs.core.windows.net/%s"
+                        .formatted(azure.container(), AzureSettings.account(this), azure.prefix());
         };
     }
 

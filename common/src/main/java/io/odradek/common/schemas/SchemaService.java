@@ -1,8 +1,8 @@
 package io.odradek.common.schemas;
 
-import io.odradek.common.http.TableCatalog;
 import io.odradek.common.http.ClientIdentities;
 import io.odradek.common.http.HttpListenerSettings;
+import io.odradek.common.http.TableCatalog;
 import io.odradek.common.schemas.validation.RecordValidator;
 import java.io.IOException;
 

@@ -22,11 +22,13 @@ public record PartitionTerm(String transform, int width, String column) {
     private static final String IDENTITY = "identity";
     private static final String COLUMN = "\\s*([^\\s(),]{1,255})\\s*";
     private static final Pattern TERM = Pattern.compile("(?i)\\G(?:\\s*(identity|year|month|day|hour)s?\\s*\\(" + COLUMN
-            + "\\)|\\s*(bucket|truncate)\\s*\\(\\s*([1-9]\\d{0,8})\\s*," + COLUMN + "\\)|" + COLUMN + ")\\s*(?:,(?!$)|$)");
+            + "\\)|\\s*(bucket|truncate)\\s*\\(\\s*([1-9]\\d{0,8})\\s*," + COLUMN + "\\)|" + COLUMN
+            + ")\\s*(?:,(?!$)|$)");
 
     /** The outer parentheses may be missing, and empty ones mean no partitions. */
     static List<PartitionTerm> parse(String text) {
-        String list = (text.startsWith("(") && text.endsWith(")") ? text.substring(1, text.length() - 1) : text).strip();
+        String list =
+                (text.startsWith("(") && text.endsWith(")") ? text.substring(1, text.length() - 1) : text).strip();
         List<PartitionTerm> terms = new ArrayList<>();
         Matcher term = TERM.matcher(list);
         int end = 0;
@@ -37,7 +39,8 @@ public record PartitionTerm(String transform, int width, String column) {
         if (end < list.length()) {
             throw new IllegalArgumentException("it must be " + RANGE + ".");
         }
-        if (terms.size() > TERMS_MAX || terms.stream().map(PartitionTerm::column).distinct().count() < terms.size()) {
+        if (terms.size() > TERMS_MAX
+                || terms.stream().map(PartitionTerm::column).distinct().count() < terms.size()) {
             throw new IllegalArgumentException("it may have " + TERMS_MAX + " terms, each of another column.");
         }
         return List.copyOf(terms);
@@ -48,7 +51,8 @@ public record PartitionTerm(String transform, int width, String column) {
             return new PartitionTerm(term.group(1).toLowerCase(Locale.ROOT), 0, term.group(2));
         }
         return term.group(3) != null
-                ? new PartitionTerm(term.group(3).toLowerCase(Locale.ROOT), Integer.parseInt(term.group(4)), term.group(5))
+                ? new PartitionTerm(
+                        term.group(3).toLowerCase(Locale.ROOT), Integer.parseInt(term.group(4)), term.group(5))
                 : identity(term.group(6));
     }
 

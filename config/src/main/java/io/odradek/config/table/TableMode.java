@@ -37,7 +37,9 @@ public record TableMode(Kind kind, String subject, String protobufName) {
         Map<String, String> options = new HashMap<>();
         for (String option : parts.length == 1 ? List.<String>of() : ValueRule.parts(parts[1])) {
             Matcher pair = OPTION.matcher(option);
-            if (kind != Kind.VALUE_SCHEMA_LATEST || !pair.matches() || options.put(pair.group(1), pair.group(2)) != null) {
+            if (kind != Kind.VALUE_SCHEMA_LATEST
+                    || !pair.matches()
+                    || options.put(pair.group(1), pair.group(2)) != null) {
                 throw new IllegalArgumentException(
                         "only value_schema_latest has options, as in value_schema_latest:subject=NAME,protobuf_name=MESSAGE.");
             }

@@ -197,6 +197,26 @@ public final class ControllerHarness {
         return reply;
     }
 
+    /** Registers a broker of a release with these features, on this session stream. */
+    public ApiError registerWith(int id, String rack, List<String> features, long stream) {
+        BrokerRegistration plain = registration(id, rack, new UUID(id, stream), -1);
+        return run(ControllerState.register(new BrokerRegistration(
+                        plain.clusterId(),
+                        id,
+                        plain.incarnationId(),
+                        plain.endpoints(),
+                        plain.rack(),
+                        plain.logDirs(),
+                        new BrokerSessionTimeouts(3_600_000, 3_600_000),
+                        -1,
+                        false,
+                        List.of(),
+                        Map.of(),
+                        features,
+                        stream)))
+                .error();
+    }
+
     /** A new process of broker {@code id} registers and is unfenced. */
     public void join(int id, String rack) {
         UUID incarnation = new UUID(random.nextLong(), random.nextLong());

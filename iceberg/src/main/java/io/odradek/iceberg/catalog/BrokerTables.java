@@ -19,7 +19,9 @@ import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.apache.kafka.clients.admin.DescribeClusterOptions;
 import org.apache.kafka.clients.admin.ListOffsetsOptions;
 import org.apache.kafka.clients.admin.OffsetSpec;
@@ -37,13 +39,18 @@ import org.jspecify.annotations.Nullable;
 public final class BrokerTables implements ClusterTables, AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(15);
 
-    private final Admin admin;
+    private final Map<String, Object> settings;
     private final KafkaConnections connections;
     private @Nullable Node broker;
 
+    /** As of the last successful lookup, because the bootstrap servers may be down by the next. */
+    private volatile List<Node> brokers = List.of();
+
     /** @param settings those of an admin client */
     public BrokerTables(Map<String, Object> settings) {
-        this.admin = Admin.create(settings);
+        this.settings = new HashMap<>(settings);
+        // Clients with the same id would share their metrics' names.
+        this.settings.remove(AdminClientConfig.CLIENT_ID_CONFIG);
         this.connections = new KafkaConnections(settings, "kafka-iceberg");
     }
 
@@ -86,7 +93,7 @@ public final class BrokerTables implements ClusterTables, AutoCloseable {
         Map<TopicPartition, OffsetSpec> earliest = new HashMap<>();
         partitions.forEach(partition -> earliest.put(new TopicPartition(topic, partition), OffsetSpec.earliest()));
         Map<Integer, Long> starts = new TreeMap<>();
-        await(admin.listOffsets(earliest, new ListOffsetsOptions().timeoutMs((int) TIMEOUT.toMillis()))
+        withAdmin(admin -> admin.listOffsets(earliest, new ListOffsetsOptions().timeoutMs((int) TIMEOUT.toMillis()))
                         .all())
                 .forEach((partition, found) -> starts.put(partition.partition(), found.offset()));
         return starts;
@@ -106,30 +113,39 @@ public final class BrokerTables implements ClusterTables, AutoCloseable {
     /** One at random, because the first to respond may be the one that has no controller. */
     private Node broker() {
         if (broker == null) {
-            List<Node> nodes = List.copyOf(
-                    await(admin.describeCluster(new DescribeClusterOptions().timeoutMs((int) TIMEOUT.toMillis()))
+            List<Node> nodes = List.copyOf(withAdmin(
+                    admin -> admin.describeCluster(new DescribeClusterOptions().timeoutMs((int) TIMEOUT.toMillis()))
                             .nodes()));
             if (nodes.isEmpty()) {
                 throw new NetworkException("The cluster has no broker.");
             }
+            brokers = nodes;
             broker = nodes.get(ThreadLocalRandom.current().nextInt(nodes.size()));
         }
         return broker;
     }
 
-    private static <T> T await(KafkaFuture<T> result) {
+    /** A new one each time, because one that has failed to log in keeps that failure for minutes, and these calls are rare. */
+    private <T> T withAdmin(Function<Admin, KafkaFuture<T>> call) {
+        Map<String, Object> own = new HashMap<>(settings);
+        brokers.forEach(node -> own.merge(
+                AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG,
+                ClientLibrary.address(node.host(), node.port()),
+                (first, more) -> first + "," + more));
+        Admin admin = Admin.create(own);
         try {
-            return result.get();
+            return call.apply(admin).get();
         } catch (InterruptedException e) {
             throw new InterruptException(e);
         } catch (ExecutionException e) {
             throw e.getCause() instanceof KafkaException cause ? cause : new KafkaException(e.getCause());
+        } finally {
+            admin.close(Duration.ZERO);
         }
     }
 
     @Override
     public synchronized void close() {
         connections.close();
-        admin.close(Duration.ZERO);
     }
 }

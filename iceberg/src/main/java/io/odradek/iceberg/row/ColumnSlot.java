@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
+import org.apache.iceberg.MetadataColumns;
 import org.apache.iceberg.types.Type;
 import org.apache.iceberg.types.TypeUtil;
 import org.apache.iceberg.types.Types;
@@ -55,7 +56,11 @@ record ColumnSlot(int position, Type type, List<ColumnSlot> parts) {
             String base = field.name().isEmpty() ? "_" : field.name().replace('.', '_');
             String name = base;
             NestedField column = table.caseInsensitiveField(name);
-            for (int n = 2; taken.contains(lower(name)) || (column != null && !isColumnOf(column, field)); n++) {
+            for (int n = 2;
+                    taken.contains(lower(name))
+                            || MetadataColumns.isMetadataColumn(lower(name))
+                            || (column != null && !isColumnOf(column, field));
+                    n++) {
                 name = base + "__" + n;
                 column = table.caseInsensitiveField(name);
             }

@@ -92,7 +92,7 @@ final class ColumnTypes {
         return Types.StructType.of(columns);
     }
 
-    /** A decimal that Iceberg has no type for stays exact as text. A duration is a number of seconds. */
+    /** A decimal that Iceberg has no type for stays exact as text. A duration is a number of seconds. A time of day is text, because Spark refuses every query of a table with such a column. */
     private static Type scalar(Scalar type) {
         return switch (type) {
             case Primitive.BOOLEAN -> Types.BooleanType.get();
@@ -109,7 +109,7 @@ final class ColumnTypes {
             case Temporal temporal ->
                 switch (temporal.kind()) {
                     case DATE -> Types.DateType.get();
-                    case TIME -> Types.TimeType.get();
+                    case TIME -> TEXT;
                     case TIMESTAMP -> Types.TimestampType.withZone();
                     case LOCAL_TIMESTAMP -> Types.TimestampType.withoutZone();
                 };

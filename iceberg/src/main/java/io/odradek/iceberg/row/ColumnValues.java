@@ -12,6 +12,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
+import java.time.format.DateTimeFormatter;
 import org.apache.iceberg.types.Type;
 
 /**
@@ -32,7 +33,7 @@ final class ColumnValues {
             case byte[] bytes -> ByteBuffer.wrap(bytes);
             case Duration duration -> Decimals.seconds(duration);
             case LocalDate day when day.toEpochDay() != (int) day.toEpochDay() -> throw outOfRange();
-            case LocalTime time -> time.truncatedTo(MICROS);
+            case LocalTime time -> DateTimeFormatter.ISO_LOCAL_TIME.format(time);
             case LocalDateTime time -> LocalDateTime.ofInstant(inRange(time.toInstant(UTC)), UTC);
             case Instant time -> inRange(time).atOffset(UTC);
             default -> value;

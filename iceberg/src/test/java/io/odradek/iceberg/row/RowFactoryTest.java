@@ -6,6 +6,7 @@ import static io.odradek.schemas.format.SchemaType.JSON;
 import static io.odradek.schemas.format.SchemaType.PROTOBUF;
 import static java.util.stream.Collectors.joining;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -134,7 +135,7 @@ final class RowFactoryTest {
                         + " local=9999-12-31T23:59:59.999 id=f23e4567-e89b-12d3-a456-426614174000 raw=<hi>}"),
                 readMerged());
         assertEquals(
-                "total decimal(9, 2), huge string, day date, time time, at timestamptz, local timestamp, id uuid, raw binary",
+                "total decimal(9, 2), huge string, day date, time string, at timestamptz, local timestamp, id uuid, raw binary",
                 columns());
     }
 
@@ -216,7 +217,8 @@ final class RowFactoryTest {
     @Test
     void fieldsWhoseNamesCollideKeepTheirColumns() throws Exception {
         var random = new Random(Seeds.first());
-        List<String> names = new ArrayList<>(List.of("p", "P", "p__2", "a.b", "a_b", "", "_", "kafka", "Kafka"));
+        List<String> names =
+                new ArrayList<>(List.of("p", "P", "p__2", "a.b", "a_b", "", "_", "kafka", "Kafka", "_pos"));
         for (int version = 0; version < 8; version++) {
             Collections.shuffle(names, random);
             List<String> some = names.subList(0, 2 + random.nextInt(names.size() - 1));
@@ -227,6 +229,7 @@ final class RowFactoryTest {
                     some.stream().map("'%1$s':'%1$s'"::formatted).collect(joining(",", "{", "}")));
         }
         var _ = read();
+        assertNull(catalog.load().schema().findField("_pos"), "Iceberg reserves this name");
         List<Record> stored = catalog.rows();
         for (var column : catalog.load().schema().columns().subList(1, 1 + names.size())) {
             var values = stored.stream()

@@ -12,7 +12,8 @@ import java.util.function.Function;
  *
  * @param own the broker's own request context
  */
-public record LatestImage(RequestContext own, ControllerForwarder forwarder, MetadataView view, MetadataOffsetWaiters waits) {
+public record LatestImage(
+        RequestContext own, ControllerForwarder forwarder, MetadataView view, MetadataOffsetWaiters waits) {
     private static final long VISIBILITY_TIMEOUT_MS = 2_000;
 
     /** @param failure makes the exception for a message */

@@ -1,7 +1,5 @@
 package io.odradek.broker.app;
 
-import io.odradek.broker.tables.TableApis;
-import io.odradek.broker.tables.TableDescriber;
 import io.odradek.broker.api.LatestImage;
 import io.odradek.broker.api.MirrorApis;
 import io.odradek.broker.api.MirrorForwarder;
@@ -67,6 +65,8 @@ import io.odradek.broker.sasl.config.ClientLogins;
 import io.odradek.broker.schemas.store.TopicSchemaLog;
 import io.odradek.broker.share.SharePartitionConfig;
 import io.odradek.broker.share.SharePartitionManager;
+import io.odradek.broker.tables.TableApis;
+import io.odradek.broker.tables.TableDescriber;
 import io.odradek.broker.telemetry.ClientMetricsSubscriptions;
 import io.odradek.broker.telemetry.ClientTelemetryStore;
 import io.odradek.broker.telemetry.TelemetryApis;
@@ -517,7 +517,11 @@ public final class BrokerCore {
                 status.api(), status.tiering().api(), activity.api(), new SchemasAppender(replicas, view).api()));
         apis.addAll(MirrorApis.of(mirrors));
         var latest = new LatestImage(internalContext(), controllers.forwarder(), view, controllers.waits());
-        apis.addAll(new TableApis(configs, latest, objectStore().map(ObjectStore::location).orElse("")).all());
+        apis.addAll(new TableApis(
+                        configs,
+                        latest,
+                        objectStore().map(ObjectStore::location).orElse(""))
+                .all());
         apis.add(new OwnApi<ProbeBrokerRequest>(
                 ApiKey.PROBE_BROKER, liveness::answer, (code, _) -> new ProbeBrokerResponse(code, false, -1)));
         return OwnApi.addTo(all, apis);

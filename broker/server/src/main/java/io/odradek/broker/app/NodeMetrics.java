@@ -1,6 +1,5 @@
 package io.odradek.broker.app;
 
-import io.odradek.broker.metrics.TableMetrics;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.odradek.broker.app.security.NodeTls;
@@ -34,6 +33,7 @@ import io.odradek.broker.metrics.RequestDetailMetrics;
 import io.odradek.broker.metrics.RequestMetrics;
 import io.odradek.broker.metrics.SchemaRegistryMetrics;
 import io.odradek.broker.metrics.ShareGroupMetrics;
+import io.odradek.broker.metrics.TableMetrics;
 import io.odradek.broker.metrics.TieredStorageMetrics;
 import io.odradek.broker.metrics.TopicMetrics;
 import io.odradek.broker.net.EventLoopWatchdog;

@@ -1,24 +1,23 @@
 package io.odradek.broker.app;
 
-import io.odradek.config.key.ConfigException;
-import io.odradek.common.objectstore.ObjectStore;
-import io.odradek.common.objectstore.ObjectStoreConfig;
-import io.odradek.common.schemas.SchemaService;
-import io.odradek.broker.tables.EmbeddedCatalog;
 import io.odradek.broker.app.hosted.HostedTools;
 import io.odradek.broker.app.security.NodeTls;
 import io.odradek.broker.app.startup.StartupException;
 import io.odradek.broker.schemas.runtime.SchemaModules;
-import io.odradek.broker.schemas.security.BrokerSecurity;
 import io.odradek.broker.schemas.security.HttpSecurity;
 import io.odradek.broker.schemas.security.HttpService;
+import io.odradek.broker.tables.EmbeddedCatalog;
 import io.odradek.broker.tls.HttpsContext;
 import io.odradek.common.http.Authenticator;
 import io.odradek.common.http.HttpListenerSettings;
+import io.odradek.common.objectstore.ObjectStore;
+import io.odradek.common.objectstore.ObjectStoreConfig;
+import io.odradek.common.schemas.SchemaService;
 import io.odradek.config.HostPort;
 import io.odradek.config.HttpAddress;
 import io.odradek.config.SchemaKeys;
 import io.odradek.config.SchemaKeys.HttpListenerKeys;
+import io.odradek.config.key.ConfigException;
 import io.odradek.config.node.BrokerConfig;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -79,10 +78,14 @@ final class SchemaListeners {
                     (service, settings, security) -> service.serveRecords(settings, security.clientIdentities()));
         }
         if (isSet(HttpService.CATALOG)) {
-            ObjectStore store = broker.core().objectStore().orElseThrow(() -> new ConfigException(
-                    "iceberg.catalog.listener needs the object store that has the tables: set remote.log.storage.system.enable=true."));
+            ObjectStore store = broker.core()
+                    .objectStore()
+                    .orElseThrow(
+                            () -> new ConfigException(
+                                    "iceberg.catalog.listener needs the object store that has the tables: set remote.log.storage.system.enable=true."));
             var catalog = new EmbeddedCatalog(broker.core().view(), store, new ObjectStoreConfig(config.originals()));
-            var _ = open(HttpService.CATALOG, Map.of(), (service, settings, _) -> service.serveCatalog(settings, catalog));
+            var _ = open(
+                    HttpService.CATALOG, Map.of(), (service, settings, _) -> service.serveCatalog(settings, catalog));
         }
     }
 
@@ -100,7 +103,7 @@ final class SchemaListeners {
             InetAddress host = InetAddress.getByName(configured.host().isEmpty() ? "0.0.0.0" : configured.host());
             HttpSecurity security = HttpSecurity.open(broker.security(), kind, address.https(), host, clientOverrides);
             SchemaModules.Listener listener = (service, port) ->
- server.serve(service, settings(kind, new InetSocketAddress(host, port), security), security);
+                    server.serve(service, settings(kind, new InetSocketAddress(host, port), security), security);
             int port = broker.schemas().open(listener, configured.port());
             if (!security.keyStores().isEmpty()) {
                 certificateReloaders.add(NodeTls.startReloader(security.keyStores()));

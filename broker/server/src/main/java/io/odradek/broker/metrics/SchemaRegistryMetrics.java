@@ -48,7 +48,10 @@ public record SchemaRegistryMetrics(SchemaModules schemas) implements MultiColle
         add(responses, "schema-registry", schemas.registryResponses());
         add(responses, "rest-proxy", schemas.proxyResponses());
         add(responses, "iceberg-catalog", schemas.catalogResponses());
-        metrics.counters("odradek_http_responses", "Responses of the schema registry, the REST proxy and the Iceberg catalog", responses);
+        metrics.counters(
+                "odradek_http_responses",
+                "Responses of the schema registry, the REST proxy and the Iceberg catalog",
+                responses);
         return metrics.snapshots();
     }
 

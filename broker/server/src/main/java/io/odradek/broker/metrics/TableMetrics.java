@@ -17,7 +17,8 @@ public record TableMetrics(Supplier<TableDescriber> tables) implements MultiColl
         Map<Labels, Double> states = new HashMap<>();
         for (DescribedTable table : tables.get().all()) {
             for (TableState state : TableState.values()) {
-                states.merge(Labels.of("state", state.name()), state.name().equals(table.state()) ? 1.0 : 0.0, Double::sum);
+                states.merge(
+                        Labels.of("state", state.name()), state.name().equals(table.state()) ? 1.0 : 0.0, Double::sum);
             }
         }
         MetricsBuilder metrics = new MetricsBuilder();

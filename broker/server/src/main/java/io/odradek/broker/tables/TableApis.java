@@ -50,16 +50,24 @@ public record TableApis(TopicConfigs configs, LatestImage latest, String storeUr
     }
 
     private static Response notDescribed(short code, String message) {
-        return DescribeTablesResponse.builder().errorCode(code).errorMessage(message).build();
+        return DescribeTablesResponse.builder()
+                .errorCode(code)
+                .errorMessage(message)
+                .build();
     }
 
     private CompletableFuture<Response> alter(RequestContext context, AlterTableRequest request) {
         var result = new CompletableFuture<Response>();
-        latest.forwarder().forward(context, request, outcome -> result.complete(switch (outcome) {
-            case ControllerForwarder.Outcome.Responded(Response response) -> response;
-            case ControllerForwarder.Outcome.Failed(ErrorCode error, String message) ->
-                new AlterTableResponse(0, error.code(), message);
-        }));
+        latest.forwarder()
+                .forward(
+                        context,
+                        request,
+                        outcome -> result.complete(
+                                switch (outcome) {
+                                    case ControllerForwarder.Outcome.Responded(Response response) -> response;
+                                    case ControllerForwarder.Outcome.Failed(ErrorCode error, String message) ->
+                                        new AlterTableResponse(0, error.code(), message);
+                                }));
         return result;
     }
 }

@@ -38,7 +38,8 @@ public record TableDescriber(TopicConfigs configs, ClusterImage image) {
 
     public List<DescribedTable> ofTopic(String topic) {
         var tables = new TopicTables(image);
-        return describe(tables, tables.wantedBy(topic).map(name -> Map.of(topic, name)).orElse(Map.of()), topic::equals);
+        return describe(
+                tables, tables.wantedBy(topic).map(name -> Map.of(topic, name)).orElse(Map.of()), topic::equals);
     }
 
     private List<DescribedTable> describe(TopicTables tables, Map<String, String> wanted, Predicate<String> topics) {
@@ -47,12 +48,14 @@ public record TableDescriber(TopicConfigs configs, ClusterImage image) {
         image.tables().byName().forEach((name, table) -> {
             String topic = tables.topicOf(table);
             if (topics.test(topic)) {
-                boolean isWanted = image.topic(Uuids.fromProto(table.getTopicId())).isPresent()
-                        && unregistered.remove(topic, name);
+                boolean isWanted =
+                        image.topic(Uuids.fromProto(table.getTopicId())).isPresent()
+                                && unregistered.remove(topic, name);
                 all.add(registered(tables, name, table, isWanted));
             }
         });
-        unregistered.forEach((topic, name) -> image.topic(topic).ifPresent(found -> all.add(unregistered(tables, name, found))));
+        unregistered.forEach(
+                (topic, name) -> image.topic(topic).ifPresent(found -> all.add(unregistered(tables, name, found))));
         all.sort(Comparator.comparing(DescribedTable::name).thenComparing(DescribedTable::state));
         return all;
     }
@@ -101,14 +104,20 @@ public record TableDescriber(TopicConfigs configs, ClusterImage image) {
         TableRecord other = Objects.requireNonNull(image.tables().byName().get(rival.get()));
         return tables.isDeleting(other)
                 ? described.state(TableState.PENDING.name()).build()
-                : described.state(TableState.STOPPED.name()).problem(TopicTables.nameIsTaken(rival.get())).build();
+                : described
+                        .state(TableState.STOPPED.name())
+                        .problem(TopicTables.nameIsTaken(rival.get()))
+                        .build();
     }
 
     private DescribedTable.Builder activate(DescribedTable.Builder table, TopicImage topic) {
         Map<String, String> values = new TreeMap<>(image.configsOf(ConfigResource.topic(topic.name())));
-        values.keySet().removeIf(key -> !key.startsWith(TableKeys.PREFIX) && !key.equals(SchemaValidationKeys.CONTEXT.name()));
+        values.keySet()
+                .removeIf(key -> !key.startsWith(TableKeys.PREFIX) && !key.equals(SchemaValidationKeys.CONTEXT.name()));
         for (ResourceKey<?> key : List.of(TopicKeys.CLEANUP_POLICY, TopicKeys.DELETE_RETENTION_MS)) {
-            values.put(key.name(), configs.effectiveCandidate(image, topic.name(), key).text());
+            values.put(
+                    key.name(),
+                    configs.effectiveCandidate(image, topic.name(), key).text());
         }
         return table.active(true)
                 .partitions(topic.partitions().size())

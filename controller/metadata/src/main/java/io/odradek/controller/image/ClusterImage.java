@@ -1,7 +1,7 @@
 package io.odradek.controller.image;
 
-import io.odradek.controller.image.table.TableImage;
 import io.odradek.controller.image.mirror.MirrorImage;
+import io.odradek.controller.image.table.TableImage;
 import io.odradek.wire.api.BrokerFeature;
 import io.odradek.wire.control.metadata.MetadataRecord;
 import java.util.List;

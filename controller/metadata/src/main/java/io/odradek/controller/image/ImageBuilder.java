@@ -2,9 +2,9 @@ package io.odradek.controller.image;
 
 import static io.odradek.controller.image.Uuids.fromProto;
 
-import io.odradek.controller.image.table.TableImage;
 import io.odradek.common.id.KafkaUuid;
 import io.odradek.controller.image.mirror.MirrorImage;
+import io.odradek.controller.image.table.TableImage;
 import io.odradek.wire.control.metadata.BrokerChangeRecord;
 import io.odradek.wire.control.metadata.BrokerRegistrationRecord;
 import io.odradek.wire.control.metadata.ConfigRecord;

@@ -1,6 +1,5 @@
 package io.odradek.controller.server.admin;
 
-import io.odradek.wire.message.AlterTableRequest;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.UnsafeByteOperations;
@@ -38,6 +37,7 @@ import io.odradek.wire.message.AddRaftVoterRequest;
 import io.odradek.wire.message.AlterClientQuotasRequest;
 import io.odradek.wire.message.AlterConfigsRequest;
 import io.odradek.wire.message.AlterPartitionReassignmentsRequest;
+import io.odradek.wire.message.AlterTableRequest;
 import io.odradek.wire.message.AlterUserScramCredentialsRequest;
 import io.odradek.wire.message.AssignReplicasToDirsRequest;
 import io.odradek.wire.message.CreateAclsRequest;

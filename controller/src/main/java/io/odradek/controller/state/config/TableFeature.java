@@ -39,7 +39,8 @@ public final class TableFeature {
         }
         Optional<String> obstacle = obstacleToRaising(context);
         if (obstacle.isPresent()) {
-            throw ConfigRules.invalid("Topic '%s' cannot have an Iceberg table yet. %s".formatted(topic, obstacle.get()));
+            throw ConfigRules.invalid(
+                    "Topic '%s' cannot have an Iceberg table yet. %s".formatted(topic, obstacle.get()));
         }
         return List.of(ImageRecords.feature(FEATURE.feature(), 1));
     }
@@ -90,7 +91,9 @@ public final class TableFeature {
                 .map("First remove the iceberg.* configs from topic '%s'."::formatted)
                 .or(() -> image.tables().byName().keySet().stream()
                         .min(Comparator.naturalOrder())
-                        .map("First remove table %s with kafka-iceberg.sh --delete, which can keep its files."::formatted));
+                        .map(
+                                "First remove table %s with kafka-iceberg.sh --delete, which can keep its files."
+                                        ::formatted));
     }
 
     /** The error is one that brokers of every release treat as fatal. */

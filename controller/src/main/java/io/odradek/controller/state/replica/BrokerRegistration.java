@@ -1,6 +1,5 @@
 package io.odradek.controller.state.replica;
 
-import io.odradek.controller.state.config.TableFeature;
 import io.odradek.controller.image.BrokerImage;
 import io.odradek.controller.image.ImageRecords;
 import io.odradek.controller.image.MetadataHistory;
@@ -9,6 +8,7 @@ import io.odradek.controller.image.event.CauseCode;
 import io.odradek.controller.state.config.MirrorFeature;
 import io.odradek.controller.state.config.RackRulesFeature;
 import io.odradek.controller.state.config.SchemaValidationFeature;
+import io.odradek.controller.state.config.TableFeature;
 import io.odradek.controller.state.config.TieringFeature;
 import io.odradek.controller.state.context.ApiError;
 import io.odradek.controller.state.context.BrokerSessionTimeouts;

@@ -64,7 +64,9 @@ public record AlterTable(AlterTableRequest request, long wallMs) {
             }
             case COMMIT_INVALID -> {
                 TableRecord own = writable(tables, table);
-                yield own.toBuilder().setInvalidRows(commit(own, own.getInvalidRows())).build();
+                yield own.toBuilder()
+                        .setInvalidRows(commit(own, own.getInvalidRows()))
+                        .build();
             }
             case REPORT -> report(ofWriter(tables, table));
             case FINISH_DELETION -> {
@@ -87,10 +89,14 @@ public record AlterTable(AlterTableRequest request, long wallMs) {
         }
         TableRecord table = existing == null ? create(tables, topic) : live(tables, existing);
         if (table.getCatalog().isEmpty() != request.catalog().isEmpty()) {
-            throw invalid("Table %s is in %s, but this worker uses %s. Correct its iceberg.catalog.uri, or set iceberg.table to a new name."
-                    .formatted(request.table(), catalog(table.getCatalog()), catalog(request.catalog())));
+            throw invalid(
+                    "Table %s is in %s, but this worker uses %s. Correct its iceberg.catalog.uri, or set iceberg.table to a new name."
+                            .formatted(request.table(), catalog(table.getCatalog()), catalog(request.catalog())));
         }
-        return table.toBuilder().setGroup(request.group()).setCatalog(request.catalog()).build();
+        return table.toBuilder()
+                .setGroup(request.group())
+                .setCatalog(request.catalog())
+                .build();
     }
 
     private static String catalog(String address) {
@@ -140,8 +146,9 @@ public record AlterTable(AlterTableRequest request, long wallMs) {
             throw invalid("The metadata file is not in the directory of table " + request.table() + ".");
         }
         if (request.metadataSize() <= 0 || request.metadataSize() > METADATA_BYTES_MAX) {
-            throw invalid("The metadata of table %s has %d bytes, and may have %d. Lower iceberg.snapshot.retention.count."
-                    .formatted(request.table(), request.metadataSize(), METADATA_BYTES_MAX));
+            throw invalid(
+                    "The metadata of table %s has %d bytes, and may have %d. Lower iceberg.snapshot.retention.count."
+                            .formatted(request.table(), request.metadataSize(), METADATA_BYTES_MAX));
         }
         if (key.equals(current.getKey())) {
             return current;

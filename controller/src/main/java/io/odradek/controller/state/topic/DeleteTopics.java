@@ -1,6 +1,5 @@
 package io.odradek.controller.state.topic;
 
-import io.odradek.controller.image.config.TopicTables;
 import io.odradek.common.id.KafkaUuid;
 import io.odradek.common.undelete.DeletedTopicAddress;
 import io.odradek.config.ReplicationKeys;
@@ -9,6 +8,7 @@ import io.odradek.controller.image.DeletedTopic;
 import io.odradek.controller.image.MirrorRecords;
 import io.odradek.controller.image.TopicImage;
 import io.odradek.controller.image.Uuids;
+import io.odradek.controller.image.config.TopicTables;
 import io.odradek.controller.record.MetadataRecords;
 import io.odradek.controller.state.context.ApiError;
 import io.odradek.controller.state.context.CommandContext;

@@ -15,7 +15,6 @@ import io.odradek.controller.state.ControllerHarness;
 import io.odradek.controller.state.ControllerState;
 import io.odradek.controller.state.config.UpdateFeatures;
 import io.odradek.controller.state.context.ApiError;
-import io.odradek.controller.state.context.BrokerSessionTimeouts;
 import io.odradek.controller.state.context.EffectiveConfigs;
 import io.odradek.controller.state.topic.CreateTopics;
 import io.odradek.wire.api.BrokerFeature;
@@ -25,7 +24,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.UUID;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
@@ -49,23 +47,7 @@ final class RackRulesTest {
     }
 
     private ApiError register(int id, List<String> features) {
-        BrokerRegistration plain =
-                harness.registration(id, "abcc".substring((id - 1) / 2, (id + 1) / 2), new UUID(id, ++streams), -1);
-        return harness.run(ControllerState.register(new BrokerRegistration(
-                        plain.clusterId(),
-                        id,
-                        plain.incarnationId(),
-                        plain.endpoints(),
-                        plain.rack(),
-                        plain.logDirs(),
-                        new BrokerSessionTimeouts(3_600_000, 3_600_000),
-                        -1,
-                        false,
-                        List.of(),
-                        Map.of(),
-                        features,
-                        streams)))
-                .error();
+        return harness.registerWith(id, "abcc".substring((id - 1) / 2, (id + 1) / 2), features, ++streams);
     }
 
     private void kill(int... brokers) {

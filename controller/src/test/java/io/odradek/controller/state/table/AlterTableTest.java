@@ -17,7 +17,9 @@ import io.odradek.controller.state.ControllerState;
 import io.odradek.controller.state.config.UpdateFeatures;
 import io.odradek.controller.state.context.ApiError;
 import io.odradek.controller.state.context.Decision;
+import io.odradek.controller.state.replica.UnregisterBroker;
 import io.odradek.controller.state.topic.DeleteTopics;
+import io.odradek.wire.api.BrokerFeature;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.api.TableAction;
 import io.odradek.wire.control.metadata.MetadataRecord;
@@ -36,7 +38,16 @@ final class AlterTableTest {
     private static final Map<String, String> ENABLED = Map.of("iceberg.mode", "key_value");
     private static final UUID WRITER = new UUID(1, 1);
 
-    private final ControllerHarness harness = ControllerHarness.ofThree(1);
+    private final ControllerHarness harness = new ControllerHarness(Map.of());
+
+    AlterTableTest() {
+        assertEquals(ApiError.NONE, registerBroker(1, BrokerFeature.NAMES));
+        assertFalse(harness.heartbeatOn(1, 1).fenced());
+    }
+
+    private ApiError registerBroker(int id, List<String> features) {
+        return harness.registerWith(id, "", features, id);
+    }
 
     private static AlterTableRequest.Builder request(TableAction action) {
         return AlterTableRequest.builder()
@@ -174,6 +185,16 @@ final class AlterTableTest {
                     name);
         }
         assertEquals(ApiError.NONE, set("other", "iceberg.table", "lake.a_b"));
+    }
+
+    @Test
+    void tablesAndBrokersOfEarlierReleasesExcludeEachOther() {
+        harness.create("old", 1);
+        assertEquals(ApiError.NONE, registerBroker(2, List.of()));
+        assertTrue(set("old", "iceberg.mode", "key_value").message().contains("Brokers [2]"));
+        harness.run(ControllerState.Command.of(new UnregisterBroker(2)::decide));
+        register(ENABLED);
+        assertEquals(ErrorCode.UNSUPPORTED_VERSION, registerBroker(3, List.of()).code());
     }
 
     @Test

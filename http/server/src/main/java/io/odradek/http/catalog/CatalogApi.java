@@ -42,12 +42,16 @@ public record CatalogApi(TableCatalog catalog) {
 
     public Router router() {
         List<Route> routes = new ArrayList<>(List.of(
-                Route.of("getConfig", "GET", "/v1/config", new Access.Authenticated()).to(_ -> config()),
-                Route.of("listNamespaces", "GET", NAMESPACES, FILTERED).query("parent").to(this::listNamespaces),
+                Route.of("getConfig", "GET", "/v1/config", new Access.Authenticated())
+                        .to(_ -> config()),
+                Route.of("listNamespaces", "GET", NAMESPACES, FILTERED)
+                        .query("parent")
+                        .to(this::listNamespaces),
                 Route.of("loadNamespace", "GET", NAMESPACE, FILTERED).to(this::loadNamespace),
                 Route.of("listTables", "GET", TABLES, FILTERED).to(this::listTables),
                 Route.of("loadTable", "GET", TABLE, FILTERED).to(this::loadTable)));
-        for (String path : List.of(NAMESPACES, NAMESPACE + "/properties", NAMESPACE + "/register", TABLES, TABLE, "/v1/tables/rename")) {
+        for (String path : List.of(
+                NAMESPACES, NAMESPACE + "/properties", NAMESPACE + "/register", TABLES, TABLE, "/v1/tables/rename")) {
             routes.add(refusal("POST", path));
         }
         routes.add(refusal("DELETE", NAMESPACE));
@@ -58,7 +62,8 @@ public record CatalogApi(TableCatalog catalog) {
     private static Route refusal(String method, String path) {
         return Route.of("change", method, path, new Access.Authenticated()).to(_ -> {
             throw new HttpError(
-                    403, "This catalog is read-only: its tables are written from their topics, and deleted with kafka-iceberg.sh.");
+                    403,
+                    "This catalog is read-only: its tables are written from their topics, and deleted with kafka-iceberg.sh.");
         });
     }
 
@@ -71,7 +76,10 @@ public record CatalogApi(TableCatalog catalog) {
             default -> error.status() < 500 ? "BadRequestException" : "ServiceUnavailableException";
         };
         ObjectNode body = Json.object();
-        body.putObject("error").put("message", error.getMessage()).put("type", type).put("code", error.status());
+        body.putObject("error")
+                .put("message", error.getMessage())
+                .put("type", type)
+                .put("code", error.status());
         return body;
     }
 
@@ -154,10 +162,13 @@ public record CatalogApi(TableCatalog catalog) {
     /** The visible tables in a namespace and below it. A namespace exists as long as it has one. */
     private List<TableCatalog.Entry> below(List<String> namespace, Exchange exchange) {
         String prefix = namespace.stream().map(level -> level + ".").collect(Collectors.joining());
-        var inside = tables().stream().filter(table -> table.name().startsWith(prefix)).toList();
+        var inside = tables().stream()
+                .filter(table -> table.name().startsWith(prefix))
+                .toList();
         var visible = exchange.visible(inside, TableCatalog.Entry::topic).toList();
         if (visible.isEmpty() && !namespace.isEmpty()) {
-            throw new HttpError(NO_NAMESPACE, "Namespace does not exist: " + HttpError.quote(String.join(".", namespace)));
+            throw new HttpError(
+                    NO_NAMESPACE, "Namespace does not exist: " + HttpError.quote(String.join(".", namespace)));
         }
         return visible;
     }
@@ -167,7 +178,9 @@ public record CatalogApi(TableCatalog catalog) {
     }
 
     private static List<String> levels(String namespace) {
-        return namespace.isEmpty() ? List.of() : List.of(namespace.replace(SEPARATOR, '.').split("\\.", -1));
+        return namespace.isEmpty()
+                ? List.of()
+                : List.of(namespace.replace(SEPARATOR, '.').split("\\.", -1));
     }
 
     private static List<String> namespaceOf(TableCatalog.Entry table) {

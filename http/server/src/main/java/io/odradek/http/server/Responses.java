@@ -1,7 +1,6 @@
 package io.odradek.http.server;
 
 import java.nio.charset.StandardCharsets;
-import java.nio.ByteBuffer;
 import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.io.Content;
 import org.eclipse.jetty.server.Request;
@@ -28,7 +27,8 @@ final class Responses {
         response.getHeaders().remove("Content-Disposition");
         response.getHeaders().put("Content-Security-Policy", "default-src 'none'");
         error.headers().forEach(header -> response.getHeaders().add(header.getKey(), header.getValue()));
-        response.write(true, StandardCharsets.UTF_8.encode(format.body().apply(error).toString()), callback);
+        response.write(
+                true, StandardCharsets.UTF_8.encode(format.body().apply(error).toString()), callback);
     }
 
     /**

@@ -1,15 +1,15 @@
 package io.odradek.http.service;
 
-import io.odradek.http.catalog.CatalogApi;
-import io.odradek.common.http.TableCatalog;
 import io.odradek.common.http.ClientIdentities;
 import io.odradek.common.http.HttpListenerSettings;
+import io.odradek.common.http.TableCatalog;
 import io.odradek.common.schemas.SchemaLog;
 import io.odradek.common.schemas.SchemaService;
 import io.odradek.common.schemas.SchemaServiceSettings;
 import io.odradek.common.schemas.SchemaServiceStatus;
 import io.odradek.common.schemas.validation.RecordValidator;
 import io.odradek.common.version.BuildInfo;
+import io.odradek.http.catalog.CatalogApi;
 import io.odradek.http.proxy.RestProxy;
 import io.odradek.http.proxy.compat.ProduceDialect;
 import io.odradek.http.proxy.shared.ProxySettings;

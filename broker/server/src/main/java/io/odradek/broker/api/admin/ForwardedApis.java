@@ -1,7 +1,5 @@
 package io.odradek.broker.api.admin;
 
-import io.odradek.wire.message.AlterTableRequest;
-import io.odradek.wire.message.AlterTableResponse;
 import io.odradek.broker.net.handler.ApiHandler;
 import io.odradek.broker.net.handler.RequestContext;
 import io.odradek.broker.net.handler.Responder;
@@ -10,6 +8,8 @@ import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.codec.Request;
 import io.odradek.wire.codec.Response;
 import io.odradek.wire.control.mirror.MirrorResult;
+import io.odradek.wire.message.AlterTableRequest;
+import io.odradek.wire.message.AlterTableResponse;
 import io.odradek.wire.message.UpdateMirrorsRequest;
 import io.odradek.wire.message.UpdateMirrorsResponse;
 import java.nio.ByteBuffer;
@@ -51,7 +51,8 @@ public final class ForwardedApis {
     private ForwardedApis() {}
 
     private static Api<AlterTableRequest> alterTable() {
-        return new Api<>(ApiKey.ALTER_TABLE, (_, _, error, message) -> new AlterTableResponse(0, error.code(), message));
+        return new Api<>(
+                ApiKey.ALTER_TABLE, (_, _, error, message) -> new AlterTableResponse(0, error.code(), message));
     }
 
     private static Api<UpdateMirrorsRequest> updateMirrors() {

@@ -1,6 +1,5 @@
 package io.odradek.broker.tiering.backup;
 
-import io.odradek.controller.image.table.TableImage;
 import io.odradek.controller.image.BucketLayout;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.DeletedTopic;
@@ -10,6 +9,7 @@ import io.odradek.controller.image.MetadataHistory;
 import io.odradek.controller.image.MirrorRecords;
 import io.odradek.controller.image.TieringRecords;
 import io.odradek.controller.image.secret.SecretRecords;
+import io.odradek.controller.image.table.TableImage;
 import io.odradek.controller.image.tiering.PurgeTask;
 import io.odradek.wire.backup.BackupCipher;
 import io.odradek.wire.control.backup.BackupIndex;

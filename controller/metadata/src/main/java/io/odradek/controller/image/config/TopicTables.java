@@ -40,7 +40,9 @@ public record TopicTables(ClusterImage image) {
 
     /** The name whose ACLs apply to the table. A deleted topic can be restored under another. */
     public String topicOf(TableRecord table) {
-        return image.topic(Uuids.fromProto(table.getTopicId())).map(TopicImage::name).orElse(table.getTopic());
+        return image.topic(Uuids.fromProto(table.getTopicId()))
+                .map(TopicImage::name)
+                .orElse(table.getTopic());
     }
 
     public boolean isDeleting(TableRecord table) {

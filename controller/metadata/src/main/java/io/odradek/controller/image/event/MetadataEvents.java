@@ -1,6 +1,5 @@
 package io.odradek.controller.image.event;
 
-import io.odradek.controller.image.table.TableImage;
 import io.odradek.common.history.EventKind;
 import io.odradek.common.history.HistoryEvent;
 import io.odradek.common.history.HistorySink;
@@ -10,6 +9,7 @@ import io.odradek.controller.image.DeletedTopicRecords;
 import io.odradek.controller.image.MirrorRecords;
 import io.odradek.controller.image.TieringRecords;
 import io.odradek.controller.image.TokenRecords;
+import io.odradek.controller.image.table.TableImage;
 import io.odradek.wire.control.metadata.BatchCause;
 import io.odradek.wire.control.metadata.FeatureRecord;
 import io.odradek.wire.control.metadata.MetadataRecord;

@@ -23,7 +23,8 @@ public record TableImage(PMap<String, TableRecord> byName) {
     private static final String RESOURCE = "iceberg/tables";
 
     public static boolean isTable(ConfigRecord record) {
-        return record.getResourceType() == BROKER_RESOURCE && record.getResourceName().equals(RESOURCE);
+        return record.getResourceType() == BROKER_RESOURCE
+                && record.getResourceName().equals(RESOURCE);
     }
 
     /** @param table null removes it */
@@ -40,7 +41,9 @@ public record TableImage(PMap<String, TableRecord> byName) {
 
     /** A record of {@link #snapshot}, as a cluster that is restored from a backup must have it. */
     public static MetadataRecord restored(ConfigRecord record) {
-        return record(record.getKey(), parse(record).toBuilder().setRestored(true).clearProblem().build());
+        return record(
+                record.getKey(),
+                parse(record).toBuilder().setRestored(true).clearProblem().build());
     }
 
     /** @throws IllegalStateException if the record is malformed */
@@ -59,6 +62,8 @@ public record TableImage(PMap<String, TableRecord> byName) {
 
     public List<MetadataRecord> snapshot() {
         return new TreeMap<>(byName)
-                .entrySet().stream().map(table -> record(table.getKey(), table.getValue())).toList();
+                .entrySet().stream()
+                        .map(table -> record(table.getKey(), table.getValue()))
+                        .toList();
     }
 }

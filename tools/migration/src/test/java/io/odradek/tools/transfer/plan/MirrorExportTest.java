@@ -59,7 +59,7 @@ final class MirrorExportTest {
                 other);
         assertEquals(List.of(other), MirrorExport.without(settings, findings));
         assertEquals(1, findings.skipped().size());
-        for (String name : List.of("mirror.version", "rack.rules.version")) {
+        for (String name : List.of("mirror.version", "rack.rules.version", "iceberg.version")) {
             MetadataRecord.Builder feature = MetadataRecord.newBuilder();
             feature.getFeatureBuilder().setName(name).setLevel(1);
             assertTrue(TieredExport.isFeature(feature.build()), name);
