@@ -3,6 +3,7 @@ package io.odradek.it;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.odradek.it.cluster.Await;
 import io.odradek.it.cluster.Command;
 import io.odradek.it.cluster.Distribution;
 import io.odradek.it.cluster.Ports;
@@ -36,7 +37,8 @@ final class LocalClusterIT {
             String console = "http://127.0.0.1:" + (port + 6);
             String up = run(
                             "up",
-                            "--tiered",
+                            "--iceberg-port",
+                            "" + (port + 7),
                             "--schemas-port",
                             "" + schemas,
                             "--dist",
@@ -58,6 +60,14 @@ final class LocalClusterIT {
                     .ok();
             new RestClient("http://127.0.0.1:" + (schemas + 5)).get("/brokers").ok();
 
+            assertTrue(up.contains("Iceberg catalog: http://127.0.0.1:" + (port + 7)), up);
+            createTable("127.0.0.1:" + port);
+            var catalog = new RestClient("http://127.0.0.1:" + (port + 7));
+            Await.until(
+                    "the worker has created the table",
+                    Duration.ofSeconds(60),
+                    () -> catalog.get("/v1/namespaces/kafka/tables/t").status() == 200);
+
             String demo =
                     run("demo", "--file", "../docs/reference/configuration.md").ok();
             assertTrue(demo.contains("kill -9 node") && demo.contains("Equal: "), demo);
@@ -66,9 +76,77 @@ final class LocalClusterIT {
                 String log = Files.readString(data.resolve("node-" + node + "/logs/server.log"));
                 assertTrue(log.contains("the object store " + data.toRealPath().resolve("bucket")), log);
             }
+
+            String down = run("down").ok();
+            assertTrue(down.matches("(?s).*Iceberg worker: stopped.*node 1: stopped.*"), down);
         } finally {
             run("down").ok();
         }
+    }
+
+    @Test
+    @Soak
+    void aSecuredClusterRemembersIcebergAndRestartsADeadWorker() throws Exception {
+        int port = Ports.freeTen() * 10;
+        Path worker = data.resolve("iceberg-worker");
+        try {
+            run(
+                            "up",
+                            "--secure",
+                            "--iceberg-port",
+                            "" + (port + 7),
+                            "--schemas-port",
+                            "" + Ports.freeTen() * 10,
+                            "--dist",
+                            linkedDistribution().toString(),
+                            "--base-port",
+                            "" + port,
+                            "--console-port",
+                            "0")
+                    .ok();
+            ProcessHandle.of(Long.parseLong(
+                            Files.readString(worker.resolve("pid")).strip()))
+                    .orElseThrow()
+                    .destroyForcibly();
+            Await.until(
+                    "status reports the worker",
+                    Duration.ofSeconds(30),
+                    () -> run("status").ok().contains("Iceberg worker: not running (exited"));
+            assertTrue(run("up", "--iceberg-port", "" + (port + 8)).err().contains("stop it with 'down' first"));
+            assertTrue(run("up").ok().contains("Iceberg worker: started"));
+            assertTrue(run("status").ok().contains("Iceberg worker: running"));
+
+            String settings = worker.resolve("worker.properties").toString();
+            createTable("127.0.0.1:" + port, "--command-config", settings);
+            var describe = Command.of(
+                    Distribution.underTest().script("kafka-iceberg.sh").toString(),
+                    "--command-config",
+                    settings,
+                    "--describe");
+            Await.until(
+                    "the table is active",
+                    Duration.ofSeconds(60),
+                    () -> describe.run().ok().contains("ACTIVE"));
+        } finally {
+            run("down").ok();
+        }
+    }
+
+    private static void createTable(String server, String... options) {
+        String[] line = Stream.concat(
+                        Stream.of(
+                                "--bootstrap-server",
+                                server,
+                                "--create",
+                                "--topic",
+                                "t",
+                                "--config",
+                                "iceberg.mode=key_value"),
+                        Stream.of(options))
+                .toArray(String[]::new);
+        Command.of(Distribution.underTest().script("kafka-topics.sh").toString(), line)
+                .run()
+                .ok();
     }
 
     @Test
