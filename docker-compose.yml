@@ -20,6 +20,11 @@
 #
 #   docker compose --profile schemas up schemas-1 schemas-2 schemas-3
 #
+# The same cluster with the schema registry, an Iceberg worker, the catalog on localhost:8181 and its S3 server on :9000, all for this host only
+# (docs/operate/containers.md):
+#
+#   docker compose --profile iceberg up iceberg-1 iceberg-2 iceberg-3 iceberg-worker
+#
 # ODRADEK_TARGET=prebuilt uses the distribution in deploy/target instead of building one in a container.
 # ODRADEK_TRAIN_AOT=true trains the AOT caches during the build: it takes 30 s longer, and halves the nodes' startup time.
 
@@ -39,7 +44,7 @@ x-odradek: &odradek
   pull_policy: never
   restart: unless-stopped
   stop_grace_period: 30s
-  healthcheck:
+  healthcheck: &healthcheck
     # Ready: the broker is unfenced and in contact with the active controller. The image may have no curl.
     test:
       - CMD
@@ -111,6 +116,20 @@ x-schemas-environment: &schemas-environment
   KAFKA_CONTROLLER_QUORUM_VOTERS: 1@schemas-1:9093,2@schemas-2:9093,3@schemas-3:9093
   KAFKA_SCHEMA_REGISTRY_LISTENER: 0.0.0.0:8081
   KAFKA_REST_PROXY_LISTENER: 0.0.0.0:8082
+
+x-iceberg-node: &iceberg-node
+  <<: *odradek
+  image: odradek:iceberg
+  profiles: ["iceberg"]
+  depends_on: [iceberg-s3]
+
+x-iceberg-environment: &iceberg-environment
+  <<: *tiered-environment
+  KAFKA_CONTROLLER_QUORUM_VOTERS: 1@iceberg-1:9093,2@iceberg-2:9093,3@iceberg-3:9093
+  KAFKA_SCHEMA_REGISTRY_LISTENER: 0.0.0.0:8081
+  KAFKA_ICEBERG_CATALOG_LISTENER: 0.0.0.0:8181
+  # The catalog gives this endpoint to its readers. One on the host overrides it with s3.endpoint=http://localhost:9000.
+  KAFKA_REMOTE_LOG_STORAGE_S3_ENDPOINT: http://iceberg-s3:9000
 
 services:
   broker-1:
@@ -186,7 +205,7 @@ services:
       KAFKA_ADVERTISED_LISTENERS: EXTERNAL://localhost:9096,SASL_SSL://secure-3:19092
 
   # For trying tiered storage out. It publishes no port, so only these containers reach it.
-  s3:
+  s3: &s3
     image: ${S3_IMAGE:-quay.io/minio/minio:RELEASE.2025-01-20T14-49-07Z}
     profiles: ["tiered"]
     restart: unless-stopped
@@ -256,6 +275,66 @@ services:
       KAFKA_NODE_ID: "3"
       KAFKA_ADVERTISED_LISTENERS: EXTERNAL://localhost:9096,INTERNAL://schemas-3:19092
 
+  # A second S3 server, because two clusters cannot share a bucket, and readers on the host need a port.
+  iceberg-s3:
+    <<: *s3
+    profiles: ["iceberg"]
+    ports: ["127.0.0.1:9000:9000"]
+    volumes: ["iceberg-s3:/data"]
+  iceberg-1:
+    <<: *iceberg-node
+    build: *build
+    hostname: iceberg-1
+    ports: ["127.0.0.1:9092:9092", "127.0.0.1:8081:8081", "127.0.0.1:8181:8181", "127.0.0.1:${ODRADEK_CONSOLE_PORT:-8080}:8080"]
+    volumes: ["iceberg-1:/var/lib/kafka/data"]
+    environment:
+      <<: [*iceberg-environment, *console]
+      KAFKA_NODE_ID: "1"
+      KAFKA_ADVERTISED_LISTENERS: EXTERNAL://localhost:9092,INTERNAL://iceberg-1:19092
+  iceberg-2:
+    <<: *iceberg-node
+    hostname: iceberg-2
+    ports: ["127.0.0.1:9094:9092"]
+    volumes: ["iceberg-2:/var/lib/kafka/data"]
+    environment:
+      <<: *iceberg-environment
+      KAFKA_NODE_ID: "2"
+      KAFKA_ADVERTISED_LISTENERS: EXTERNAL://localhost:9094,INTERNAL://iceberg-2:19092
+  iceberg-3:
+    <<: *iceberg-node
+    hostname: iceberg-3
+    ports: ["127.0.0.1:9096:9092"]
+    volumes: ["iceberg-3:/var/lib/kafka/data"]
+    environment:
+      <<: *iceberg-environment
+      KAFKA_NODE_ID: "3"
+      KAFKA_ADVERTISED_LISTENERS: EXTERNAL://localhost:9096,INTERNAL://iceberg-3:19092
+  iceberg-worker:
+    <<: *iceberg-node
+    # Compose therefore stops it before the nodes, which it needs for its last commit.
+    depends_on:
+      iceberg-1: {condition: service_healthy}
+      iceberg-2: {condition: service_healthy}
+      iceberg-3: {condition: service_healthy}
+    healthcheck:
+      <<: *healthcheck
+      test:
+        - CMD
+        - bash
+        - -c
+        - exec 3<> /dev/tcp/127.0.0.1/9404 && printf 'GET /health/live HTTP/1.0\r\n\r\n' >&3 && head -n 1 <&3 | grep ' 200 '
+    # The other actions of kafka-iceberg.sh need this file too.
+    command: ["bash", "-c", "printenv WORKER_PROPERTIES > /tmp/worker.properties && exec kafka-iceberg.sh --run --command-config /tmp/worker.properties"]
+    environment:
+      WORKER_PROPERTIES: |
+        bootstrap.servers=iceberg-1:19092,iceberg-2:19092,iceberg-3:19092
+        schema.registry.url=http://iceberg-1:8081,http://iceberg-2:8081,http://iceberg-3:8081
+        remote.log.storage.s3.endpoint=http://iceberg-s3:9000
+        remote.log.storage.s3.region=us-east-1
+        remote.log.storage.s3.access.key.id=${S3_ACCESS_KEY:-odradek}
+        remote.log.storage.s3.secret.access.key=${S3_SECRET_KEY:-odradek-example}
+        metrics.listener=127.0.0.1:9404
+
 volumes:
   broker-1:
   broker-2:
@@ -271,3 +350,7 @@ volumes:
   schemas-1:
   schemas-2:
   schemas-3:
+  iceberg-s3:
+  iceberg-1:
+  iceberg-2:
+  iceberg-3:

@@ -22,6 +22,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -132,9 +133,39 @@ final class ComposeIT {
     }
 
     @Test
+    void theIcebergProfileGivesTheWorkerTheBrokersStoreAndPublishesOnlyOnLoopback() throws IOException {
+        requireCompose();
+        String file = Files.readString(ROOT.resolve("docker-compose.yml"));
+        Files.writeString(directory.resolve("docker-compose.yml"), file.replace("context: .", "context: " + ROOT));
+        // Compose 1 prints a text's line breaks as blank lines or as escapes, and may fold it anywhere.
+        String resolved = compose("--profile", "iceberg", "config").replaceAll("\\\\\n +", "");
+        assertTrue(resolved.contains("KAFKA_ICEBERG_CATALOG_LISTENER: 0.0.0.0:8181"), resolved);
+        for (StoreSetting setting : List.of(
+                StoreSetting.ENDPOINT,
+                StoreSetting.REGION,
+                StoreSetting.ACCESS_KEY_ID,
+                StoreSetting.SECRET_ACCESS_KEY)) {
+            String variable = "KAFKA_" + setting.key().toUpperCase(Locale.ROOT).replace('.', '_');
+            var brokers = Pattern.compile("(?ms)^  iceberg-1:$.*?" + variable + ": (\\S+)")
+                    .matcher(resolved);
+            assertTrue(
+                    brokers.find() && resolved.contains(setting.key() + "=" + brokers.group(1)),
+                    setting + " in " + resolved);
+        }
+
+        String services = file.substring(file.indexOf("\n  iceberg-s3:"));
+        assertTrue(services.contains("\"127.0.0.1:8181:8181\"") && services.contains("\"127.0.0.1:9000:9000\""));
+        assertFalse(
+                Pattern.compile("ports: .*\"(?!127\\.0\\.0\\.1:)[\\d$]")
+                        .matcher(services)
+                        .find(),
+                services);
+    }
+
+    @Test
     void everyProfilePublishesItsConsoleOnLoopbackAndTheSecureOneRequiresSignIn() throws IOException {
         String file = Files.readString(ROOT.resolve("docker-compose.yml"));
-        for (String service : List.of("broker-1", "secure-1", "tiered-1", "schemas-1")) {
+        for (String service : List.of("broker-1", "secure-1", "tiered-1", "schemas-1", "iceberg-1")) {
             String block = file.split("(?m)^  " + service + ":\n", -1)[1].split("(?m)^  \\S", -1)[0];
             assertTrue(block.contains("\"127.0.0.1:${ODRADEK_CONSOLE_PORT:-8080}:8080\""), block);
             if (service.equals("secure-1")) {
