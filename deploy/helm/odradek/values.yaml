@@ -90,6 +90,32 @@ serviceMonitor: {enabled: false, interval: 15s, labels: {}}
 schemaRegistry:
   enabled: false
 
+# The embedded Iceberg catalog on port 8181, with the users and TLS of the client listener. It needs `tieredStorage`.
+icebergCatalog:
+  enabled: false
+
+# The Deployment RELEASE-iceberg, which writes topics to Iceberg tables: in the bucket of `tieredStorage`, with the nodes' settings and credentials for it,
+# or in the external catalog that iceberg.catalog.uri names. It shares the nodes' image, security contexts, pod labels and annotations, node selector,
+# tolerations and priority class.
+icebergWorkers:
+  enabled: false
+  replicas: 1
+  # With SASL: the name of an entry of `users`, with a password and the ACLs of examples/iceberg.yaml.
+  user: ""
+  # The settings of docs/operate/iceberg.md, such as `iceberg.catalog.uri: https://catalog.example.com`. null removes one that comes from the nodes.
+  config: {}
+  # Settings whose values are in Secrets, such as `iceberg.catalog.credential: {name: catalog, key: credential}`.
+  secretConfig: {}
+  # Names of Secrets, each mounted at /etc/kafka/secrets/NAME.
+  secretMounts: []
+  env: []
+  # An existing service account. Empty: that of the nodes, and so their IAM role.
+  serviceAccountName: ""
+  heap: 1g
+  resources:
+    requests: {cpu: 500m, memory: 2Gi}
+    limits: {memory: 2Gi}
+
 # Only the cluster's own pods may reach CONTROLLER and INTERNAL.
 networkPolicy:
   enabled: true

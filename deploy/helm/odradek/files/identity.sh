@@ -26,6 +26,7 @@ fi
 export KAFKA_LISTENERS=${listeners#,} KAFKA_ADVERTISED_LISTENERS=${advertised#,}
 
 if [ -n "${CONSOLE_SCHEME:-}" ]; then export KAFKA_CONSOLE_LISTENER=$CONSOLE_SCHEME://${bind:-0.0.0.0}:8080; fi
+if [ -n "${CATALOG_SCHEME:-}" ]; then export KAFKA_ICEBERG_CATALOG_LISTENER=$CATALOG_SCHEME://$bind:8181; fi
 if [ -n "${SCHEMAS_SCHEME:-}" ]; then
   export KAFKA_SCHEMA_REGISTRY_LISTENER=$SCHEMAS_SCHEME://$bind:8081
   export KAFKA_REST_PROXY_LISTENER=$SCHEMAS_SCHEME://$bind:8082

@@ -212,6 +212,10 @@ after some preparation, which the chart cannot see, needs `confirm`. Every other
   {{- include "odradek.risk" (list . (printf "The schema registry and the REST proxy change from %s to %s, and on a secured cluster their clients need a password. Change those clients at the same time." .old.SCHEMAS_SCHEME .new.SCHEMAS_SCHEME)) }}
 {{- end }}
 
+{{- if and (hasKey .old "CATALOG_SCHEME") (ne .old.CATALOG_SCHEME (get .new "CATALOG_SCHEME")) }}
+  {{- include "odradek.risk" (list . (printf "The Iceberg catalog changes from %s to %s. Change its readers at the same time." .old.CATALOG_SCHEME (.new.CATALOG_SCHEME | default "closed"))) }}
+{{- end }}
+
 {{- $enforces := dict }}
 {{- range $when, $settings := pick . "old" "new" }}
   {{- $_ := set $enforces $when (and (hasKey $settings "authorizer.class.name") (ne (get $settings "authorizer.audit.only" | lower) "true")) }}

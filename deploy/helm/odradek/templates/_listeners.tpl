@@ -53,6 +53,9 @@ alternate: 9097
 schema-registry: 8081
 rest-proxy: 8082
 {{- end }}
+{{- if (.Values.icebergCatalog).enabled }}
+iceberg-catalog: 8181
+{{- end }}
 {{- end }}
 
 {{/* Empty unless the type is NodePort. */}}

@@ -37,6 +37,8 @@
     {{- fail (printf "The chart sets %s itself: remove it, and see controllers, listeners and storage in values.yaml." .) }}
   {{- else if has . (list "schema.registry.listener" "rest.proxy.listener") }}
     {{- fail (printf "The chart sets %s itself: remove it, and set schemaRegistry.enabled." .) }}
+  {{- else if eq . "iceberg.catalog.listener" }}
+    {{- fail "The chart sets iceberg.catalog.listener itself: remove it, and set icebergCatalog.enabled." }}
   {{- else if and (eq . "broker.rack") (ne $.Values.rack.from "none") }}
     {{- fail "broker.rack comes from the node's zone: remove it, or set rack.from to none." }}
   {{- end }}
@@ -82,6 +84,7 @@
   {{- end }}
 {{- end }}
 {{- include "odradek.declarationRefusals" . }}
+{{- include "odradek.icebergRefusals" . }}
 {{- end }}
 
 {{- define "odradek.securityRefusals" -}}

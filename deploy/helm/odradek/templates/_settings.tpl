@@ -27,6 +27,9 @@
   {{- $_ := set $settings "schema.registry.authentication.listener" "CLIENT" }}
   {{- $_ := set $settings "rest.proxy.authentication.listener" "CLIENT" }}
 {{- end }}
+{{- if and (.Values.icebergCatalog).enabled (hasPrefix "SASL" .Values.listeners.client.protocol) }}
+  {{- $_ := set $settings "iceberg.catalog.authentication.listener" "CLIENT" }}
+{{- end }}
 {{- if and (.Values.console).enabled (not (contains "SASL" (include "odradek.protocolMap" .))) }}
   {{- /* Not SERVICE.NAMESPACE, which is a public name if the namespace is called dev or app. */}}
   {{- $service := printf "%s-console.%s.svc" (include "odradek.name" .) .Release.Namespace }}
@@ -43,7 +46,11 @@
   {{- if not (kindIs "invalid" $value) }}{{ $_ := set $settings $key $value }}{{ end }}
 {{- end }}
 {{- include "odradek.addMigrationSettings" (dict "settings" $settings "step" (int .Values.tlsMigration)) }}
-{{- range $key, $value := $settings -}}
+{{- include "odradek.propertiesFile" $settings }}
+{{- end }}
+
+{{- define "odradek.propertiesFile" -}}
+{{- range $key, $value := . -}}
 {{ $key }}={{ include "odradek.text" $value | trim | replace "\\" "\\\\" | replace "\n" "\\n" | replace "\r" "\\r" }}
 {{ end }}
 {{- end }}

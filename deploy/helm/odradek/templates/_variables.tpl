@@ -42,6 +42,9 @@
 {{- if (.Values.schemaRegistry).enabled }}
 - {name: SCHEMAS_SCHEME, value: {{ include "odradek.httpScheme" . }}}
 {{- end }}
+{{- if (.Values.icebergCatalog).enabled }}
+- {name: CATALOG_SCHEME, value: {{ include "odradek.httpScheme" . }}}
+{{- end }}
 {{- if (.Values.console).enabled }}
 - {name: CONSOLE_SCHEME, value: {{ include "odradek.consoleScheme" . }}}
 {{- end }}
@@ -113,10 +116,11 @@
 {{/*
 A checksum for each variable that comes from a Secret or a ConfigMap, as JSON. A node reads those only at its start, so an upgrade restarts it if one has
 changed. A uid is mixed in, so that whoever can read only pods cannot test guessed passwords. A Secret's own would change whenever it is created again.
+The variables are the nodes', unless the context has `variables`.
 */}}
 {{- define "odradek.secretChecksums" -}}
 {{- $checksums := dict }}
-{{- range $variable := include "odradek.settingsVariables" . | fromYamlArray }}
+{{- range $variable := .variables | default (include "odradek.settingsVariables" .) | fromYamlArray }}
   {{- range $kind, $reference := dict "Secret" ($variable.valueFrom).secretKeyRef "ConfigMap" ($variable.valueFrom).configMapKeyRef }}
     {{- with and $reference (lookup "v1" $kind $.Release.Namespace $reference.name) }}
       {{- $salt := include "odradek.namespaceAnchor" $ | default .metadata.uid }}
