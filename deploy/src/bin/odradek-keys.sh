@@ -34,7 +34,8 @@ rm -f "$all" "$dir"/node-*.p12
 
 # Left to itself keytool takes P-384, which makes every handshake dearer on both sides.
 kind=(-keyalg EC -groupname secp256r1 -validity 3650)
-key -genkeypair -alias signer -dname CN=Signer -ext bc:c "${kind[@]}"
+# Python 3.13 and other strict clients refuse a CA without a key usage.
+key -genkeypair -alias signer -dname CN=Signer -ext bc:c -ext ku:c=keyCertSign "${kind[@]}"
 key -exportcert -rfc -alias signer -file "$dir/signer.pem"
 : > "$dir/users"
 n=0
