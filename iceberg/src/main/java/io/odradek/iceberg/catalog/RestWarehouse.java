@@ -70,7 +70,7 @@ public final class RestWarehouse implements Warehouse {
     private Optional<Table> find(TableIdentifier id) {
         try {
             return Optional.of(catalog().loadTable(id));
-        } catch (NoSuchTableException | NoSuchNamespaceException _) {
+        } catch (NoSuchTableException | NoSuchNamespaceException absent) {
             return Optional.empty();
         }
     }

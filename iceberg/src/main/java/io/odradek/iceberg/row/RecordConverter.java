@@ -72,7 +72,9 @@ public final class RecordConverter {
                 if (e.isCausedByData()) {
                     throw new InvalidPayloadException("", String.valueOf(e.getMessage()));
                 }
-                throw e;
+                throw e.kind() == SchemaClientException.Kind.DENIED
+                        ? e.within("The worker needs Read on a subject of every schema that a record names")
+                        : e;
             }
         }
         return lastSchema;

@@ -15,7 +15,7 @@ public record SourceRecord(RecordOrigin origin, byte @Nullable [] value) {
 
     /** An estimate of its heap. */
     public long size() {
-        long size = OVERHEAD_BYTES + length(origin.key()) + length(value);
+        long size = (long) OVERHEAD_BYTES + length(origin.key()) + length(value);
         for (RecordOrigin.Header header : origin.headers()) {
             size += OVERHEAD_BYTES + header.key().length() + length(header.value());
         }

@@ -14,6 +14,11 @@ record MemoryPlan(long heapBytes) {
         return Math.min(recordBytes() / 4, 128 * MIB);
     }
 
+    /** The budget is checked after this much has been consumed. */
+    long pollBytes() {
+        return chunkBytes() / 16;
+    }
+
     long keyIndexBytes() {
         return heapBytes * 3 / 10;
     }

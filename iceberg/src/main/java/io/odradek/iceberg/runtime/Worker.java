@@ -41,6 +41,7 @@ final class Worker implements ConsumerRebalanceListener {
 
     private final TaskContext context;
     private final Consumer<byte[], byte[]> consumer;
+    private final PollBudget pollBudget;
     private final BlockingQueue<Runnable> results;
     private final TableDiscovery discovery;
 
@@ -58,9 +59,10 @@ final class Worker implements ConsumerRebalanceListener {
     private volatile boolean isStopping;
 
     /** @param results that of all jobs */
-    Worker(TaskContext context, Jobs control, BlockingQueue<Runnable> results) {
+    Worker(TaskContext context, PollBudget pollBudget, Jobs control, BlockingQueue<Runnable> results) {
         this.context = context;
         this.consumer = context.consumer();
+        this.pollBudget = pollBudget;
         this.results = results;
         this.discovery = new TableDiscovery(
                 context.cluster(), context.writers().warehouse(), control, context.retries(), this::onTables);
@@ -76,7 +78,7 @@ final class Worker implements ConsumerRebalanceListener {
         long polledBytes = 0;
         while (!isStopping) {
             long nowMs = System.currentTimeMillis();
-            boolean isFull = polledBytes > context.memory().chunkBytes() / 16;
+            boolean isFull = polledBytes > context.memory().pollBytes();
             if (runResults() || isFull || isAssignmentStale || Math.abs(nowMs - tickMs) >= TICK.toMillis()) {
                 tick(nowMs);
                 polledBytes = 0;
@@ -156,6 +158,7 @@ final class Worker implements ConsumerRebalanceListener {
     /** Returns the size of the records. */
     private long poll() throws InterruptedException {
         long bytes = 0;
+        pollBudget.reset();
         try {
             ConsumerRecords<byte[], byte[]> records = consumer.poll(TICK);
             long nowMs = System.currentTimeMillis();

@@ -52,13 +52,13 @@ record WorkerConfig(Map<String, String> properties) {
             ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, "false",
             ConsumerConfig.ALLOW_AUTO_CREATE_TOPICS_CONFIG, "false");
 
-    /** Fetches are held for each broker, and a poll's records are decompressed at once. */
+    /** A fetch is held for each broker. New partitions are noticed with the next metadata. */
     private static final Map<String, String> DEFAULTS = Map.of(
             ConsumerConfig.GROUP_ID_CONFIG, "odradek-iceberg",
             ConsumerConfig.CLIENT_ID_CONFIG, "odradek-iceberg",
             ConsumerConfig.METADATA_MAX_AGE_CONFIG, "30000",
             ConsumerConfig.FETCH_MAX_BYTES_CONFIG, "4194304",
-            ConsumerConfig.MAX_POLL_RECORDS_CONFIG, "200");
+            ConsumerConfig.MAX_POLL_RECORDS_CONFIG, "2000");
 
     private static final Map<String, String> CLASSIC_DEFAULTS = Map.of(
             ConsumerConfig.PARTITION_ASSIGNMENT_STRATEGY_CONFIG, CooperativeStickyAssignor.class.getName(),

@@ -18,7 +18,6 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
-import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -61,6 +60,7 @@ final class WorkerProcess {
                 WorkerConfig.UPKEEP.in(settings),
                 new SnapshotExpiry(WorkerConfig.RETENTION_MS.in(settings), WorkerConfig.RETENTION_COUNT.in(settings)),
                 new Semaphore(1));
+        var pollBudget = new PollBudget(memory.pollBytes());
         var results = new LinkedBlockingQueue<Runnable>();
         try (var metrics = new WorkerMetrics(keys);
                 var registry = new RestSchemaClient(registrySettings(settings));
@@ -70,13 +70,12 @@ final class WorkerProcess {
                         "odradek-iceberg-table",
                         memory.threads(Runtime.getRuntime().availableProcessors()),
                         results);
-                var consumer = new KafkaConsumer<>(
-                        config.consumer(), new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
+                var consumer = new KafkaConsumer<>(config.consumer(), pollBudget, pollBudget)) {
             Optional.ofNullable(settings.get(WorkerConfig.METRICS)).ifPresent(metrics::listen);
             var writers = new WriterContext(cluster, warehouse, new Registry(registry), keys, memory.fileBytes());
             var context =
                     new TaskContext(consumer, config.group(), cluster, writers, jobs, retries, upkeep, memory, metrics);
-            var worker = new Worker(context, control, results);
+            var worker = new Worker(context, pollBudget, control, results);
             StopSignals.handle(worker::stop);
             LOG.info(
                     "Iceberg worker started in group {}, with {}",

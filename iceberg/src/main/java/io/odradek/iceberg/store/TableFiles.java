@@ -67,6 +67,11 @@ public final class TableFiles {
                 .writerProperties(Map.of(
                         TableProperties.PARQUET_ROW_GROUP_SIZE_BYTES,
                         Long.toString(fileBytes / 2),
+                        // Rows are buffered until the next check of their size, and a small file can have huge ones.
+                        TableProperties.PARQUET_ROW_GROUP_CHECK_MIN_RECORD_COUNT,
+                        "1",
+                        TableProperties.PARQUET_ROW_GROUP_CHECK_MAX_RECORD_COUNT,
+                        "20",
                         // Offsets and keys rarely repeat, and trying a dictionary costs more than writing the values.
                         TableProperties.PARQUET_DICT_ENCODING_ENABLED_COLUMN_PREFIX + "kafka.offset",
                         "false",

@@ -11,6 +11,7 @@ import io.odradek.it.cluster.ExternalCatalog;
 import io.odradek.it.cluster.ProcessCluster;
 import io.odradek.it.cluster.TableWorker;
 import io.odradek.it.cluster.Tools;
+import io.odradek.it.schemas.RestClient;
 import io.odradek.testing.Seeds;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -30,6 +31,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -117,6 +119,29 @@ final class IcebergIT {
         return Files.readString(ExternalCatalog.SOURCES.resolve("types").resolve(file));
     }
 
+    /** Each batch has a few kilobytes, and all of them are more than the heap, also in one file. */
+    @Test
+    void recordsThatDecompressToMoreThanTheHeapAreWrittenAndMerged() throws Exception {
+        cluster.createTopic("sparse", 1, 1, Map.of("iceberg.mode", "key_value", "iceberg.target.lag.ms", "100"));
+        Map<String, Object> settings = cluster.client(Map.of("compression.type", "zstd", "max.request.size", 8 << 20));
+        try (var producer = new KafkaProducer<>(settings, new StringSerializer(), new ByteArraySerializer())) {
+            byte[] value = new byte[4 << 20];
+            for (int i = 0; i < 80; i++) {
+                value[0]++;
+                producer.send(new ProducerRecord<>("sparse", value)).get();
+            }
+        }
+        var catalog = new RestClient(reader.url());
+        try (var worker = TableWorker.start(cluster, Map.of(), Map.of("KAFKA_HEAP_OPTS", "-Xmx256m"))) {
+            Await.until("the table is written and merged", DEADLINE, () -> {
+                assertTrue(worker.process().isAlive(), worker.process()::output);
+                String metadata =
+                        catalog.get("/v1/namespaces/kafka/tables/sparse").body();
+                return metadata.contains("\"total-records\":\"80\"") && metadata.contains("\"operation\":\"replace\"");
+            });
+        }
+    }
+
     @Test
     void theTablesEqualTheTopicsWhateverHappensToTheWorkers() throws Exception {
         try (var chaos = new WorkerChaos(cluster, Map.of(), Seeds.first())) {
@@ -181,9 +206,11 @@ final class IcebergIT {
             assertEquals(List.of("0:0", "0:1", "0:2", "0:5"), TableReader.origins(reader.rows("kafka.life")));
 
             Uuid id = admin.describeTopics(List.of("life"))
-                    .topicNameValues()
-                    .get("life")
+                    .allTopicNames()
                     .get()
+                    .values()
+                    .iterator()
+                    .next()
                     .topicId();
             admin.deleteTopics(List.of("life")).all().get();
             assertTrue(tool("--describe", "--topic", "life").contains("RETAINED"));

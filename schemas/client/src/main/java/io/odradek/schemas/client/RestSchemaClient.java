@@ -259,9 +259,22 @@ public final class RestSchemaClient implements SchemaClient {
                     case SchemaId.Guid guid -> RegistryJson.version(get("/schemas/guids/" + guid), key.subject, -1);
                 },
                 () -> {
+                    requireRegistry();
                     throw new SchemaClientException(Kind.NOT_FOUND, "not found in the schema registry");
                 });
         return new Cached(schema, linker.link(schema.subject(), schema.source()));
+    }
+
+    /** Under a wrong path, a registry finds nothing either, and that must not make records look invalid. */
+    private void requireRegistry() {
+        try {
+            var _ = http.get("/config");
+        } catch (SchemaClientException e) {
+            if (e.kind() == Kind.NOT_FOUND) {
+                throw new SchemaClientException(
+                        Kind.UNAVAILABLE, "there is no schema registry at this URL; check its port and path");
+            }
+        }
     }
 
     private static <T> T orIfNotFound(Supplier<T> request, Supplier<T> fallback) {
