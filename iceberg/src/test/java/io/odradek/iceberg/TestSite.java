@@ -28,6 +28,7 @@ import io.odradek.wire.message.DescribeTablesResponse.DescribedTable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +36,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.apache.iceberg.CatalogProperties;
 import org.apache.iceberg.Table;
 import org.apache.iceberg.data.IcebergGenerics;
@@ -129,6 +131,7 @@ public final class TestSite implements ClusterTables, SchemaLookup {
         DescribedTable table = DescribedTable.builder()
                 .name("kafka.t")
                 .topic("t")
+                .group("g")
                 .active(true)
                 .partitions(partitions)
                 .writerId(writerId)
@@ -159,6 +162,11 @@ public final class TestSite implements ClusterTables, SchemaLookup {
         if (!responds) {
             throw new NetworkException("No response");
         }
+    }
+
+    @Override
+    public Map<Integer, Long> logStartOffsets(String topic, Collection<Integer> wanted) {
+        return wanted.stream().collect(Collectors.toMap(partition -> partition, _ -> 0L));
     }
 
     /** A schema's id is its index. */

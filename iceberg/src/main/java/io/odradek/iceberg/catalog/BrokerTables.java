@@ -89,6 +89,7 @@ public final class BrokerTables implements ClusterTables, AutoCloseable {
         });
     }
 
+    @Override
     public Map<Integer, Long> logStartOffsets(String topic, Collection<Integer> partitions) {
         Map<TopicPartition, OffsetSpec> earliest = new HashMap<>();
         partitions.forEach(partition -> earliest.put(new TopicPartition(topic, partition), OffsetSpec.earliest()));

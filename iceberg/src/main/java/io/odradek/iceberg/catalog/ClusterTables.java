@@ -1,7 +1,9 @@
 package io.odradek.iceberg.catalog;
 
 import io.odradek.wire.message.AlterTableRequest;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** The cluster's records of tables. Thread-safe. Its methods block, and throw the exceptions of Kafka's clients. */
@@ -14,6 +16,9 @@ public interface ClusterTables {
     List<TableSpec> describe(String topic);
 
     void alter(AlterTableRequest request);
+
+    /** By partition. */
+    Map<Integer, Long> logStartOffsets(String topic, Collection<Integer> partitions);
 
     /** The same table as it is now; empty if it was deleted, created again or taken over. */
     default Optional<TableSpec> current(TableSpec table) {

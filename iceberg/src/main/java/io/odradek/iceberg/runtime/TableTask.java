@@ -152,10 +152,10 @@ final class TableTask {
             Set<Integer> lost = now.source.partitionsOutOfRange();
             String topic = spec.topic();
             start(() -> context.cluster().logStartOffsets(topic, lost), now.source::onLogStartOffsets);
-        } else if (nowMs >= commitAtMs) {
-            commit();
         } else if (upkeep.isDue(nowMs)) {
             start(() -> maintain(now.writer), health::setWarning);
+        } else if (nowMs >= commitAtMs) {
+            commit();
         } else if (now.source.bytes() >= context.memory().chunkBytes()) {
             spill();
         }
@@ -189,6 +189,9 @@ final class TableTask {
         running = new Running(
                 opened.writer, new TableSource(context.consumer(), spec.topic(), opened.cursors, opened.positions));
         hasCommitted = false;
+        if (health.isFailing()) {
+            upkeep.postpone(System.currentTimeMillis());
+        }
         groupOffsets.set(opened.positions);
         LOG.info("Writing partitions {} of topic {} to table {}", partitions, spec.topic(), spec.name());
     }

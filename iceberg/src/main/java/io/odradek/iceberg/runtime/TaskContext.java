@@ -1,6 +1,6 @@
 package io.odradek.iceberg.runtime;
 
-import io.odradek.iceberg.catalog.BrokerTables;
+import io.odradek.iceberg.catalog.ClusterTables;
 import io.odradek.iceberg.write.WriterContext;
 import org.apache.kafka.clients.consumer.Consumer;
 
@@ -13,10 +13,14 @@ import org.apache.kafka.clients.consumer.Consumer;
 record TaskContext(
         Consumer<byte[], byte[]> consumer,
         String group,
-        BrokerTables cluster,
         WriterContext writers,
         Jobs jobs,
         Jobs retries,
         UpkeepSchedule.Settings upkeep,
         MemoryPlan memory,
-        WorkerMetrics metrics) {}
+        WorkerMetrics metrics) {
+
+    ClusterTables cluster() {
+        return writers.cluster();
+    }
+}

@@ -13,6 +13,7 @@ final class UpkeepSchedule {
     /** What the upkeep of all tables shares. A merge holds a file in memory, so there is one at a time. */
     record Settings(boolean enabled, SnapshotExpiry expiry, Semaphore merging) {}
 
+    private static final long PAUSE_MIN_MS = 500;
     private static final long INTERVAL_MAX_MS = Duration.ofMinutes(5).toMillis();
     private static final long FIRST_SWEEP_MS = Duration.ofHours(1).toMillis();
     private static final long SWEEP_INTERVAL_MS = Duration.ofDays(1).toMillis();
@@ -31,24 +32,33 @@ final class UpkeepSchedule {
         this.sweepMs = nowMs + FIRST_SWEEP_MS;
     }
 
+    /** After a failure, so that a commit is tried first. */
+    void postpone(long nowMs) {
+        dueMs = Math.max(dueMs, nowMs + intervalMs);
+    }
+
     boolean isDue(long nowMs) {
         return nowMs >= dueMs;
     }
 
-    /** It is due again soon if there may be more to merge, and then takes at most half of its table's time. */
+    /** It is due again soon if there may be more to merge. It comes before commits, so it takes at most half of its table's time. */
     void run(TableUpkeep upkeep) {
         long startMs = System.currentTimeMillis();
-        dueMs = startMs + intervalMs;
-        if (!settings.enabled) {
-            return;
-        }
-        upkeep.expire(settings.expiry, startMs);
-        if (upkeep.version() != mergedVersion && !merge(upkeep)) {
+        long pauseMs = intervalMs;
+        try {
+            if (settings.enabled) {
+                upkeep.expire(settings.expiry, startMs);
+                if (upkeep.version() != mergedVersion && !merge(upkeep)) {
+                    pauseMs = PAUSE_MIN_MS;
+                }
+                if (startMs >= sweepMs) {
+                    sweepMs = startMs + SWEEP_INTERVAL_MS;
+                    upkeep.sweep(LocalDate.now(ZoneOffset.UTC));
+                }
+            }
+        } finally {
             long nowMs = System.currentTimeMillis();
-            dueMs = nowMs + Math.max(500, nowMs - startMs);
-        } else if (startMs >= sweepMs) {
-            sweepMs = startMs + SWEEP_INTERVAL_MS;
-            upkeep.sweep(LocalDate.now(ZoneOffset.UTC));
+            dueMs = nowMs + Math.max(pauseMs, nowMs - startMs);
         }
     }
 

@@ -73,8 +73,7 @@ final class WorkerProcess {
                 var consumer = new KafkaConsumer<>(config.consumer(), pollBudget, pollBudget)) {
             Optional.ofNullable(settings.get(WorkerConfig.METRICS)).ifPresent(metrics::listen);
             var writers = new WriterContext(cluster, warehouse, new Registry(registry), keys, memory.fileBytes());
-            var context =
-                    new TaskContext(consumer, config.group(), cluster, writers, jobs, retries, upkeep, memory, metrics);
+            var context = new TaskContext(consumer, config.group(), writers, jobs, retries, upkeep, memory, metrics);
             var worker = new Worker(context, pollBudget, control, results);
             StopSignals.handle(worker::stop);
             LOG.info(

@@ -1,0 +1,105 @@
+package io.odradek.iceberg.runtime;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.odradek.iceberg.TestSite;
+import io.odradek.iceberg.upkeep.SnapshotExpiry;
+import io.odradek.testing.Eventually;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import org.apache.iceberg.Snapshot;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.MockConsumer;
+import org.apache.kafka.common.TopicPartition;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** One task with its threads, fed a record at each tick. */
+final class TableTaskTest {
+    private static final TopicPartition PARTITION = new TopicPartition("t", 0);
+
+    private final TestSite site = new TestSite(TestSite.Catalog.EMBEDDED);
+    private final BlockingQueue<Runnable> results = new LinkedBlockingQueue<>();
+    private final Jobs jobs = new Jobs("healthy", 1, results);
+    private final Jobs retries = new Jobs("retry", 1, results);
+    private final MockConsumer<byte[], byte[]> consumer = new MockConsumer<>("none");
+    private final TableTask task;
+
+    TableTaskTest() {
+        site.configs.put("iceberg.target.lag.ms", "100");
+        consumer.assign(List.of(PARTITION));
+        var upkeep = new UpkeepSchedule.Settings(true, new SnapshotExpiry(1, 1), new Semaphore(1));
+        var context = new TaskContext(
+                consumer,
+                "g",
+                site.context(),
+                jobs,
+                retries,
+                upkeep,
+                new MemoryPlan(1 << 30),
+                new WorkerMetrics(site.keys));
+        task = new TableTask(context, site.spec(), new TreeSet<>(Set.of(0)), System.currentTimeMillis());
+    }
+
+    @AfterEach
+    void close() {
+        jobs.close();
+        retries.close();
+    }
+
+    private void runUntil(String what, BooleanSupplier condition) {
+        Eventually.await(what, () -> {
+            for (Runnable result = results.poll(); result != null; result = results.poll()) {
+                result.run();
+            }
+            long nowMs = System.currentTimeMillis();
+            task.source().ifPresent(source -> {
+                long offset = consumer.position(PARTITION);
+                source.add(
+                        0, List.of(new ConsumerRecord<>("t", 0, offset, new byte[1], new byte[1])), offset + 1, nowMs);
+                consumer.seek(PARTITION, offset + 1);
+            });
+            task.tick(nowMs);
+            return condition.getAsBoolean();
+        });
+    }
+
+    @Test
+    void theUpkeepHasItsTurnAlthoughACommitIsAlwaysDue() {
+        var hasExpired = new AtomicBoolean();
+        site.network = commit -> {
+            LockSupport.parkNanos(Duration.ofMillis(200).toNanos());
+            commit.run();
+            Snapshot current = site.load().currentSnapshot();
+            hasExpired.compareAndSet(
+                    false,
+                    current != null && current.parentId() != null && site.load().snapshot(current.parentId()) == null);
+            return true;
+        };
+        runUntil("a snapshot has expired", hasExpired::get);
+    }
+
+    @Test
+    void aFailingTableLeavesTheOthersThreadsUntilItHasCommitted() {
+        List<String> threads = new CopyOnWriteArrayList<>();
+        site.network = commit -> {
+            threads.add(Thread.currentThread().getName());
+            if (threads.size() == 1) {
+                throw new IllegalStateException("The catalog fails");
+            }
+            commit.run();
+            return true;
+        };
+        runUntil("it is back", () -> threads.lastIndexOf("healthy-0") > 0);
+        assertEquals(List.of("healthy-0", "retry-0"), List.of(threads.get(0), threads.get(1)));
+    }
+}
