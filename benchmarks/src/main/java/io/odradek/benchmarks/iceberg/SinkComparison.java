@@ -78,6 +78,9 @@ record SinkComparison(Path directory, int records, int rounds) {
                         plugins.toString(),
                         "offset.storage.file.filename",
                         directory.resolve("offsets").toString(),
+                        // An idle task answers the sink's coordinator only this often.
+                        "offset.flush.interval.ms",
+                        "1000",
                         "key.converter",
                         "org.apache.kafka.connect.converters.ByteArrayConverter",
                         "value.converter",
