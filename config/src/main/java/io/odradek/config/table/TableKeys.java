@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
 /** The topic configs that give a topic an Iceberg table. They have no broker defaults. */
 public final class TableKeys {
@@ -49,12 +48,14 @@ public final class TableKeys {
             new ValueRule<List<PartitionTerm>>(PartitionTerm.RANGE, PartitionTerm::parse, PartitionTerm::format),
             "How the table's new files are partitioned. A table with upserts is always partitioned by kafka.partition.");
 
-    public static final ConfigKey<Boolean> UPSERT = key(
+    private static final String AUTO = "auto";
+
+    public static final ConfigKey<String> UPSERT = key(
             "upsert",
-            ConfigType.BOOLEAN,
-            null,
-            ValueRule.bool(),
-            "Whether the table has only the latest record of each key, and none for a tombstone. By default it does if the"
+            ConfigType.STRING,
+            AUTO,
+            ValueRule.oneOf(AUTO, "true", "false"),
+            "Whether the table has only the latest record of each key, and none for a tombstone. With auto it does if the"
                     + " topic is compacted when the table is created.");
 
     public static final ConfigKey<String> INVALID_ACTION = key(
@@ -87,7 +88,9 @@ public final class TableKeys {
 
     /** Empty if the table decides; see {@link #UPSERT}. */
     public static Optional<Boolean> upsert(Map<String, String> configs) {
-        return Optional.ofNullable(configs.get(UPSERT.name())).map(UPSERT::parse);
+        return Optional.of(UPSERT.in(configs))
+                .filter(value -> !value.equals(AUTO))
+                .map(Boolean::valueOf);
     }
 
     /** With its namespace. */
@@ -111,8 +114,7 @@ public final class TableKeys {
         return text.isEmpty() || text.contains(".") ? text : DEFAULT_NAMESPACE + "." + text;
     }
 
-    private static <T> ConfigKey<T> key(
-            String name, ConfigType type, @Nullable String byDefault, ValueRule<T> rule, String doc) {
+    private static <T> ConfigKey<T> key(String name, ConfigType type, String byDefault, ValueRule<T> rule, String doc) {
         return ConfigKey.key(PREFIX + name, type, byDefault, rule, doc).with(ConfigKey.Trait.ODRADEK_ONLY);
     }
 }

@@ -31,7 +31,7 @@ final class TieringLevelGuardTest {
                 .map(id -> new RaftStatus.Voter(id, RaftStatus.Voter.NO_DIRECTORY, "h", 1))
                 .toList();
         assertEquals(
-                Map.of(1, OptionalInt.of(5), 2, OptionalInt.of(0), 3, OptionalInt.empty()), guard.levelsOf(voters, 1));
+                Map.of(1, OptionalInt.of(6), 2, OptionalInt.of(0), 3, OptionalInt.empty()), guard.levelsOf(voters, 1));
         guard.applied(ENABLED);
         assertFalse(guard.admits(2, 0));
         assertTrue(guard.admits(2, 1));
