@@ -7,7 +7,7 @@
 
   <groupId>io.odradek</groupId>
   <artifactId>odradek</artifactId>
-  <version>0.5.0-SNAPSHOT</version>
+  <version>0.6.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>Odradek</name>
   <description>Apache Kafka, reimplemented in Java 25.</description>

@@ -1,7 +1,7 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
-  <parent><groupId>io.odradek</groupId><artifactId>odradek</artifactId><version>0.5.0-SNAPSHOT</version></parent>
+  <parent><groupId>io.odradek</groupId><artifactId>odradek</artifactId><version>0.6.0-SNAPSHOT</version></parent>
   <artifactId>odradek-common</artifactId>
   <name>Odradek :: common</name>
   <description>The file system, time and configuration types that the libraries of Odradek share.</description>

@@ -5,7 +5,7 @@
        benchmark baseline, never part of Odradek. -->
   <groupId>io.odradek.thirdparty</groupId>
   <artifactId>odradek-apache-kafka</artifactId>
-  <version>0.5.0-SNAPSHOT</version>
+  <version>0.6.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>Odradek :: Apache Kafka (for comparison)</name>
   <properties>

@@ -5,7 +5,7 @@
        would give the worker a client version that it was not built against. -->
   <groupId>io.odradek.thirdparty</groupId>
   <artifactId>odradek-connect</artifactId>
-  <version>0.5.0-SNAPSHOT</version>
+  <version>0.6.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>Odradek :: Apache's Connect</name>
   <properties>

@@ -5,7 +5,7 @@
        client. -->
   <groupId>io.odradek.thirdparty</groupId>
   <artifactId>odradek-old-mirror</artifactId>
-  <version>0.5.0-SNAPSHOT</version>
+  <version>0.6.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>Odradek :: Apache's MirrorMaker 3.9</name>
   <properties>

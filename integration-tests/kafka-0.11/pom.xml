@@ -4,7 +4,7 @@
   <!-- The oldest broker that can be mirrored, for OldSourceIT. Not a module of the build: it needs Java 8 to run. -->
   <groupId>io.odradek.thirdparty</groupId>
   <artifactId>odradek-kafka-0.11</artifactId>
-  <version>0.5.0-SNAPSHOT</version>
+  <version>0.6.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>Odradek :: Apache Kafka 0.11 (test oracle)</name>
   <dependencies>

@@ -6,7 +6,7 @@
        mvn -f integration-tests/kafka-earlier -Dkafka.version=2.8.2 package -->
   <groupId>io.odradek.thirdparty</groupId>
   <artifactId>odradek-kafka-earlier</artifactId>
-  <version>0.5.0-SNAPSHOT</version>
+  <version>0.6.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>Odradek :: earlier releases of Apache Kafka (test oracle)</name>
   <properties>

@@ -5,7 +5,7 @@
        our dependencyManagement would move them to the versions Odradek uses. -->
   <groupId>io.odradek.thirdparty</groupId>
   <artifactId>odradek-kafka-streams</artifactId>
-  <version>0.5.0-SNAPSHOT</version>
+  <version>0.6.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>Odradek :: Apache's Streams examples (test oracle)</name>
   <properties>

@@ -5,7 +5,7 @@
        versions, and the tools would no longer be an independent reference. -->
   <groupId>io.odradek.thirdparty</groupId>
   <artifactId>odradek-kafka-tools</artifactId>
-  <version>0.5.0-SNAPSHOT</version>
+  <version>0.6.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>Odradek :: Apache's kafka-tools (test oracle)</name>
   <properties>

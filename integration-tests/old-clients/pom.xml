@@ -5,7 +5,7 @@
        the libraries they share. No parent: our dependencyManagement would move them to the versions Odradek uses. -->
   <groupId>io.odradek.thirdparty</groupId>
   <artifactId>odradek-old-clients</artifactId>
-  <version>0.5.0-SNAPSHOT</version>
+  <version>0.6.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>Odradek :: Apache's clients 0.8 to 0.10 (test oracle)</name>
   <properties>

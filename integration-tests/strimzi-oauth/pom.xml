@@ -5,7 +5,7 @@
        versions. -->
   <groupId>io.odradek.thirdparty</groupId>
   <artifactId>odradek-strimzi-oauth</artifactId>
-  <version>0.5.0-SNAPSHOT</version>
+  <version>0.6.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>Odradek :: Strimzi's OAuth plug-ins (for tests)</name>
   <properties>

@@ -11,7 +11,7 @@
     <module>spring-boot</module>
   </modules>
   <properties>
-    <odradek.version>0.5.0-SNAPSHOT</odradek.version>
+    <odradek.version>0.6.0-SNAPSHOT</odradek.version>
     <!-- -Dlibraries=old selects older versions in the modules. -->
     <libraries>new</libraries>
     <maven.compiler.release>17</maven.compiler.release>

@@ -4,7 +4,7 @@
   <!-- Only downloads jars: Flink's Confluent Avro format, which contains Confluent's Java client, and the Flink APIs that it implements. -->
   <groupId>io.odradek.thirdparty</groupId>
   <artifactId>odradek-schema-clients-flink</artifactId>
-  <version>0.5.0-SNAPSHOT</version>
+  <version>0.6.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <properties>
     <flink.version>2.3.0</flink.version>

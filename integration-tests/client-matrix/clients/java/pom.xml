@@ -5,7 +5,7 @@
        select other versions. The version list is also in the runner's ClientCatalog. -->
   <groupId>io.odradek.thirdparty</groupId>
   <artifactId>odradek-client-matrix-java</artifactId>
-  <version>0.5.0-SNAPSHOT</version>
+  <version>0.6.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <build>
     <plugins>
