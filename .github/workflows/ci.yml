@@ -11,6 +11,6 @@ jobs:
     timeout-minutes: 90
     steps:
       - uses: actions/checkout@v4
-        with: {fetch-depth: 0, persist-credentials: false} # The upgrade tests build earlier releases.
+        with: {fetch-depth: 0, persist-credentials: false} # The upgrade test builds the previous release.
       - uses: ./.github/actions/setup
       - run: sudo --preserve-env=JAVA_HOME env "PATH=$PATH" .ci/run

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * Kills a broker that leads {@code -Dfailover.partitions} partitions, and prints the time until a producer's next
- * record is acknowledged. A second cluster takes turns with it: of release 2, or of the distribution in {@code -Dfailover.against}.
+ * record is acknowledged. A second cluster takes turns with it: of the previous release, or of the distribution in {@code -Dfailover.against}.
  */
 @ExtendWith(LogTails.class)
 @EnabledIfSystemProperty(named = "failover.partitions", matches = "\\d+")
@@ -42,7 +42,8 @@ final class BulkFailoverIT {
     @Test
     void everyPartitionMovesToTheSurvivor() throws Exception {
         String against = System.getProperty("failover.against");
-        Distribution other = against == null ? Releases.distribution("47ddcc42") : new Distribution(Path.of(against));
+        Distribution other =
+                against == null ? Releases.distribution(Releases.previous()) : new Distribution(Path.of(against));
         try (var ours = ProcessCluster.start(
                         ClusterSpec.separate("bulk-failover", 2, 1).withoutJvmReuse());
                 var theirs = ProcessCluster.start(ClusterSpec.separate("bulk-failover-other", 2, 1), other)) {

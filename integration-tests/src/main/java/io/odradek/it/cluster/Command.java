@@ -1,5 +1,6 @@
 package io.odradek.it.cluster;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -25,6 +26,7 @@ public final class Command {
 
     private final List<String> line;
     private final Map<String, String> environment = new HashMap<>();
+    private @Nullable File directory;
     private String input = "";
     private Duration deadline = Duration.ofSeconds(60);
     private @Nullable Supplier<JavaLaunch> inProcess;
@@ -116,6 +118,12 @@ public final class Command {
         return this;
     }
 
+    /** Sets the working directory. */
+    public Command in(Path path) {
+        directory = path.toFile();
+        return this;
+    }
+
     public Command input(String text) {
         input = text;
         return this;
@@ -129,10 +137,10 @@ public final class Command {
     public Result run() {
         String shown = String.join(" ", line);
         try {
-            if (inProcess != null && environment.isEmpty()) {
+            if (inProcess != null && environment.isEmpty() && directory == null) {
                 return ToolProcess.run(inProcess.get(), shown, input, deadline);
             }
-            var builder = new ProcessBuilder(line);
+            var builder = new ProcessBuilder(line).directory(directory);
             builder.environment().putAll(environment);
             Process process = builder.start();
             Reaper.watch(process.pid());

@@ -23,8 +23,9 @@ public final class Ports {
      * The blocks of the brokers in the releases' stored data. An early release announces those ports until its brokers have registered again,
      * which would lead its clients into another test's cluster.
      */
-    private static final Set<Integer> RECORDED_BLOCKS =
-            Set.of(2445, 2485, 2705, 1956, 1957, 1959, 1961, 1978, 1979, 1981, 1983, 2186, 2187, 2189, 2191);
+    private static final Set<Integer> RECORDED_BLOCKS = Set.of(
+            2445, 2485, 2705, 1956, 1957, 1959, 1961, 1978, 1979, 1981, 1983, 2186, 2187, 2189, 2191, 2388, 2389, 2391,
+            2393, 2395);
 
     private static int nextBlock = ThreadLocalRandom.current().nextInt(BLOCKS);
 

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.it.LogTails;
 import io.odradek.it.SideBySide;
+import io.odradek.it.Soak;
 import io.odradek.it.cluster.Await;
 import io.odradek.it.cluster.ClusterSpec;
 import io.odradek.it.cluster.Command;
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** What has an API of its own since 0.4.0, between a node of this version, one of release 3, and the tools of both. */
 @ExtendWith(LogTails.class)
 @SideBySide
+@Soak // CI builds only the previous release, for UpgradeIT.
 final class MixedReleasesIT {
     private static final Duration SOON = Duration.ofSeconds(60);
 

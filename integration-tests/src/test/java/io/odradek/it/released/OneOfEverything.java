@@ -73,6 +73,7 @@ final class OneOfEverything {
         everything.deleted();
         StoredSchemas.write(cluster);
         StoredMirrors.write(cluster);
+        everything.table();
         RetainedData.awaitBackup(cluster);
         everything.withAStoppedNode();
         coordinators.leaveATransactionOpen();
@@ -99,6 +100,8 @@ final class OneOfEverything {
             }
         }
         create(JournaledRecords.TOPIC, 1, Map.of());
+        create("zoned", 1, Map.of("min.insync.racks", "2"));
+        send("zoned", "none", RECORDS, 1);
         create("segments", 1, SHORT);
         send("segments", "none", RECORDS, HOUR_MS);
         create("large", 1, Map.of("segment.bytes", "1048576"));
@@ -127,6 +130,12 @@ final class OneOfEverything {
         alter(new ConfigResource(ConfigResource.Type.TOPIC, topic), "local.retention.ms", "-2");
         send(topic, "none", RECORDS, 1);
         compacted(topic + "-compacted", Map.of("remote.storage.enable", "true"));
+    }
+
+    private void table() throws Exception {
+        create(StoredTables.TOPIC, 1, StoredTables.CONFIGS);
+        send(StoredTables.TOPIC, "none", RECORDS, 1);
+        StoredTables.catchUp(cluster);
     }
 
     private void deleted() throws Exception {

@@ -3,6 +3,9 @@ package io.odradek.it.released;
 import io.odradek.it.cluster.Command;
 import io.odradek.it.cluster.Distribution;
 import io.odradek.testing.Prerequisite;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
@@ -15,6 +18,15 @@ public final class Releases {
     private static final int CANNOT_BUILD = 3;
 
     private Releases() {}
+
+    /** The commit of the previous release, which is the only one that CI builds. */
+    public static String previous() {
+        try {
+            return Files.readString(HOME.resolve("previous")).strip();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
 
     /** Builds the release unless that was done before. The test has it as a {@link Prerequisite}. */
     public static Distribution distribution(String commit) {

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.odradek.it.cluster.ClusterSpec;
 import io.odradek.it.cluster.Command;
 import io.odradek.it.cluster.Distribution;
+import io.odradek.it.cluster.NodeProcess;
 import io.odradek.it.cluster.ProcessCluster;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -12,6 +13,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -30,6 +32,8 @@ record StoredData(Path folder) {
             "{dir}/data,{dir}/more",
             "authorizer.class.name",
             "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
+            "super.users",
+            "User:ANONYMOUS",
             "offsets.topic.num.partitions",
             "3",
             // Keep the offsets of idle groups for years.
@@ -53,6 +57,11 @@ record StoredData(Path folder) {
         }
     }
 
+    /** The stored data of the previous release. */
+    static StoredData previous() {
+        return new StoredData(Releases.HOME.resolve(Releases.previous()));
+    }
+
     private ClusterSpec spec(String name, int nodes) {
         var spec = ClusterSpec.combined(name, nodes);
         for (var setting : SETTINGS.entrySet()) {
@@ -64,6 +73,15 @@ record StoredData(Path folder) {
                     .with("share.coordinator.state.topic.num.partitions", "3");
         }
         return isBeforeRelease3() ? spec : StoredSchemas.enable(RetainedData.enable(spec));
+    }
+
+    private ProcessCluster laidOut(ClusterSpec spec, Distribution dist) {
+        if (isBeforeRelease5()) {
+            return ProcessCluster.laidOut(spec, dist);
+        }
+        var cluster = ProcessCluster.laidOut(StoredTables.enable(spec).with("broker.rack", "{rack}"), dist);
+        StoredTables.linkBucket(cluster);
+        return cluster;
     }
 
     /** Release 1 has no transactions, share groups, streams groups or tokens. */
@@ -81,6 +99,11 @@ record StoredData(Path folder) {
         return isBeforeRelease3() || folder.endsWith("64ee847");
     }
 
+    /** Release 5 added tables and rack rules. */
+    boolean isBeforeRelease5() {
+        return isBeforeRelease4() || folder.endsWith("3551c4f");
+    }
+
     /**
      * Writes the data with the given distribution. Node 3 is shut down cleanly, and the others are killed with kill -9,
      * so that their journals have the only copies of an acknowledged record.
@@ -88,7 +111,10 @@ record StoredData(Path folder) {
     void write(Distribution dist) throws Exception {
         List<String> contents;
         List<String> history;
-        try (var cluster = ProcessCluster.start(RetainedData.withShortIntervals(spec("stored", 3)), dist)) {
+        try (var cluster = laidOut(RetainedData.withShortIntervals(spec("stored", 3)), dist)) {
+            cluster.format();
+            cluster.nodes().forEach(NodeProcess::start);
+            cluster.awaitWhole();
             OneOfEverything.write(cluster);
             history = RetainedData.history(cluster);
             contents = new ArrayList<>(Inventory.of(cluster));
@@ -123,7 +149,11 @@ record StoredData(Path folder) {
 
     /** Creates three nodes with this data on their disks, without starting them. */
     ProcessCluster unpacked(String name, Distribution dist) {
-        return unpack(ProcessCluster.laidOut(spec(name, 3), dist));
+        return unpacked(name, dist, UnaryOperator.identity());
+    }
+
+    ProcessCluster unpacked(String name, Distribution dist, UnaryOperator<ClusterSpec> change) {
+        return unpack(laidOut(change.apply(spec(name, 3)), dist));
     }
 
     /** Creates one node with the stored bucket and empty disks, without starting it. */

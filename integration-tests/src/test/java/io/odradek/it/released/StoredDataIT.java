@@ -103,6 +103,9 @@ final class StoredDataIT {
                     StoredMirrors.assertUsable(cluster, source);
                 }
             }
+            if (!data.isBeforeRelease5()) {
+                StoredTables.assertContinued(cluster);
+            }
         }
     }
 

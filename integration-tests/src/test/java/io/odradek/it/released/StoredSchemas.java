@@ -34,8 +34,8 @@ final class StoredSchemas {
     static final Set<String> TOPICS = Set.of("_schemas", VALIDATED);
 
     private static final String LISTENER = "schema.registry.listener";
-    private static final String USER = "registrar";
-    private static final String PASSWORD = "secret";
+    static final String USER = "registrar";
+    static final String PASSWORD = "secret";
     private static final String SUBJECT = VALIDATED + "-value";
     private static final int SOFT_DELETED_ID = 1;
     private static final int LIVE_ID = 2;

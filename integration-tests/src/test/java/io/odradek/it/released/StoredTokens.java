@@ -27,7 +27,6 @@ final class StoredTokens {
                 .with("advertised.listeners", listeners)
                 .with("listener.security.protocol.map", "PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT,SASL:SASL_PLAINTEXT")
                 .with("listener.name.sasl.sasl.enabled.mechanisms", "SCRAM-SHA-256")
-                .with("super.users", "User:ANONYMOUS")
                 .with(SECRET_KEY, "the key of the stored test data")
                 .with("delegation.token.max.lifetime.ms", CENTURY_MS)
                 .with("delegation.token.expiry.time.ms", CENTURY_MS);

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.odradek.it.LogTails;
 import io.odradek.it.SideBySide;
+import io.odradek.it.Soak;
 import io.odradek.it.ToolCall;
 import io.odradek.it.cluster.Await;
 import io.odradek.it.cluster.ClusterSpec;
@@ -34,6 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The downgrade path of tiered storage: switch it off, lower the feature, and start the earlier release on the data. */
 @ExtendWith(LogTails.class)
 @SideBySide
+@Soak // CI builds only the previous release, for UpgradeIT.
 final class TieredDowngradeIT {
     private static final String RELEASE = "47ddcc4";
     private static final TopicPartition EVENTS = new TopicPartition("events", 0);

@@ -1,6 +1,7 @@
 package io.odradek.it.released;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -8,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.odradek.it.CommittingMember;
 import io.odradek.it.LogTails;
 import io.odradek.it.SideBySide;
+import io.odradek.it.Soak;
 import io.odradek.it.ToolCall;
 import io.odradek.it.cluster.Await;
 import io.odradek.it.cluster.Command;
@@ -20,6 +22,8 @@ import io.odradek.it.oracle.Verdict;
 import io.odradek.tools.roll.RollingRestartCommand;
 import io.odradek.tools.storage.FeaturesCommand;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,6 +33,7 @@ import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.InvalidRequestException;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -49,13 +54,26 @@ final class UpgradeIT {
 
     private static final Duration SOON = Duration.ofSeconds(60);
 
-    static List<StoredData> releases() throws IOException {
-        return StoredData.all();
+    static List<StoredData> olderReleases() throws IOException {
+        return StoredData.all().stream()
+                .filter(data -> !data.equals(StoredData.previous()))
+                .toList();
     }
 
+    @Test
+    void nodesAreUpgradedOneByOneWhileClientsWriteAndRead() throws Exception {
+        upgrade(StoredData.previous());
+    }
+
+    /** CI builds only the previous release. StoredDataIT opens the data of these. */
+    @Soak
     @ParameterizedTest
-    @MethodSource("releases")
-    void nodesAreUpgradedOneByOneWhileClientsWriteAndRead(StoredData release) throws Exception {
+    @MethodSource("olderReleases")
+    void soAreThoseOfAnOlderRelease(StoredData release) throws Exception {
+        upgrade(release);
+    }
+
+    private static void upgrade(StoredData release) throws Exception {
         Distribution old = Releases.distribution(release.toString());
         try (var cluster = release.unpacked("upgrade-" + release, old)) {
             cluster.nodes().forEach(NodeProcess::start);
