@@ -6,6 +6,7 @@
   <name>Odradek :: tools :: operations</name>
   <dependencies>
     <dependency><groupId>io.odradek</groupId><artifactId>odradek-tools</artifactId></dependency>
+    <dependency><groupId>io.odradek</groupId><artifactId>odradek-config</artifactId></dependency>
     <dependency><groupId>io.odradek</groupId><artifactId>odradek-tools</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>io.odradek</groupId><artifactId>odradek-testing</artifactId></dependency>
   </dependencies>

@@ -5,7 +5,7 @@ bin=${BASH_SOURCE[0]%/*}; [ -r "$bin/odradek-env.sh" ] || bin=$(dirname "$(readl
 . "$bin/odradek-env.sh"
 
 jars=
-for jar in "$ODRADEK_HOME"/libs/{iceberg,schemas,s3}/*.jar "$ODRADEK_HOME"/libs/{odradek-config,protobuf-java,micrometer,prometheus}-*.jar; do
+for jar in "$ODRADEK_HOME"/libs/{iceberg,schemas,s3}/*.jar "$ODRADEK_HOME"/libs/{protobuf-java,micrometer,prometheus}-*.jar; do
   case ${jar##*/} in slf4j-* | odradek-log-storage-s3-* | odradek-http-* | jetty-* | grpc-*) ;; *) jars+=:$jar ;; esac
 done
 CLASSPATH=${jars#:}${CLASSPATH:+:$CLASSPATH}

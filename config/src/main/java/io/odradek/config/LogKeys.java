@@ -16,12 +16,10 @@ import java.util.List;
 public final class LogKeys {
     private LogKeys() {}
 
-    public static final ConfigKey<String> LOG_DIR = ofString(
-                    "log.dir", "/tmp/kafka-logs", "The log directory, if log.dirs is not set.")
-            .critical();
-    public static final ConfigKey<List<String>> LOG_DIRS = key(
-                    "log.dirs", ConfigType.LIST, null, ValueRule.list(), "A comma-separated list of log directories.")
-            .critical();
+    public static final ConfigKey<String> LOG_DIR =
+            ofString("log.dir", "/tmp/kafka-logs", "The log directory, if log.dirs is not set.");
+    public static final ConfigKey<List<String>> LOG_DIRS =
+            key("log.dirs", ConfigType.LIST, null, ValueRule.list(), "A comma-separated list of log directories.");
     public static final ConfigKey<List<String>> CORDONED = key(
                     "cordoned.log.dirs",
                     ConfigType.LIST,

@@ -19,36 +19,30 @@ public final class NetKeys {
     static final int THREADS_MAX = 1_000;
 
     public static final ConfigKey<List<Listener>> LISTENERS = key(
-                    "listeners",
-                    ConfigType.LIST,
-                    "PLAINTEXT://:9092",
-                    ValueRule.list("a list of NAME://host:port", Listener::parse),
-                    "The listeners to bind, as NAME://host:port; an empty host binds all interfaces.")
-            .critical();
+            "listeners",
+            ConfigType.LIST,
+            "PLAINTEXT://:9092",
+            ValueRule.list("a list of NAME://host:port", Listener::parse),
+            "The listeners to bind, as NAME://host:port; an empty host binds all interfaces.");
     public static final ConfigKey<List<Listener>> ADVERTISED = key(
-                    "advertised.listeners",
-                    ConfigType.LIST,
-                    null,
-                    ValueRule.list("a list of NAME://host:port", Listener::parse),
-                    "The addresses that clients and other nodes use to reach this node, as"
-                            + " NAME://host:port, if they differ from listeners.")
-            .critical();
+            "advertised.listeners",
+            ConfigType.LIST,
+            null,
+            ValueRule.list("a list of NAME://host:port", Listener::parse),
+            "The addresses that clients and other nodes use to reach this node, as"
+                    + " NAME://host:port, if they differ from listeners.");
     public static final ConfigKey<String> PROTOCOL_MAP = ofString(
-                    "listener.security.protocol.map",
-                    "SASL_SSL:SASL_SSL,PLAINTEXT:PLAINTEXT,SSL:SSL,SASL_PLAINTEXT:SASL_PLAINTEXT",
-                    "The security protocol of each listener name.")
-            .critical();
-    public static final ConfigKey<String> INTER_BROKER_LISTENER = ofString(
-                    "inter.broker.listener.name", null, "The name of the listener for inter-broker traffic.")
-            .critical();
+            "listener.security.protocol.map",
+            "SASL_SSL:SASL_SSL,PLAINTEXT:PLAINTEXT,SSL:SSL,SASL_PLAINTEXT:SASL_PLAINTEXT",
+            "The security protocol of each listener name.");
+    public static final ConfigKey<String> INTER_BROKER_LISTENER =
+            ofString("inter.broker.listener.name", null, "The name of the listener for inter-broker traffic.");
     public static final ConfigKey<String> INTER_BROKER_PROTOCOL = key(
-                    "security.inter.broker.protocol",
-                    ConfigType.STRING,
-                    "PLAINTEXT",
-                    ValueRule.oneOf("PLAINTEXT", "SSL", "SASL_PLAINTEXT", "SASL_SSL"),
-                    "The security protocol of the inter-broker listener, if inter.broker.listener.name is"
-                            + " not set.")
-            .critical();
+            "security.inter.broker.protocol",
+            ConfigType.STRING,
+            "PLAINTEXT",
+            ValueRule.oneOf("PLAINTEXT", "SSL", "SASL_PLAINTEXT", "SASL_SSL"),
+            "The security protocol of the inter-broker listener, if inter.broker.listener.name is" + " not set.");
     public static final ConfigKey<Integer> SHARDS = ofInt(
                     "num.network.threads",
                     Math.max(1, Runtime.getRuntime().availableProcessors() / 2),
@@ -97,7 +91,6 @@ public final class NetKeys {
                     "The maximum number of client connections; brokers and administrators are admitted"
                             + " above it. With the prefix listener.name.NAME. it limits one listener, without"
                             + " exceptions.")
-            .critical()
             .dynamic();
     public static final ConfigKey<Integer> CONNECTIONS_PER_IP = ofInt(
                     "max.connections.per.ip",
@@ -105,7 +98,6 @@ public final class NetKeys {
                     0,
                     "The maximum number of connections from one IP address, including those of brokers"
                             + " and administrators.")
-            .critical()
             .dynamic();
     public static final ConfigKey<List<AddressLimit>> CONNECTIONS_OF_ADDRESSES = key(
                     "max.connections.per.ip.overrides",
@@ -113,7 +105,6 @@ public final class NetKeys {
                     "",
                     ValueRule.list("a list of host:number", AddressLimit::parse),
                     "Overrides of max.connections.per.ip for addresses or host names, as host:number.")
-            .critical()
             .dynamic();
     public static final ConfigKey<Integer> CONNECTION_RATE = ofInt(
                     "max.connection.creation.rate",
@@ -123,7 +114,6 @@ public final class NetKeys {
                             + " queue. The inter-broker listener is exempt unless it is the only one. With the"
                             + " prefix listener.name.NAME. it limits one listener.")
             .roundedUp(0, 1)
-            .critical()
             .dynamic();
     public static final ConfigKey<Long> IDLE_MS = ofLong(
                     "connections.max.idle.ms",

@@ -16,27 +16,24 @@ public final class NodeKeys {
     private NodeKeys() {}
 
     public static final ConfigKey<List<String>> ROLES = key(
-                    "process.roles",
-                    ConfigType.LIST,
-                    null,
-                    ValueRule.someOf("broker", "controller"),
-                    "broker, controller, or both.")
-            .critical();
+            "process.roles",
+            ConfigType.LIST,
+            null,
+            ValueRule.someOf("broker", "controller"),
+            "broker, controller, or both.");
     public static final ConfigKey<Integer> NODE_ID = key(
-                    "node.id",
-                    ConfigType.INT,
-                    null,
-                    ValueRule.integer(0, Integer.MAX_VALUE),
-                    "The node id, unique in the cluster.")
-            .critical();
-    public static final ConfigKey<Integer> BROKER_ID = ofInt(
-                    "broker.id", -1, -1, "The old name of node.id; the two must be equal if both are set.")
-            .critical();
+            "node.id",
+            ConfigType.INT,
+            null,
+            ValueRule.integer(0, Integer.MAX_VALUE),
+            "The node id, unique in the cluster.");
+    public static final ConfigKey<Integer> BROKER_ID =
+            ofInt("broker.id", -1, -1, "The old name of node.id; the two must be equal if both are set.");
     public static final ConfigKey<Boolean> FORMAT_NEW_NODE = ofBoolean(
             "format.new.node",
             false,
-            "Odradek's own: kafka-server-start.sh formats the directory in log.dirs if it is new. For"
-                    + " single-node clusters.");
+            "Odradek's own: kafka-server-start.sh formats a new single-node cluster if log.dirs is /tmp/odradek-combined-logs, as in the shipped"
+                    + " file, and that directory is empty. It formats no other directory, because that may be a disk that is not mounted.");
     public static final ConfigKey<List<String>> CONFIG_PROVIDERS = key(
             "config.providers",
             ConfigType.LIST,
@@ -46,30 +43,27 @@ public final class NodeKeys {
     public static final ConfigKey<String> RACK =
             ofString("broker.rack", null, "The broker's rack; the replicas of a partition are spread across racks.");
     public static final ConfigKey<List<QuorumVoter>> QUORUM_VOTERS = key(
-                    "controller.quorum.voters",
-                    ConfigType.LIST,
-                    "",
-                    ValueRule.list("a list of id@host:port", QuorumVoter::parse),
-                    "The voters of a static quorum, as id@host:port of their controller listeners.")
-            .critical();
+            "controller.quorum.voters",
+            ConfigType.LIST,
+            "",
+            ValueRule.list("a list of id@host:port", QuorumVoter::parse),
+            "The voters of a static quorum, as id@host:port of their controller listeners.");
     public static final ConfigKey<List<HostPort>> QUORUM_BOOTSTRAP = key(
-                    "controller.quorum.bootstrap.servers",
-                    ConfigType.LIST,
-                    "",
-                    ValueRule.list("a list of host:port", HostPort::parse),
-                    "The controllers that a node contacts first to discover a dynamic quorum, as host:port.")
-            .critical();
+            "controller.quorum.bootstrap.servers",
+            ConfigType.LIST,
+            "",
+            ValueRule.list("a list of host:port", HostPort::parse),
+            "The controllers that a node contacts first to discover a dynamic quorum, as host:port.");
     public static final ConfigKey<Boolean> QUORUM_AUTO_JOIN = ofBoolean(
             "controller.quorum.auto.join.enable",
             false,
             "Whether a controller that is an observer automatically becomes a voter.");
     public static final ConfigKey<List<String>> CONTROLLER_LISTENERS = key(
-                    "controller.listener.names",
-                    ConfigType.LIST,
-                    null,
-                    ValueRule.list(),
-                    "The names of the controller listeners.")
-            .critical();
+            "controller.listener.names",
+            ConfigType.LIST,
+            null,
+            ValueRule.list(),
+            "The names of the controller listeners.");
     public static final ConfigKey<Integer> ELECTION_TIMEOUT_MS = ofInt(
             "controller.quorum.election.timeout.ms",
             1000,
@@ -134,10 +128,9 @@ public final class NodeKeys {
             true,
             "Whether a broker moves leadership to other replicas before it shuts down.");
     public static final ConfigKey<String> METADATA_DIR = ofString(
-                    "metadata.log.dir",
-                    null,
-                    "The directory of a controller's metadata log; by default the first log directory.")
-            .critical();
+            "metadata.log.dir",
+            null,
+            "The directory of a controller's metadata log; by default the first log directory.");
     public static final ConfigKey<Long> SNAPSHOT_BYTES = ofLong(
             "metadata.log.max.record.bytes.between.snapshots",
             20 << 20,

@@ -103,6 +103,6 @@ public final class RackKeys {
     }
 
     private static <T> ConfigKey<T> own(ConfigKey<T> key) {
-        return key.dynamic().critical().with(ConfigKey.Trait.ODRADEK_ONLY);
+        return key.dynamic().with(ConfigKey.Trait.ODRADEK_ONLY);
     }
 }

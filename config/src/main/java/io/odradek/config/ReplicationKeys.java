@@ -26,8 +26,7 @@ public final class ReplicationKeys {
                     1,
                     1,
                     "The minimum ISR size at which a partition accepts writes with acks=all.")
-            .dynamic()
-            .critical();
+            .dynamic();
     public static final ConfigKey<Boolean> UNCLEAN_ELECTION = ofBoolean(
                     "unclean.leader.election.enable",
                     false,

@@ -55,20 +55,19 @@ public final class SchemaKeys {
     public static final HttpListenerKeys CATALOG = listenerKeys("iceberg.catalog", "Iceberg catalog", 8181);
 
     public static final ConfigKey<String> COMPATIBILITY = key(
-                    "schema.registry.compatibility.level",
-                    ConfigType.STRING,
+            "schema.registry.compatibility.level",
+            ConfigType.STRING,
+            "BACKWARD",
+            ValueRule.oneOf(
+                    "NONE",
                     "BACKWARD",
-                    ValueRule.oneOf(
-                            "NONE",
-                            "BACKWARD",
-                            "BACKWARD_TRANSITIVE",
-                            "FORWARD",
-                            "FORWARD_TRANSITIVE",
-                            "FULL",
-                            "FULL_TRANSITIVE"),
-                    "the compatibility level of subjects for which none is set through /config. Use the same on all"
-                            + " brokers.")
-            .critical();
+                    "BACKWARD_TRANSITIVE",
+                    "FORWARD",
+                    "FORWARD_TRANSITIVE",
+                    "FULL",
+                    "FULL_TRANSITIVE"),
+            "the compatibility level of subjects for which none is set through /config. Use the same on all"
+                    + " brokers.");
 
     public static final ConfigKey<Boolean> MODE_MUTABILITY = key(
             "schema.registry.mode.mutability",
@@ -101,14 +100,13 @@ public final class SchemaKeys {
             "how long a consumer instance of the REST proxy lives without a request.");
 
     public static final ConfigKey<String> PROXY_COMPATIBILITY = key(
-                    "rest.proxy.produce.compatibility",
-                    ConfigType.STRING,
-                    "confluent",
-                    ValueRule.oneOf("confluent", "0.3.0"),
-                    "whether the REST proxy writes JSON keys, and numbers its v2 produce errors, as Confluent's proxy"
-                            + " does or as release 0.3.0 did. A key's bytes choose its partition, so use the same on"
-                            + " all brokers.")
-            .critical();
+            "rest.proxy.produce.compatibility",
+            ConfigType.STRING,
+            "confluent",
+            ValueRule.oneOf("confluent", "0.3.0"),
+            "whether the REST proxy writes JSON keys, and numbers its v2 produce errors, as Confluent's proxy"
+                    + " does or as release 0.3.0 did. A key's bytes choose its partition, so use the same on"
+                    + " all brokers.");
 
     static final List<ConfigKey<?>> ALL = Stream.<List<? extends ConfigKey<?>>>of(
                     REGISTRY.all(),
@@ -145,13 +143,12 @@ public final class SchemaKeys {
         return new HttpListenerKeys(
                 prefix,
                 key(
-                                prefix + ".listener",
-                                ConfigType.STRING,
-                                "",
-                                new ValueRule<String>("text", SchemaKeys::checkAddress, text -> text),
-                                "the host:port or https://host:port of this broker's " + service + ", usually port "
-                                        + usualPort + "; empty disables it.")
-                        .critical(),
+                        prefix + ".listener",
+                        ConfigType.STRING,
+                        "",
+                        new ValueRule<String>("text", SchemaKeys::checkAddress, text -> text),
+                        "the host:port or https://host:port of this broker's " + service + ", usually port " + usualPort
+                                + "; empty disables it."),
                 key(
                         prefix + ".host.names",
                         ConfigType.LIST,

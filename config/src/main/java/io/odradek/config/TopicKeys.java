@@ -11,6 +11,7 @@ import io.odradek.config.table.TableKeys;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /** Every topic config of Apache Kafka 4.4, with the broker keys that supply its default. */
@@ -172,6 +173,17 @@ public final class TopicKeys {
                     ValueRule.integer(1, Integer.MAX_VALUE),
                     "For tests: overrides segment.bytes, without its minimum.")
             .with(Trait.INTERNAL)));
+
+    /** For a config that permits deletions, the value with which it permits none. */
+    public static Optional<String> valueThatKeepsRecords(ResourceKey<?> key) {
+        if (List.of(RETENTION_MS, RETENTION_BYTES).contains(key)) {
+            return Optional.of("-1");
+        }
+        if (List.of(DELETE_RETENTION_MS, COMPACTION_LAG_MIN_MS).contains(key)) {
+            return Optional.of(Long.toString(Long.MAX_VALUE));
+        }
+        return key.equals(CLEANUP_POLICY) ? Optional.of("") : Optional.empty();
+    }
 
     private static ResourceKey<Boolean> flag(String name, String doc) {
         return add(ResourceKey.withoutSynonym(ConfigKey.ofBoolean(name, false, doc)));

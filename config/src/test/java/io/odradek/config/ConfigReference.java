@@ -5,7 +5,6 @@ import io.odradek.config.key.ConfigKey.Trait;
 import io.odradek.config.key.ResourceKey;
 import io.odradek.config.node.IgnoredKeys;
 import io.odradek.config.node.RefusedKeys;
-import io.odradek.config.node.SecurityKeyRules;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Locale;
@@ -23,13 +22,14 @@ final class ConfigReference {
             [refused keys](#refused-keys-of-apache-kafka), the [ignored keys](#ignored-keys-of-apache-kafka) and the [differences from Apache Kafka](#differences-from-apache-kafka).
 
             * **Static configs** are set in `server.properties`. Values are trimmed, and enumerated values are case-insensitive.
-              Unknown keys are listed in one warning. An invalid value is logged and replaced by the default, except for security keys
-              and other keys marked `!`: then the node does not start.
+              Unknown keys are listed in one warning. With an invalid value the node does not start, and names its line. A comment
+              needs a line of its own.
             * **Dynamic configs** take effect *at run time* and can be changed with `kafka-configs.sh`, for one broker
               (`--broker ID`) or cluster-wide (`--broker-defaults`). All other keys are read *at startup*.
             * **Topic configs** fall back to their broker key: the per-broker dynamic value, then the cluster-wide dynamic value,
               then `server.properties`.
-            * `kafka-configs.sh --describe` marks a stored value that is invalid in this version as `(not in force)`.
+            * `kafka-configs.sh --describe` marks a stored value that is invalid in this version as `(not in force)`. If that is a
+              retention or a cleanup policy, records are kept until it is corrected.
             """;
 
     private ConfigReference() {}
@@ -105,18 +105,8 @@ final class ConfigReference {
     private static String table(Collection<ConfigKey<?>> keys) {
         return "\n\n| key | value | default | takes effect | description |\n|---|---|---|---|---|\n"
                 + keys.stream()
-                        .map(key -> "| `%s`%s | %s | %s | %s | %s |\n"
-                                .formatted(
-                                        key.name(),
-                                        key.is(Trait.CRITICAL)
-                                                        || SecurityKeyRules.baseOf(key.name())
-                                                                .isPresent()
-                                                ? " !"
-                                                : "",
-                                        value(key),
-                                        byDefault(key),
-                                        when(key),
-                                        key.description()))
+                        .map(key -> "| `%s` | %s | %s | %s | %s |\n"
+                                .formatted(key.name(), value(key), byDefault(key), when(key), key.description()))
                         .collect(Collectors.joining());
     }
 

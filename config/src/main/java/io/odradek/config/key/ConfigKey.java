@@ -21,11 +21,6 @@ public record ConfigKey<T>(
         DYNAMIC,
         /** Accepted and described, but has no effect. */
         WITHOUT_EFFECT,
-        /**
-         * Defines a node's identity, addresses or trust. An invalid value cannot fall back to the default, so the node
-         * refuses to start.
-         */
-        CRITICAL,
         /** The default depends on the machine. */
         MACHINE_DEPENDENT_DEFAULT,
         /** A broker key that Apache Kafka lists only while it is set. */
@@ -119,10 +114,6 @@ public record ConfigKey<T>(
     /** The same key, updatable at run time. */
     public ConfigKey<T> dynamic() {
         return with(Trait.DYNAMIC);
-    }
-
-    public ConfigKey<T> critical() {
-        return with(Trait.CRITICAL);
     }
 
     public ConfigKey<T> withoutEffect() {

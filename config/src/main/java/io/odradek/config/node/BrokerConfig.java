@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -52,13 +53,42 @@ public final class BrokerConfig {
     }
 
     /**
-     * Parses every given key. An invalid value falls back to its default, with a warning.
+     * Why each value cannot be enforced as it is written, by key. No value is ever replaced by a default. A key that is
+     * unknown is no problem, unless it is a security key.
+     */
+    public static SortedMap<String, String> problems(Map<String, String> properties) {
+        SortedMap<String, String> problems = new TreeMap<>();
+        properties.forEach((name, value) -> {
+            try {
+                SchemaKeys.requireNoCredentialsInUrls(Map.of(name, value));
+                SecurityKeyRules.baseOf(name)
+                        .ifPresent(base -> SecurityKeyRules.check(name, base, isImplemented(name), properties));
+                Optional.ofNullable(BrokerKeys.find(name))
+                        .flatMap(key -> key.validationError(value))
+                        .ifPresent(problem -> problems.put(name, problem));
+            } catch (ConfigException e) {
+                problems.put(name, String.valueOf(e.getMessage()));
+            }
+        });
+        return problems;
+    }
+
+    private static boolean isImplemented(String name) {
+        return BrokerKeys.find(name) != null
+                || ListenerPrefixedConfigs.isListenerKey(name)
+                || PluginKeys.isOfListener(name);
+    }
+
+    /**
+     * Parses every given key.
      *
-     * @throws ConfigException for an invalid value that has no safe default, for a security key that cannot
-     *     be enforced, and for a password in a URL
+     * @throws ConfigException with all {@link #problems}
      */
     public static BrokerConfig of(Map<String, String> properties) {
-        SchemaKeys.requireNoCredentialsInUrls(properties);
+        SortedMap<String, String> problems = problems(properties);
+        if (!problems.isEmpty()) {
+            throw new ConfigException(String.join(System.lineSeparator(), problems.values()));
+        }
         Map<String, Object> values = new HashMap<>();
         Set<String> unknownKeys = new TreeSet<>();
         Set<String> ignoredKeys = new TreeSet<>();
@@ -67,12 +97,7 @@ public final class BrokerConfig {
         for (Map.Entry<String, String> entry : new TreeMap<>(properties).entrySet()) {
             String name = entry.getKey();
             @Nullable ConfigKey<?> key = BrokerKeys.find(name);
-            boolean implemented =
-                    key != null || ListenerPrefixedConfigs.isListenerKey(name) || PluginKeys.isOfListener(name);
-            Optional<String> securityKey = SecurityKeyRules.baseOf(name);
-            if (securityKey.isPresent()) {
-                SecurityKeyRules.check(name, securityKey.get(), implemented, properties);
-            } else if (!implemented) {
+            if (!isImplemented(name) && SecurityKeyRules.baseOf(name).isEmpty()) {
                 unknownKeys.add(name);
             }
             if (key == null) {
@@ -81,14 +106,6 @@ public final class BrokerConfig {
                             "%s has no mechanism prefix. As in Apache Kafka, a node reads only listener.name.LISTENER.MECHANISM.sasl.jaas.config and the JAAS file."
                                     .formatted(ConfigKey.displayValue(name)));
                 }
-                continue;
-            }
-            Optional<String> problem = key.validationError(entry.getValue());
-            if (problem.isPresent()) {
-                if (key.is(Trait.CRITICAL)) {
-                    throw new ConfigException(problem.get());
-                }
-                warnings.add(problem.get() + " " + describeFallback(key));
                 continue;
             }
             given.put(name, key.normalize(entry.getValue()));
@@ -134,12 +151,6 @@ public final class BrokerConfig {
         return originals;
     }
 
-    private static String describeFallback(ConfigKey<?> key) {
-        return key.defaultText() == null
-                ? "It is treated as not set."
-                : "Using the default, " + key.defaultText() + ".";
-    }
-
     /** The value of {@code key}; its default where it is not given. */
     public <T> T get(ConfigKey<T> key) {
         return find(key).orElseGet(key::byDefault);
@@ -159,7 +170,7 @@ public final class BrokerConfig {
         return given.containsKey(key.name());
     }
 
-    /** The valid keys that the operator set, with normalized values. */
+    /** The declared keys that the operator set, with normalized values. */
     public Map<String, String> given() {
         return given;
     }

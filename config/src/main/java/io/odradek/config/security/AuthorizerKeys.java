@@ -21,12 +21,11 @@ public final class AuthorizerKeys {
                     "authorizer.audit.only",
                     false,
                     "Odradek's own: the authorizer denies nothing, and the audit log shows what it would deny. For introducing ACLs in a running cluster.")
-            .critical()
             .with(ConfigKey.Trait.ODRADEK_ONLY);
 
     private AuthorizerKeys() {}
 
-    /** Whether releases 1 and 2 enforced no ACL with these settings, although they name an authorizer. */
+    /** Whether these settings deny everything that no ACL allows, to every client. */
     public static boolean wasNotEnforced(Map<String, String> properties) {
         return CLASS_NAME.in(properties).equals(STANDARD)
                 && SecurityKeys.SUPER_USERS.in(properties).isEmpty()

@@ -15,19 +15,17 @@ public final class KerberosKeys {
     private KerberosKeys() {}
 
     public static final ConfigKey<String> SERVICE_NAME = ofString(
-                    "sasl.kerberos.service.name",
-                    null,
-                    "The first component of the nodes' Kerberos principals, usually kafka. The JAAS option serviceName is equivalent.")
-            .critical();
+            "sasl.kerberos.service.name",
+            null,
+            "The first component of the nodes' Kerberos principals, usually kafka. The JAAS option serviceName is equivalent.");
     public static final ConfigKey<List<String>> RULES = key(
-                    "sasl.kerberos.principal.to.local.rules",
-                    ConfigType.LIST,
-                    "DEFAULT",
-                    ValueRule.list(),
-                    "Maps Kerberos principals to users; the first matching rule applies, and a principal"
-                            + " without one is rejected. DEFAULT takes the first component of principals in the"
-                            + " default realm.")
-            .critical();
+            "sasl.kerberos.principal.to.local.rules",
+            ConfigType.LIST,
+            "DEFAULT",
+            ValueRule.list(),
+            "Maps Kerberos principals to users; the first matching rule applies, and a principal"
+                    + " without one is rejected. DEFAULT takes the first component of principals in the"
+                    + " default realm.");
     public static final ConfigKey<String> KINIT = ofString(
             "sasl.kerberos.kinit.cmd",
             "/usr/bin/kinit",

@@ -43,10 +43,9 @@ public final class LoginKeys {
             OAUTH + "FileJwtRetriever");
 
     public static final ConfigKey<String> TOKEN_URL = ofString(
-                    "sasl.oauthbearer.token.endpoint.url",
-                    null,
-                    "Where a node gets its own token: a token endpoint for the client credentials grant, or file:/path.")
-            .critical();
+            "sasl.oauthbearer.token.endpoint.url",
+            null,
+            "Where a node gets its own token: a token endpoint for the client credentials grant, or file:/path.");
     public static final ConfigKey<String> CLIENT_ID = ofString(
             "sasl.oauthbearer.client.credentials.client.id",
             null,
@@ -147,7 +146,6 @@ public final class LoginKeys {
                     return text;
                 },
                 text -> text);
-        return key(name, ConfigType.CLASS, byDefault, rule, "The listed classes are built in; any other is refused.")
-                .critical();
+        return key(name, ConfigType.CLASS, byDefault, rule, "The listed classes are built in; any other is refused.");
     }
 }

@@ -23,8 +23,6 @@ public final class MirrorLoginKeys {
     public static final List<ConfigKey<?>> ALL = List.of(CLASSES, FILES);
 
     private static ConfigKey<List<String>> allowList(String name, String doc) {
-        return ConfigKey.key(name, ConfigType.LIST, "", ValueRule.list(), doc)
-                .critical()
-                .with(ConfigKey.Trait.ODRADEK_ONLY);
+        return ConfigKey.key(name, ConfigType.LIST, "", ValueRule.list(), doc).with(ConfigKey.Trait.ODRADEK_ONLY);
     }
 }

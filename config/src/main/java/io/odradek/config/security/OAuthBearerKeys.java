@@ -19,10 +19,9 @@ public final class OAuthBearerKeys {
     private OAuthBearerKeys() {}
 
     public static final ConfigKey<String> JWKS_URL = ofString(
-                    "sasl.oauthbearer.jwks.endpoint.url",
-                    "",
-                    "The URL of the token issuer's public keys (JWKS): https://..., http://... or file:/...")
-            .critical();
+            "sasl.oauthbearer.jwks.endpoint.url",
+            "",
+            "The URL of the token issuer's public keys (JWKS): https://..., http://... or file:/...");
     public static final ConfigKey<Long> REFRESH_MS = ofLong(
             "sasl.oauthbearer.jwks.endpoint.refresh.ms",
             3_600_000,
@@ -39,37 +38,32 @@ public final class OAuthBearerKeys {
             1,
             "The maximum backoff between JWKS requests.");
     public static final ConfigKey<List<String>> AUDIENCE = key(
-                    "sasl.oauthbearer.expected.audience",
-                    ConfigType.LIST,
-                    "",
-                    ValueRule.list(),
-                    "A token's aud claim must contain one of these values.")
-            .critical();
+            "sasl.oauthbearer.expected.audience",
+            ConfigType.LIST,
+            "",
+            ValueRule.list(),
+            "A token's aud claim must contain one of these values.");
     public static final ConfigKey<Boolean> ANY_AUDIENCE = ofBoolean(
             "sasl.oauthbearer.allow.unverified.audience",
             false,
             "Lets a node start without an expected audience, and then accept tokens issued for other services. An expected audience is always checked.");
-    public static final ConfigKey<String> ISSUER = ofString(
-                    "sasl.oauthbearer.expected.issuer", "", "The required value of a token's iss claim.")
-            .critical();
+    public static final ConfigKey<String> ISSUER =
+            ofString("sasl.oauthbearer.expected.issuer", "", "The required value of a token's iss claim.");
     public static final ConfigKey<Boolean> ANY_ISSUER = ofBoolean(
             "sasl.oauthbearer.allow.unverified.issuer",
             false,
             "Lets a node start without an expected issuer. An expected issuer is always checked.");
-    public static final ConfigKey<String> USER_CLAIM = ofString(
-                    "sasl.oauthbearer.sub.claim.name", "sub", "The claim that holds the user name.")
-            .critical();
+    public static final ConfigKey<String> USER_CLAIM =
+            ofString("sasl.oauthbearer.sub.claim.name", "sub", "The claim that holds the user name.");
     public static final ConfigKey<Integer> SKEW_SECONDS = ofInt(
-                    "sasl.oauthbearer.clock.skew.seconds",
-                    30,
-                    0,
-                    "How long a token is still accepted after its expiry, to allow for clock skew.")
-            .critical();
+            "sasl.oauthbearer.clock.skew.seconds",
+            30,
+            0,
+            "How long a token is still accepted after its expiry, to allow for clock skew.");
     public static final ConfigKey<String> SCOPE_CLAIM = ofString(
-                    "sasl.oauthbearer.scope.claim.name",
-                    "scope",
-                    "The claim with a token's scope, which is validated and passed to a principal builder.")
-            .critical();
+            "sasl.oauthbearer.scope.claim.name",
+            "scope",
+            "The claim with a token's scope, which is validated and passed to a principal builder.");
     public static final ConfigKey<String> VALIDATOR = LoginKeys.builtInClass(
             "sasl.oauthbearer.jwt.validator.class",
             OAUTH + "DefaultJwtValidator",

@@ -65,14 +65,12 @@ public final class PluginKeys {
                     10_000,
                     1,
                     "Odradek's own. A call to a plug-in that takes longer, including its time in the queue, is denied.")
-            .critical()
             .with(ConfigKey.Trait.ODRADEK_ONLY);
     public static final ConfigKey<Integer> START_TIMEOUT_MS = ofInt(
                     "plugin.start.timeout.ms",
                     60_000,
                     1,
                     "Odradek's own. The node does not start if a plug-in takes longer to load, to become ready or to provide a value.")
-            .critical()
             .with(ConfigKey.Trait.ODRADEK_ONLY);
     public static final ConfigKey<Integer> THREADS = ofInt(
                     "plugin.threads",
@@ -80,7 +78,6 @@ public final class PluginKeys {
                     1,
                     1024,
                     "Odradek's own. The maximum number of threads that call one plug-in concurrently.")
-            .critical()
             .with(ConfigKey.Trait.ODRADEK_ONLY);
 
     public static final List<ConfigKey<?>> ALL =
@@ -133,8 +130,7 @@ public final class PluginKeys {
 
     /** A key whose value is a class name, or empty. */
     public static ConfigKey<String> ofClass(String name, ConfigType type, @Nullable String byDefault, String doc) {
-        return key(name, type, byDefault, new ValueRule<>("a class name", PluginKeys::className, text -> text), doc)
-                .critical();
+        return key(name, type, byDefault, new ValueRule<>("a class name", PluginKeys::className, text -> text), doc);
     }
 
     private static String className(String text) {

@@ -21,29 +21,26 @@ public final class SecurityKeys {
     private static final String[] MECHANISMS = {"PLAIN", "SCRAM-SHA-256", "SCRAM-SHA-512", "OAUTHBEARER", "GSSAPI"};
 
     public static final ConfigKey<List<String>> MECHANISMS_ENABLED = key(
-                    "sasl.enabled.mechanisms",
-                    ConfigType.LIST,
-                    "SCRAM-SHA-256,SCRAM-SHA-512",
-                    ValueRule.someOf(MECHANISMS),
-                    "The SASL mechanisms of SASL_SSL and SASL_PLAINTEXT listeners; per listener,"
-                            + " listener.name.NAME.sasl.enabled.mechanisms. If unset, a listener with a Kerberos"
-                            + " login module offers GSSAPI only.")
-            .critical();
+            "sasl.enabled.mechanisms",
+            ConfigType.LIST,
+            "SCRAM-SHA-256,SCRAM-SHA-512",
+            ValueRule.someOf(MECHANISMS),
+            "The SASL mechanisms of SASL_SSL and SASL_PLAINTEXT listeners; per listener,"
+                    + " listener.name.NAME.sasl.enabled.mechanisms. If unset, a listener with a Kerberos"
+                    + " login module offers GSSAPI only.");
     public static final ConfigKey<String> MECHANISM_BETWEEN_BROKERS = key(
-                    "sasl.mechanism.inter.broker.protocol",
-                    ConfigType.STRING,
-                    "PLAIN",
-                    ValueRule.oneOf(MECHANISMS),
-                    "The SASL mechanism between brokers, if the inter-broker listener uses SASL_SSL or"
-                            + " SASL_PLAINTEXT. If unset, GSSAPI if that listener offers it.")
-            .critical();
+            "sasl.mechanism.inter.broker.protocol",
+            ConfigType.STRING,
+            "PLAIN",
+            ValueRule.oneOf(MECHANISMS),
+            "The SASL mechanism between brokers, if the inter-broker listener uses SASL_SSL or"
+                    + " SASL_PLAINTEXT. If unset, GSSAPI if that listener offers it.");
     public static final ConfigKey<String> MECHANISM_TO_CONTROLLERS = key(
-                    "sasl.mechanism.controller.protocol",
-                    ConfigType.STRING,
-                    "GSSAPI",
-                    ValueRule.oneOf(MECHANISMS),
-                    "How nodes authenticate to controllers whose listener uses SASL_SSL or SASL_PLAINTEXT.")
-            .critical();
+            "sasl.mechanism.controller.protocol",
+            ConfigType.STRING,
+            "GSSAPI",
+            ValueRule.oneOf(MECHANISMS),
+            "How nodes authenticate to controllers whose listener uses SASL_SSL or SASL_PLAINTEXT.");
     public static final ConfigKey<Long> REAUTHENTICATION_MS = ofLong(
                     "connections.max.reauth.ms",
                     0,
@@ -51,41 +48,36 @@ public final class SecurityKeys {
                     "The SASL session lifetime, after which a client must re-authenticate (automatic"
                             + " since Kafka 2.2) or is disconnected; 0 disables re-authentication. Also with the"
                             + " prefix listener.name.NAME. or listener.name.NAME.MECHANISM.")
-            .roundedUpTo(0)
-            .critical();
+            .roundedUpTo(0);
     public static final ConfigKey<Integer> FAILURE_DELAY_MS = ofInt(
-                    "connection.failed.authentication.delay.ms",
-                    100,
-                    0,
-                    "The delay before a failed SASL authentication is reported and the connection is closed.")
-            .critical();
+            "connection.failed.authentication.delay.ms",
+            100,
+            0,
+            "The delay before a failed SASL authentication is reported and the connection is closed.");
     public static final ConfigKey<Integer> RECEIVE_BYTES = ofInt(
                     "sasl.server.max.receive.size",
                     64 << 10,
                     0,
                     "The maximum request size before SASL authentication completes.")
-            .roundedUpTo(0)
-            .critical();
+            .roundedUpTo(0);
     public static final ConfigKey<String> AUTHORIZER = AuthorizerKeys.CLASS_NAME;
     public static final ConfigKey<List<String>> SUPER_USERS = key(
-                    "super.users",
-                    ConfigType.STRING,
-                    "",
-                    new ValueRule<>(USERS, SecurityKeys::users, users -> String.join(";", users)),
-                    "Principals that are allowed every operation, regardless of ACLs.")
-            .critical();
+            "super.users",
+            ConfigType.STRING,
+            "",
+            new ValueRule<>(USERS, SecurityKeys::users, users -> String.join(";", users)),
+            "Principals that are allowed every operation, regardless of ACLs.");
     public static final ConfigKey<Boolean> ALLOW_EVERYONE = ofBoolean(
             "allow.everyone.if.no.acl.found",
             false,
             "Whether all users may access a resource that has no ACLs; otherwise only super.users may.");
     public static final ConfigKey<String> NODE_PRINCIPAL = key(
-                    "node.principal",
-                    ConfigType.STRING,
-                    "",
-                    new ValueRule<>("a user such as User:node-{id}", SecurityKeys::user, text -> text),
-                    "Odradek's own: the principal that each node must authenticate as, with {id} for its"
-                            + " node.id, so that no node can impersonate another.")
-            .critical();
+            "node.principal",
+            ConfigType.STRING,
+            "",
+            new ValueRule<>("a user such as User:node-{id}", SecurityKeys::user, text -> text),
+            "Odradek's own: the principal that each node must authenticate as, with {id} for its"
+                    + " node.id, so that no node can impersonate another.");
 
     public static final ConfigKey<String> TOKEN_SECRET = key(
             "delegation.token.secret.key",

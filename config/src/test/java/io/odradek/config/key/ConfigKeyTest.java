@@ -7,10 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.config.BrokerKeys;
 import io.odradek.config.NetKeys;
-import io.odradek.config.NodeKeys;
 import io.odradek.config.ReplicationKeys;
 import io.odradek.config.TopicKeys;
-import io.odradek.config.key.ConfigKey.Trait;
 import io.odradek.config.security.AuthorizerKeys;
 import io.odradek.config.security.SecurityKeys;
 import java.util.List;
@@ -94,10 +92,9 @@ final class ConfigKeyTest {
     }
 
     @Test
-    void anInvalidValueFallsBackToTheDefault() {
+    void aStoredValueThatIsInvalidCountsAsAbsent() {
         assertEquals(1, ReplicationKeys.NUM_PARTITIONS.in(Map.of("num.partitions", "x")));
         assertEquals(6, ReplicationKeys.NUM_PARTITIONS.in(Map.of("num.partitions", "6 ")));
-        assertTrue(NodeKeys.NODE_ID.is(Trait.CRITICAL));
     }
 
     /** Apache Kafka rejects a principal without a type; User is the only sensible reading. */
@@ -109,11 +106,12 @@ final class ConfigKeyTest {
     }
 
     @Test
-    void earlierReleasesEnforcedNoAclsWithoutAnAdministrator() {
+    void theStandardAuthorizerAloneHasNoAdministrator() {
         String key = "authorizer.class.name";
         assertTrue(AuthorizerKeys.wasNotEnforced(Map.of(key, AuthorizerKeys.STANDARD)));
         assertFalse(AuthorizerKeys.wasNotEnforced(Map.of(key, "com.example.Authorizer")));
-        assertFalse(AuthorizerKeys.wasNotEnforced(Map.of(key, AuthorizerKeys.STANDARD, "super.users", "User:admin")));
+        assertFalse(
+                AuthorizerKeys.wasNotEnforced(Map.of(key, AuthorizerKeys.STANDARD, "super.users", "User:admin")));
         assertFalse(AuthorizerKeys.wasNotEnforced(
                 Map.of(key, AuthorizerKeys.STANDARD, "allow.everyone.if.no.acl.found", "true")));
     }

@@ -41,7 +41,7 @@ record ArchitectureRules(String root) {
             Map.entry("broker", List.of("log", "wire", "controller", "config", "common")),
             Map.entry("client", List.of("wire", "log.batch", "common")),
             Map.entry("schemas", List.of("common", "log.shard")),
-            Map.entry("tools", List.of("client", "wire", "log", "common")),
+            Map.entry("tools", List.of("client", "config", "wire", "log", "common")),
             Map.entry(
                     "iceberg",
                     List.of("schemas", "tools.cli", "tools.schemas", "client", "config", "wire", "log.io", "common")));
@@ -67,7 +67,7 @@ record ArchitectureRules(String root) {
      */
     private static final Map<String, List<String>> SHELLS = Map.of(
             "config",
-            List.of("node.ConfiguredLogDirs", "node.LogDirPathWarnings", "node.NodeTopology"),
+            List.of("node.ConfiguredLogDirs", "node.LogDirPathWarnings", "node.NodeTopology", "node.ServerArguments"),
             "broker.replica",
             List.of(
                     "ReplicaContext",

@@ -85,6 +85,7 @@ final class UpgradeIT {
                     var consumer = new CommittingMember(client, "consumer", "consumer", TOPIC)) {
                 awaitMore(producer);
                 failuresStopTheRoll(cluster, release);
+                theDryRunFindsInvalidValues(cluster);
                 roll(cluster, release, Distribution.underTest(), producer);
                 if (!release.isBeforeRelease3() && !Boolean.getBoolean("upgrade.back")) {
                     NodeProcess node = cluster.node(KILLED);
@@ -157,6 +158,19 @@ final class UpgradeIT {
         assertEquals(release.isBeforeRelease3(), plan.contains("An upgrade to this version will tighten:"), plan);
         restart(cluster, "--nodes", "2", "--command", "exit 7").fails("status 7", "go on with --nodes 2");
         restart(cluster, "--command", "true", "--timeout-seconds", "1").fails("gave up");
+    }
+
+    private static void theDryRunFindsInvalidValues(ProcessCluster cluster) throws Exception {
+        Path file = cluster.node(2).config().file();
+        String valid = Files.readString(file);
+        Files.writeString(file, "log.retention.hours=17520 # two years\n" + valid);
+        Path copy = Files.writeString(file.resolveSibling("copy.properties"), "\ndelete.topic.enable=no\n");
+        var result = restart(cluster, "--dry-run", "--config", copy.toString()).result();
+        Files.writeString(file, valid);
+        assertEquals(1, result.status(), result::toString);
+        assertTrue(result.out().contains(file + ", line 1: log.retention.hours is"), result::toString);
+        assertTrue(result.out().contains(copy + ", line 2: delete.topic.enable is"), result::toString);
+        assertFalse(result.out().contains("not checked"), result::toString);
     }
 
     private static ToolCall restart(ProcessCluster cluster, String... args) {

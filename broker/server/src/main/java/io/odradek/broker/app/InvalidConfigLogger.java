@@ -46,7 +46,7 @@ final class InvalidConfigLogger implements MetadataListener {
 
     private static void warn(ConfigResource resource, String problem) {
         LOG.warn(
-                "{} {}: {} The value is ignored; set another value, or remove it.",
+                "{} {}: {} The value is not in effect; set another value, or remove it.",
                 switch (resource.type()) {
                     case TOPIC -> "Topic";
                     case BROKER -> "Broker";

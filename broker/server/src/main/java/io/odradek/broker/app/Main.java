@@ -7,7 +7,6 @@ import io.odradek.broker.app.logging.DeferredLog4jProvider;
 import io.odradek.broker.app.logging.JulLogBridge;
 import io.odradek.broker.app.security.PluginLoader;
 import io.odradek.broker.app.startup.HostProbe;
-import io.odradek.broker.app.startup.ServerArguments;
 import io.odradek.broker.app.startup.StartupException;
 import io.odradek.broker.logging.OneLineLogEventFactory;
 import io.odradek.broker.metadata.RegistrationRefusedException;
@@ -16,6 +15,7 @@ import io.odradek.config.NodeKeys;
 import io.odradek.config.key.ConfigException;
 import io.odradek.config.node.BrokerConfig;
 import io.odradek.config.node.NodeTopology;
+import io.odradek.config.node.ServerArguments;
 import io.odradek.wire.plugin.PluginException;
 import io.odradek.wire.plugin.Plugins;
 import java.security.Security;
@@ -74,8 +74,7 @@ public final class Main {
     public static Started start(String[] args) {
         try {
             ServerArguments serverArguments = ServerArguments.parse(args);
-            BrokerConfig config = BrokerConfig.of(serverArguments.properties());
-            return start(serverArguments, config);
+            return start(serverArguments, serverArguments.config());
         } catch (StartupException | ConfigException | PluginException e) {
             fail(String.valueOf(e.getMessage()));
             throw new AssertionError("the JVM has exited", e);

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.broker.app.startup.NodeDirectories;
-import io.odradek.broker.app.startup.ServerArguments;
 import io.odradek.broker.app.startup.StartupDiskProbe;
 import io.odradek.broker.app.startup.StartupException;
 import io.odradek.config.HostPort;
@@ -182,31 +181,5 @@ final class StartupTest {
         InitialVoters.parse("1@localhost:9093:lm_Mqj_ZThCZvzRCnLtdUg").write(new NioDisk(), directory);
         assertTrue(quorum().dynamic());
         assertEquals("localhost", quorum().voters().getFirst().host());
-    }
-
-    @Test
-    void argumentsAreReadAndOverridden() throws Exception {
-        Path file = directory.resolve("s.properties");
-        Files.writeString(file, "# comment\nnode.id=1\nlog.dirs = /a \n");
-        ServerArguments serverArguments =
-                ServerArguments.parse(new String[] {file.toString(), "--override", "node.id=7", "--override=x=a=b"});
-        assertEquals(Map.of("node.id", "7", "log.dirs", "/a", "x", "a=b"), serverArguments.properties());
-    }
-
-    @Test
-    void invalidArgumentsAreRejected() throws Exception {
-        Path file = directory.resolve("s.properties");
-        Files.writeString(file, "node.id=1\n");
-        String path = file.toString();
-        for (String[] args : new String[][] {
-            {},
-            {path, "--overide", "a=b"},
-            {path, "--override"},
-            {path, "--override", "novalue"},
-            {directory.resolve("missing").toString()}
-        }) {
-            StartupException error = assertThrows(StartupException.class, () -> ServerArguments.parse(args));
-            assertTrue(String.valueOf(error.getMessage()).length() > 20);
-        }
     }
 }

@@ -1,10 +1,13 @@
 package io.odradek.tools.roll;
 
+import io.odradek.config.key.ConfigException;
 import io.odradek.tools.cli.AdminConnection;
 import io.odradek.tools.cli.CommandException;
 import io.odradek.tools.cli.Launcher;
 import io.odradek.tools.cli.TablePrinter;
 import io.odradek.tools.cli.Tool;
+import io.odradek.tools.partitions.AdminResults;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -67,9 +70,16 @@ public final class RollingRestartCommand extends Tool {
 
     @Option(
             names = "--dry-run",
-            description = "Show the order, what blocks each node, and what an upgrade tightens or changes;"
-                    + " restart nothing.")
+            description = "Show the order, what blocks each node, and what an upgrade tightens or changes,"
+                    + " and the values with which a node would not start; restart nothing.")
     private boolean dryRun;
+
+    @Option(
+            names = "--config",
+            paramLabel = "<server.properties>",
+            description = "With --dry-run: a copy of a node's configuration file to check; may be given several"
+                    + " times. The files of nodes on this machine are checked anyway.")
+    private final List<Path> configFiles = new ArrayList<>();
 
     @Option(
             names = "--allow-downtime",
@@ -99,6 +109,7 @@ public final class RollingRestartCommand extends Tool {
                 dryRun || !command.isBlank(),
                 "Specify how to restart a node, such as --command 'ssh \"$NODE_HOST\" sudo systemctl"
                         + " restart kafka', or pass --dry-run.");
+        require(dryRun || configFiles.isEmpty(), "--config needs --dry-run.");
         require(timeoutSeconds >= 1, "--timeout-seconds must be 1 or more.");
         require(settleSeconds >= 0, "--settle-seconds must be 0 or more.");
         Set<Integer> requestedIds = requestedIds();
@@ -114,6 +125,7 @@ public final class RollingRestartCommand extends Tool {
                         List.of("NODE", "HOST", "ROLES", "NOW"),
                         chosen.stream().map(n -> row(poller, now, n)).toList());
                 poller.securityChanges(now).lines().forEach(out()::println);
+                checkConfigFiles(AdminResults.of(admin.describeCluster().clusterId()), chosen);
             }
             chosen.forEach(node -> checkRestartable(now, node));
             if (!dryRun) {
@@ -121,6 +133,20 @@ public final class RollingRestartCommand extends Tool {
             }
         }
         return 0;
+    }
+
+    private void checkConfigFiles(String clusterId, List<RollNode> chosen) {
+        var check = new ConfigFileCheck();
+        try {
+            configFiles.forEach(check::checkFile);
+        } catch (ConfigException e) {
+            throw new CommandException(String.valueOf(e.getMessage()), e);
+        }
+        check.checkLocalNodes(clusterId);
+        check.lines(chosen).forEach(out()::println);
+        if (check.hasProblems()) {
+            throw new CommandException("Correct these values before you restart a node.");
+        }
     }
 
     private Set<Integer> requestedIds() {

@@ -47,7 +47,7 @@ final class BrokerConfigTest {
     }
 
     @Test
-    void invalidValueWithoutSafeDefaultIsRejectedWithKeyValueAndRule() {
+    void invalidValueIsRejectedWithKeyValueAndRule() {
         assertEquals(
                 "min.insync.replicas is '0': it must be a whole number, 1 or more.",
                 errorFor("min.insync.replicas", "0"));
@@ -59,20 +59,6 @@ final class BrokerConfigTest {
         assertEquals(
                 "controller.quorum.voters is 'one@h:1': 'one@h:1' must have the form id@host:port.",
                 errorFor("controller.quorum.voters", "one@h:1"));
-    }
-
-    @Test
-    void otherInvalidValuesFallBackToTheDefaultWithAWarning() {
-        BrokerConfig config = BrokerConfig.of(Map.of("num.partitions", "many", "log.retention.ms", "1d", "a.b", "c"));
-        assertEquals(1, config.get(ReplicationKeys.NUM_PARTITIONS));
-        assertFalse(config.isSet(ReplicationKeys.NUM_PARTITIONS));
-        assertEquals(
-                List.of(
-                        "log.retention.ms is '1d': it must be a whole number, -1 or more. It is treated"
-                                + " as not set.",
-                        "num.partitions is 'many': it must be a whole number, 1 or more. Using the default, 1.",
-                        "These keys have no effect here: a.b."),
-                config.warnings());
     }
 
     @Test

@@ -1,11 +1,10 @@
 package io.odradek.broker.app.hosted;
 
-import io.odradek.broker.app.startup.ServerArguments;
-import io.odradek.broker.app.startup.StartupException;
 import io.odradek.broker.schemas.runtime.SchemaClassLoader;
 import io.odradek.common.plugin.IsolatedClassLoader;
 import io.odradek.config.key.ConfigKey;
 import io.odradek.config.node.BrokerConfig;
+import io.odradek.config.node.ServerArguments;
 import io.odradek.log.io.Disk;
 import java.io.IOException;
 import java.net.URL;
@@ -40,9 +39,10 @@ public final class HostedTools {
     }
 
     /** Reads the operator's client settings from the file that the key names. */
-    public static Map<String, String> clientOverrides(BrokerConfig config, ConfigKey<String> file)
-            throws StartupException {
-        return config.get(file).isEmpty() ? Map.of() : ServerArguments.read(Path.of(config.get(file)));
+    public static Map<String, String> clientOverrides(BrokerConfig config, ConfigKey<String> file) {
+        return config.get(file).isEmpty()
+                ? Map.of()
+                : ServerArguments.parse(config.get(file)).properties();
     }
 
     /** Closes a tool returned by {@link #create}, if there is one. */

@@ -1,7 +1,6 @@
 /**
- * What a node checks and opens before it has a role: its arguments, directories, disk and object store. Each refusal is
- * a {@link StartupException} whose message names the remedy. Read {@link ServerArguments}, then
- * {@link NodeDirectories}.
+ * What a node checks and opens before it has a role: its directories, disk and object store. Each refusal is
+ * a {@link StartupException} whose message names the remedy. Begin with {@link NodeDirectories}.
  */
 @NullMarked
 package io.odradek.broker.app.startup;

@@ -21,8 +21,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Resolves effective config values on a node, in this order: the topic's or group's own value, the per-broker dynamic
- * config, the cluster-wide dynamic default, {@code server.properties}, the built-in default. An invalid value counts as
- * absent, because another version may have written it. Thread-safe: it only reads immutable images.
+ * config, the cluster-wide dynamic default, {@code server.properties}, the built-in default. Another version may have stored
+ * an invalid value. That counts as absent, unless the next value could then delete records that it was meant to keep.
+ * Thread-safe: it only reads immutable images.
  */
 public final class TopicConfigs {
     private final Map<String, String> staticConfigs;
@@ -156,7 +157,13 @@ public final class TopicConfigs {
                 synonyms(hasStatic ? staticConfigs : Map.of(), key, ConfigSource.STATIC_BROKER),
                 Stream.ofNullable(key.key().defaultText())
                         .map(text -> candidate(key, key.defaultName(), text, ConfigSource.DEFAULT)));
-        return Stream.concat(own, Stream.concat(dynamic, staticAndDefault));
+        return Stream.concat(own, Stream.concat(dynamic, staticAndDefault)).flatMap(found -> withSafeValue(key, found));
+    }
+
+    private static Stream<Candidate> withSafeValue(ResourceKey<?> key, Candidate found) {
+        Optional<String> safe = found.usable() ? Optional.empty() : TopicKeys.valueThatKeepsRecords(key);
+        return safe.map(text -> Stream.of(found, new Candidate(found.name(), text, found.source(), true)))
+                .orElseGet(() -> Stream.of(found));
     }
 
     /** The values of the broker synonyms of {@code key} in one source. */

@@ -75,6 +75,23 @@ final class TopicConfigsTest {
     }
 
     @Test
+    void anInvalidValueNeverLetsAnotherDeleteRecords() {
+        TopicConfigs configs = TopicConfigs.ofBroker(Map.of("log.retention.bytes", "1000"), 1);
+        ClusterImage image = with(ClusterImage.EMPTY, ConfigResource.brokerDefault(), "log.retention.ms", "2y");
+        for (String key :
+                List.of("retention.bytes", "cleanup.policy", "delete.retention.ms", "min.compaction.lag.ms")) {
+            image = with(image, ConfigResource.topic("t"), key, "of a later version");
+        }
+        assertEquals(-1L, configs.effective(image, "t", TopicKeys.RETENTION_MS));
+        assertEquals(-1L, configs.effective(image, "t", TopicKeys.RETENTION_BYTES));
+        assertEquals(List.of(), configs.effective(image, "t", TopicKeys.CLEANUP_POLICY));
+        assertEquals(Long.MAX_VALUE, configs.effective(image, "t", TopicKeys.DELETE_RETENTION_MS));
+        assertEquals(Long.MAX_VALUE, configs.effective(image, "t", TopicKeys.COMPACTION_LAG_MIN_MS));
+        image = with(image, ConfigResource.topic("t"), "retention.ms", "5");
+        assertEquals(5L, configs.effective(image, "t", TopicKeys.RETENTION_MS));
+    }
+
+    @Test
     void dynamicValuesApplyOnlyToDynamicKeys() {
         TopicConfigs configs = TopicConfigs.ofBroker(Map.of("num.io.threads", "3"), 1);
         ClusterImage image = ClusterImage.EMPTY;
