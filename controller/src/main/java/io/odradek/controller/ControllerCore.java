@@ -1,9 +1,7 @@
 package io.odradek.controller;
 
 import io.odradek.common.history.HistorySink;
-import io.odradek.config.security.AuthorizerKeys;
 import io.odradek.controller.image.ClusterImage;
-import io.odradek.controller.image.SecurityLevel;
 import io.odradek.controller.runtime.BrokerLivenessMonitor;
 import io.odradek.controller.runtime.ControllerLoop;
 import io.odradek.controller.runtime.DelegationTokenExpiry;
@@ -104,11 +102,6 @@ public final class ControllerCore {
                 trace);
         loop.attach(raft);
         loop.checkForwardedRequests(config.checks());
-        if (loop.isSecurityLegacy()
-                && AuthorizerKeys.wasNotEnforced(config.staticConfigs())
-                && !AuthorizerKeys.AUDIT_ONLY.in(config.staticConfigs())) {
-            LOG.error("This controller has no super.users, {}", SecurityLevel.ACLS_NOT_ENFORCED);
-        }
         return new ControllerCore(
                 loop,
                 raft,

@@ -26,7 +26,7 @@ public final class AuthorizerKeys {
     private AuthorizerKeys() {}
 
     /** Whether these settings deny everything that no ACL allows, to every client. */
-    public static boolean wasNotEnforced(Map<String, String> properties) {
+    public static boolean hasNoAdministrator(Map<String, String> properties) {
         return CLASS_NAME.in(properties).equals(STANDARD)
                 && SecurityKeys.SUPER_USERS.in(properties).isEmpty()
                 && !SecurityKeys.ALLOW_EVERYONE.in(properties);

@@ -108,11 +108,11 @@ final class ConfigKeyTest {
     @Test
     void theStandardAuthorizerAloneHasNoAdministrator() {
         String key = "authorizer.class.name";
-        assertTrue(AuthorizerKeys.wasNotEnforced(Map.of(key, AuthorizerKeys.STANDARD)));
-        assertFalse(AuthorizerKeys.wasNotEnforced(Map.of(key, "com.example.Authorizer")));
+        assertTrue(AuthorizerKeys.hasNoAdministrator(Map.of(key, AuthorizerKeys.STANDARD)));
+        assertFalse(AuthorizerKeys.hasNoAdministrator(Map.of(key, "com.example.Authorizer")));
         assertFalse(
-                AuthorizerKeys.wasNotEnforced(Map.of(key, AuthorizerKeys.STANDARD, "super.users", "User:admin")));
-        assertFalse(AuthorizerKeys.wasNotEnforced(
+                AuthorizerKeys.hasNoAdministrator(Map.of(key, AuthorizerKeys.STANDARD, "super.users", "User:admin")));
+        assertFalse(AuthorizerKeys.hasNoAdministrator(
                 Map.of(key, AuthorizerKeys.STANDARD, "allow.everyone.if.no.acl.found", "true")));
     }
 }

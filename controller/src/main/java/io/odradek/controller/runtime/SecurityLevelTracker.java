@@ -7,8 +7,8 @@ import java.util.List;
 
 /**
  * Tracks the {@link SecurityLevel} of a controller from the moment its log is opened. The committed image alone would not do:
- * it is empty until a leader is elected, and in a legacy cluster the election may need plaintext peers. A controller without a
- * log is strict. Thread-safe: one writer, and volatile state.
+ * it is empty until a leader is elected, and the level decides which peers may vote. A controller without a
+ * log has level 1. Thread-safe: one writer, and volatile state.
  */
 final class SecurityLevelTracker {
     private volatile boolean legacy;

@@ -90,18 +90,12 @@ public final class TlsConfigurer {
         };
     }
 
-    /** When the controller listener admits peers that have not authenticated. */
-    public enum PlaintextPeers {
-        NEVER,
-        /** Only at {@code security.version} 0, where {@code ssl.client.auth=requested} still means this. */
-        WHILE_LEGACY,
-        ALWAYS
-    }
-
     /**
+     * Whether the controller listener admits peers that have not authenticated.
+     *
      * @throws ConfigException when plaintext is allowed on a listener with SASL
      */
-    public PlaintextPeers plaintextPeers() {
+    public boolean allowsPlaintextPeers() {
         String listener = plan.controllerListenerName();
         String protocol = protocol(listener);
         boolean allowed = config.get(NodeKeys.CONTROLLER_ALLOWS_PLAINTEXT);
@@ -109,14 +103,7 @@ public final class TlsConfigurer {
             throw new ConfigException("%s is for a controller listener that uses SSL, but %s uses %s: remove the key."
                     .formatted(NodeKeys.CONTROLLER_ALLOWS_PLAINTEXT.name(), listener, protocol));
         }
-        if (allowed || protocol.equals("PLAINTEXT")) {
-            return PlaintextPeers.ALWAYS;
-        }
-        return protocol.equals("SSL")
-                        && hasListenerValue(listener, TlsKeys.CLIENT_AUTH)
-                        && value(listener, TlsKeys.CLIENT_AUTH).equals(REQUESTED)
-                ? PlaintextPeers.WHILE_LEGACY
-                : PlaintextPeers.NEVER;
+        return allowed || protocol.equals("PLAINTEXT");
     }
 
     /**

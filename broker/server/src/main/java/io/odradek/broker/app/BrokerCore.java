@@ -89,7 +89,6 @@ import io.odradek.config.TieredStorageKeys;
 import io.odradek.config.node.BrokerConfig;
 import io.odradek.config.node.ConfiguredLogDirs;
 import io.odradek.config.node.NodeTopology;
-import io.odradek.config.security.AuthorizerKeys;
 import io.odradek.controller.image.BrokerImage;
 import io.odradek.controller.image.CoordinatorTopics;
 import io.odradek.controller.image.config.TopicConfigs;
@@ -574,10 +573,6 @@ public final class BrokerCore {
         liveness.start(newSession);
         var _ = newSession.registered().thenRun(health::start);
         var _ = newSession.expelled().thenAccept(env.fatal());
-        if (AuthorizerKeys.wasNotEnforced(config.given())) {
-            var _ = MetadataCatchUp.of(view, plan.nodeId(), incarnationId)
-                    .thenRun(() -> AuthorizerSetup.reportLegacy(config, view.current()));
-        }
         metadataFollower.start();
         newSession.start();
     }

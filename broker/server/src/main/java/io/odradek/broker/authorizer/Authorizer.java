@@ -6,7 +6,6 @@ import io.odradek.broker.authorizer.acl.NodeAcls.AclIndexCache;
 import io.odradek.broker.net.handler.RequestContext;
 import io.odradek.broker.quota.RegisteredBrokers;
 import io.odradek.controller.image.ClusterImage;
-import io.odradek.controller.image.SecurityLevel;
 import io.odradek.wire.compat.BrokerTokens;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -34,8 +33,6 @@ public final class Authorizer {
 
     public enum Mode {
         ENFORCE,
-        /** Nothing is checked while the cluster is at {@code security.version} 0. */
-        ENFORCE_UNLESS_LEGACY,
         /** Denials are logged, and the request is served. */
         AUDIT_ONLY
     }
@@ -73,10 +70,6 @@ public final class Authorizer {
 
     public boolean isAuditOnly() {
         return mode == Mode.AUDIT_ONLY;
-    }
-
-    public boolean isSuspended(ClusterImage image) {
-        return mode == Mode.ENFORCE_UNLESS_LEGACY && SecurityLevel.isLegacy(image);
     }
 
     /**

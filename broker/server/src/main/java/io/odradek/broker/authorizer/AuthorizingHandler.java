@@ -19,10 +19,6 @@ record AuthorizingHandler<Q extends Request, R extends Response>(
     @Override
     public void handle(RequestContext context, Q request, Responder responder) {
         ClusterImage image = authorizer.metadata().get();
-        if (authorizer.isSuspended(image)) {
-            delegate.handle(context, request, responder);
-            return;
-        }
         @Nullable PluginAuthorizer plugin = authorizer.plugin();
         // Replication must not depend on a plug-in.
         if (plugin != null && !authorizer.isBroker(context, image)) {

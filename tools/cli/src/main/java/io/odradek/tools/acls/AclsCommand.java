@@ -39,8 +39,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "kafka-acls.sh",
         sortOptions = false,
-        description = "List, add and remove ACLs. The brokers must set authorizer.class.name; below"
-                + " security.version 1 they enforce ACLs only if super.users is set, too.")
+        description = "List, add and remove ACLs. The brokers must set authorizer.class.name.")
 @SuppressWarnings("UnusedVariable") // Some options are only checked for presence, by name.
 public final class AclsCommand extends Tool {
     private static final Comparator<ResourcePattern> RESOURCES = Comparator.comparing(ResourcePattern::resourceType)

@@ -21,7 +21,7 @@ public record NodeSecurity(Map<String, String> configs) {
         configs = Map.copyOf(configs);
     }
 
-    /** Whether an Odradek cluster with these features keeps the lenient behaviours of releases 1 and 2. */
+    /** Whether an Odradek cluster with these features has the lenient behaviours of releases 1 and 2 up to 0.5.0. */
     public static boolean isLegacy(FeatureMetadata features) {
         @Nullable FinalizedVersionRange level = features.finalizedFeatures().get(FEATURE);
         return level == null || level.maxVersionLevel() < 1;

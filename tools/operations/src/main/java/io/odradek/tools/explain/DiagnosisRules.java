@@ -27,11 +27,6 @@ record DiagnosisRules(ClusterFacts facts, TableFacts tables, SuggestedCommands c
     }
 
     List<Finding> cluster() {
-        return cluster(false);
-    }
-
-    /** @param securityLegacy whether the cluster is known to be at {@code security.version} 0 */
-    List<Finding> cluster(boolean securityLegacy) {
         TrafficRules traffic = new TrafficRules(facts, commands);
         return withGaps(List.of(
                 replication(true),
@@ -42,7 +37,7 @@ record DiagnosisRules(ClusterFacts facts, TableFacts tables, SuggestedCommands c
                 ShareGroupRules.blockedByDeadLetters(facts, commands, _ -> true),
                 GroupRules.ofAll(facts, commands, tables.groups(), false),
                 new TableRules(facts, tables, commands).findings(false),
-                new SecurityRules(facts.brokers(), securityLegacy, commands).findings(),
+                new SecurityRules(facts.brokers()).findings(),
                 traffic.unmeasured(true)));
     }
 

@@ -70,7 +70,6 @@ public final class Explainer {
     /** A healthy cluster has no warnings or problems. */
     public Explanation cluster() {
         return explain("Is anything wrong with the cluster?", (survey, next) -> {
-            boolean securityLegacy = survey.isSecurityLegacy();
             var mirrors = new MirrorRules(survey.mirrors(List.of()), next);
             TableFacts tables = survey.tables("");
             ClusterFacts facts = survey.cluster(tables.groups());
@@ -78,7 +77,7 @@ public final class Explainer {
             Set<String> topics =
                     facts.partitions().stream().map(PartitionView::topic).collect(Collectors.toSet());
             return rules(survey.deletedTopics(topics, null), next)
-                    .addToCluster(mirrors.addToCluster(diagnosis.cluster(securityLegacy)));
+                    .addToCluster(mirrors.addToCluster(diagnosis.cluster()));
         });
     }
 

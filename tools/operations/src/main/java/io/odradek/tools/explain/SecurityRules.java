@@ -7,31 +7,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/**
- * Diagnoses nodes that are less strict than their security settings suggest. Pure.
- *
- * @param legacy whether the cluster is known to be at {@code security.version} 0
- */
-record SecurityRules(List<BrokerFacts> brokers, boolean legacy, SuggestedCommands commands) {
+/** Diagnoses nodes that are less strict than their security settings suggest. Pure. */
+record SecurityRules(List<BrokerFacts> brokers) {
     List<Finding> findings() {
         List<Finding> findings = new ArrayList<>();
-        String raise = commands.of("features", "upgrade --feature ?", NodeSecurity.FEATURE + "=1");
-        where(node -> legacy && node.ignoresAclsIfLegacy())
-                .ifPresent(ids -> findings.add(Finding.problem(
-                        "acls-not-enforced",
-                        "ACLs are not enforced on %s, so every client may do everything there: super.users is not set, and the cluster was formatted by an earlier release and is at security.version 0."
-                                .formatted(ids),
-                        "Add the ACLs that clients need; authorizer.audit.only=true logs the missing ones. Set super.users on every node, and upgrade all nodes. Then:",
-                        raise)));
-        where(node -> legacy && node.acceptsPlaintextIfLegacy())
-                .ifPresent(ids -> findings.add(Finding.problem(
-                        "controller-plaintext",
-                        ("The controller listener has ssl.client.auth=requested on %s, and the cluster is"
-                                        + " at security.version 0. Controllers with this setting accept plaintext peers and"
-                                        + " give them full access.")
-                                .formatted(ids),
-                        "Make sure that every node reaches the controllers by SSL, and upgrade all nodes. Then:",
-                        raise)));
         where(node -> node.isTrue(NodeSecurity.ALLOW_PLAINTEXT))
                 .ifPresent(
                         ids -> findings.add(

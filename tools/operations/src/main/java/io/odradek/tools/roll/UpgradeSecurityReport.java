@@ -10,8 +10,8 @@ import java.util.function.Predicate;
 import org.apache.kafka.common.acl.AclBinding;
 
 /**
- * Lists the security checks that become stricter in a cluster when it is upgraded from release 1 or 2, and when
- * {@code security.version} is then raised. It also warns of the REST proxy's change after release 3. Pure.
+ * Lists the security checks that become stricter in a cluster when it is upgraded from release 1 or 2, or at
+ * {@code security.version} 0. It also warns of the REST proxy's change after release 3. Pure.
  *
  * @param brokers the brokers whose configuration could be read
  * @param unreadable the other unfenced brokers
@@ -94,8 +94,8 @@ record UpgradeSecurityReport(
         }
         List<String> atLevel = items(AT_LEVEL, _ -> legacy);
         if (!atLevel.isEmpty()) {
-            lines.add("After the upgrade, kafka-features.sh upgrade --feature %s=1 will tighten:"
-                    .formatted(NodeSecurity.FEATURE));
+            lines.add(
+                    "This cluster is at %s 0, whose exceptions end with the upgrade:".formatted(NodeSecurity.FEATURE));
             lines.addAll(atLevel);
         }
         if (legacy && !unreadable.isEmpty()) {

@@ -18,27 +18,12 @@ final class SecurityRulesTest {
         fixture.broker(id, false, Reachability.ANSWERS, all);
     }
 
-    private String alarms(boolean legacy) {
-        return FactsFixture.alarms(fixture.rules().cluster(legacy));
-    }
-
-    @Test
-    void theLegacyBehavioursAreProblemsUntilTheLevelIsRaised() {
-        broker(
-                1,
-                Map.of(
-                        "authorizer.class.name", STANDARD,
-                        "controller.listener.names", "CONTROLLER",
-                        "listener.security.protocol.map", "CONTROLLER:SSL",
-                        "listener.name.controller.ssl.client.auth", "requested"));
-        assertEquals("acls-not-enforced! controller-plaintext!", alarms(true));
-        assertEquals("", alarms(false));
-    }
-
     @Test
     void migrationSettingsAndABrokerWithoutTheAuthorizerAreWarnings() {
         broker(1, Map.of("authorizer.class.name", STANDARD, "authorizer.audit.only", "true"));
         broker(2, Map.of("controller.listener.allow.plaintext", "true"));
-        assertEquals("controller-plaintext acls-audit-only authorizer-missing", alarms(true));
+        assertEquals(
+                "controller-plaintext acls-audit-only authorizer-missing",
+                FactsFixture.alarms(fixture.rules().cluster()));
     }
 }

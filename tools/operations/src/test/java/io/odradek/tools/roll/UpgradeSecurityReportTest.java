@@ -77,7 +77,7 @@ final class UpgradeSecurityReportTest {
     }
 
     @Test
-    void anUpgradedNodeHasOnlyWhatTheLevelTightens() {
+    void aLaterReleaseHasOnlyWhatLevel0Excepted() {
         node.put(NodeSecurity.AUDIT_ONLY, "false");
         node.put(MAP, "PLAINTEXT:PLAINTEXT,CONTROLLER:SSL");
         node.put("listener.name.controller.ssl.client.auth", "requested");

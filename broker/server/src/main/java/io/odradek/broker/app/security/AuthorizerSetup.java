@@ -16,8 +16,6 @@ import io.odradek.config.node.NodePrincipals;
 import io.odradek.config.node.NodeTopology;
 import io.odradek.config.security.AuthorizerKeys;
 import io.odradek.config.security.SecurityKeys;
-import io.odradek.controller.image.ClusterImage;
-import io.odradek.controller.image.SecurityLevel;
 import io.odradek.controller.runtime.ForwardChecks;
 import io.odradek.wire.plugin.AuthorizerPlugin;
 import java.util.List;
@@ -144,30 +142,18 @@ public final class AuthorizerSetup {
                 config.get(ReplicationKeys.AUTO_CREATE_TOPICS));
     }
 
-    /** Logs an error if this broker enforces no ACL in a cluster of an earlier release; {@code image} must be current. */
-    public static void reportLegacy(BrokerConfig config, ClusterImage image) {
-        if (mode(config) == Authorizer.Mode.ENFORCE_UNLESS_LEGACY && SecurityLevel.isLegacy(image)) {
-            LOG.error("This broker has no super.users, {}", SecurityLevel.ACLS_NOT_ENFORCED);
-        }
-    }
-
     private static void warnAboutSettings(BrokerConfig config) {
         if (mode(config) == Authorizer.Mode.AUDIT_ONLY) {
             LOG.warn(
                     "authorizer.audit.only is true: this node denies nothing, and every client may change ACLs. The logger 'audit' shows what it would deny.");
-        } else if (mode(config) == Authorizer.Mode.ENFORCE_UNLESS_LEGACY) {
+        } else if (AuthorizerKeys.hasNoAdministrator(config.given())) {
             LOG.warn(
-                    "super.users is empty: while ACLs are enforced, only a principal with an ACL for Alter on the cluster can change them. Set super.users=User:NAME to have an administrator.");
+                    "super.users is empty, so only a principal with an ACL for Alter on the cluster can change ACLs. Set super.users=User:NAME to have an administrator.");
         }
     }
 
     private static Authorizer.Mode mode(BrokerConfig config) {
-        if (config.get(AuthorizerKeys.AUDIT_ONLY)) {
-            return Authorizer.Mode.AUDIT_ONLY;
-        }
-        return AuthorizerKeys.wasNotEnforced(config.given())
-                ? Authorizer.Mode.ENFORCE_UNLESS_LEGACY
-                : Authorizer.Mode.ENFORCE;
+        return config.get(AuthorizerKeys.AUDIT_ONLY) ? Authorizer.Mode.AUDIT_ONLY : Authorizer.Mode.ENFORCE;
     }
 
     private static Authorizer.Policy policy(

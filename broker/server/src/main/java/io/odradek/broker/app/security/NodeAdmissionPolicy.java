@@ -12,12 +12,10 @@ import io.odradek.config.node.NodeTopology;
 import io.odradek.config.security.AuthorizerKeys;
 import io.odradek.config.security.SecurityKeys;
 import io.odradek.controller.image.ClusterImage;
-import io.odradek.controller.image.SecurityLevel;
 import io.odradek.controller.server.ControlAccess;
 import io.odradek.wire.runtime.ControlPeer;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,7 +32,7 @@ final class NodeAdmissionPolicy implements ControllerAdmission {
 
     private final String listener;
     private final boolean byCertificate;
-    private final TlsConfigurer.PlaintextPeers plaintext;
+    private final boolean allowsPlaintext;
     private final boolean alsoAnonymous;
     private final Predicate<String> isOwnUser;
     private final ControlAccess.ListenerContext listenerContext;
@@ -43,7 +41,6 @@ final class NodeAdmissionPolicy implements ControllerAdmission {
     private final String authorizer;
     private final boolean allowEveryone;
     private final NodeAcls acls = new NodeAcls();
-    private final AtomicBoolean reportedLegacy = new AtomicBoolean();
 
     /**
      * @param isOwnUser tests whether a user name is this node's own
@@ -56,7 +53,7 @@ final class NodeAdmissionPolicy implements ControllerAdmission {
         TlsConfigurer tls = new TlsConfigurer(config, plan);
         this.listener = plan.controllerListenerName();
         this.byCertificate = "SSL".equals(plan.protocols().get(listener));
-        this.plaintext = tls.plaintextPeers();
+        this.allowsPlaintext = tls.allowsPlaintextPeers();
         this.alsoAnonymous = tls.controllerPeersAreAnonymous();
         this.isOwnUser = isOwnUser;
         this.listenerContext = listenerContext;
@@ -66,17 +63,12 @@ final class NodeAdmissionPolicy implements ControllerAdmission {
         this.allowEveryone = config.get(SecurityKeys.ALLOW_EVERYONE);
     }
 
-    /** Logs at startup how a listener that has a keystore treats plaintext peers. */
+    /** Warns at startup if a listener that has a keystore admits plaintext peers. */
     void reportPlaintext(boolean hasKeystore) {
-        if (plaintext == TlsConfigurer.PlaintextPeers.ALWAYS && hasKeystore) {
+        if (allowsPlaintext && hasKeystore) {
             LOG.warn(
                     "The controller listener {} gives full permissions to plaintext peers. Once every"
                             + " node uses TLS, map it to SSL and remove {}.",
-                    listener,
-                    NodeKeys.CONTROLLER_ALLOWS_PLAINTEXT.name());
-        } else if (plaintext == TlsConfigurer.PlaintextPeers.WHILE_LEGACY && !allowsPlaintext()) {
-            LOG.info(
-                    "The controller listener {} requires TLS and a certificate, although its ssl.client.auth is requested. {}=true admits plaintext peers during a migration.",
                     listener,
                     NodeKeys.CONTROLLER_ALLOWS_PLAINTEXT.name());
         }
@@ -84,17 +76,7 @@ final class NodeAdmissionPolicy implements ControllerAdmission {
 
     @Override
     public boolean allowsPlaintext() {
-        boolean legacy = plaintext == TlsConfigurer.PlaintextPeers.WHILE_LEGACY
-                && listenerContext.securityLegacy().getAsBoolean();
-        if (legacy && !reportedLegacy.getAndSet(true)) {
-            LOG.error(
-                    "The controller listener {} gives full permissions to plaintext peers, because its"
-                            + " ssl.client.auth is requested and {} is 0. Once every node uses TLS, run: {}",
-                    listener,
-                    SecurityLevel.FEATURE,
-                    SecurityLevel.UPGRADE_COMMAND);
-        }
-        return legacy || plaintext == TlsConfigurer.PlaintextPeers.ALWAYS;
+        return allowsPlaintext;
     }
 
     @Override
@@ -141,7 +123,7 @@ final class NodeAdmissionPolicy implements ControllerAdmission {
         return authorizer.equals(AuthorizerKeys.STANDARD) && !superUsers.contains(principal);
     }
 
-    /** At {@code security.version} 0, ACLs may not be enforced, so any client may have written them. */
+    /** At {@code security.version} 0, ACLs were not always enforced, so any client may have written them. */
     private boolean admitsByAcl() {
         return authorizer.equals(AuthorizerKeys.STANDARD)
                 && !listenerContext.securityLegacy().getAsBoolean();

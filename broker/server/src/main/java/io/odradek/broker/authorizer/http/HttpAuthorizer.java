@@ -58,8 +58,7 @@ public final class HttpAuthorizer {
         @Nullable PluginAuthorizer plugin = authorizer.plugin();
         String principal = requester.principal().toString();
         Authorizer.Policy policy = authorizer.policy();
-        if (authorizer.isSuspended(image)
-                || (plugin == null && policy.superUsers().contains(principal))) {
+        if (plugin == null && policy.superUsers().contains(principal)) {
             return Collections.nCopies(permissions.size(), true);
         }
         List<Boolean> decisions = new ArrayList<>(permissions.size());

@@ -46,14 +46,14 @@ final class NodeAdmissionPolicyTest {
     }
 
     @Test
-    void requestedAdmitsPlaintextOnlyUntilTheLevelIsRaised() {
-        legacy.set(true);
-        NodeAdmissionPolicy nodes = nodes("listener.name.controller.ssl.client.auth=requested");
-        assertTrue(nodes.allowsPlaintext() && admits(nodes, PLAINTEXT));
-        assertFalse(admits(nodes("ssl.client.auth=requested"), PLAINTEXT));
-        assertFalse(admits(nodes(), PLAINTEXT));
-        legacy.set(false);
-        assertFalse(nodes.allowsPlaintext() || admits(nodes, PLAINTEXT));
+    void requestedAdmitsNoPlaintextAtAnyLevel() {
+        for (boolean isLegacy : new boolean[] {true, false}) {
+            legacy.set(isLegacy);
+            NodeAdmissionPolicy nodes = nodes("listener.name.controller.ssl.client.auth=requested");
+            assertFalse(nodes.allowsPlaintext() || admits(nodes, PLAINTEXT));
+            assertFalse(admits(nodes(), PLAINTEXT));
+            assertTrue(admits(nodes("controller.listener.allow.plaintext=true"), PLAINTEXT));
+        }
     }
 
     @Test

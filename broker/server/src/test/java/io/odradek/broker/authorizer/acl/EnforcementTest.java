@@ -10,8 +10,6 @@ import io.odradek.broker.authorizer.Authorizer;
 import io.odradek.broker.authorizer.AuthorizingTestNode;
 import io.odradek.controller.image.AccessImage.Acl;
 import io.odradek.controller.image.AclFilter;
-import io.odradek.controller.image.ImageRecords;
-import io.odradek.controller.image.SecurityLevel;
 import io.odradek.wire.codec.Request;
 import io.odradek.wire.compat.BrokerTokens;
 import io.odradek.wire.compat.IncarnationIds;
@@ -121,14 +119,6 @@ final class EnforcementTest {
                 ANONYMOUS, INTERNAL, BrokerTokens.clientId(2, BrokerTokens.of(2, INCARNATION)), produce("dlq")));
         assertEquals(1, node.outcomes.size());
         assertTrue(node.outcomes.getFirst().toString().startsWith("closed"));
-    }
-
-    @Test
-    void aLegacyClusterEnforcesFromTheMomentItsLevelIsRaised() {
-        AuthorizingTestNode legacy = new AuthorizingTestNode(Authorizer.Mode.ENFORCE_UNLESS_LEGACY, null);
-        assertTrue(legacy.send(ANNA, produce("orders")));
-        legacy.apply(ImageRecords.feature(SecurityLevel.FEATURE, 1));
-        assertFalse(legacy.send(ANNA, produce("orders")));
     }
 
     @Test

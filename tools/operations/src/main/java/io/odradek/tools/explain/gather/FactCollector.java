@@ -2,7 +2,6 @@ package io.odradek.tools.explain.gather;
 
 import io.odradek.client.ClientLibrary;
 import io.odradek.common.id.ReservedTopics;
-import io.odradek.tools.cluster.NodeSecurity;
 import io.odradek.tools.explain.facts.BrokerFacts;
 import io.odradek.tools.explain.facts.BrokerReports;
 import io.odradek.tools.explain.facts.BrokerStatus;
@@ -112,17 +111,6 @@ public final class FactCollector {
                         .filter(address -> !address.isWildcard() && address.port() > 0)
                         .toList(),
                 timing.timeout());
-    }
-
-    /**
-     * Whether the cluster is at {@code security.version} 0. The level is only read if a broker's config makes it
-     * relevant.
-     */
-    public boolean isSecurityLegacy() {
-        return brokers.stream()
-                        .map(broker -> new NodeSecurity(broker.settings().values()))
-                        .anyMatch(node -> node.ignoresAclsIfLegacy() || node.acceptsPlaintextIfLegacy())
-                && nodes.isSecurityLegacy();
     }
 
     /**

@@ -1,6 +1,5 @@
 package io.odradek.tools.explain.gather;
 
-import io.odradek.tools.cluster.NodeSecurity;
 import io.odradek.tools.explain.facts.BrokerFacts;
 import io.odradek.tools.explain.facts.MetricSeries;
 import io.odradek.tools.explain.facts.NodeAddress;
@@ -20,7 +19,6 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.DescribeClusterOptions;
 import org.apache.kafka.clients.admin.DescribeConfigsOptions;
-import org.apache.kafka.clients.admin.DescribeFeaturesOptions;
 import org.apache.kafka.clients.admin.DescribeLogDirsOptions;
 import org.apache.kafka.clients.admin.DescribeMetadataQuorumOptions;
 import org.apache.kafka.clients.admin.ListPartitionReassignmentsOptions;
@@ -144,16 +142,6 @@ record NodeFactSource(Admin admin, HedgedAdminCalls calls) {
                                 .reassignments())
                 .ifPresent(moves -> moves.forEach((partition, move) -> adding.put(partition, move.addingReplicas())));
         return new QuorumFacts.Available(QuorumView.of(info), adding);
-    }
-
-    /** Returns false, and records a missing fact, if the feature levels cannot be read. */
-    boolean isSecurityLegacy() {
-        return calls.one(
-                        "the feature levels",
-                        ms -> admin.describeFeatures(new DescribeFeaturesOptions().timeoutMs(ms))
-                                .featureMetadata())
-                .map(NodeSecurity::isLegacy)
-                .orElse(false);
     }
 
     Map<Integer, List<LogDirView>> directories(Collection<Integer> brokers) {
