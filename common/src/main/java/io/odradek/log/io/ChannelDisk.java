@@ -11,6 +11,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -24,11 +25,11 @@ final class ChannelDisk implements Disk {
      */
     private final boolean dsyncIsDurable;
 
-    ChannelDisk() {
-        this(System.getProperty("os.name", ""));
-    }
+    private final PosixFiles.Access access;
 
-    ChannelDisk(String osName) {
+    /** @param access who may use the files and directories that it creates */
+    ChannelDisk(String osName, PosixFiles.Access access) {
+        this.access = access;
         dsyncIsDurable = osName.equals("Linux");
         SystemErrors.load();
     }
@@ -62,12 +63,15 @@ final class ChannelDisk implements Disk {
         }
     }
 
-    private static FileChannel channel(Path path, Mode mode) throws IOException {
+    private FileChannel channel(Path path, Mode mode) throws IOException {
         return switch (mode) {
             case READ -> FileChannel.open(path, StandardOpenOption.READ);
             case READ_WRITE, BLOCKS -> FileChannel.open(path, StandardOpenOption.READ, StandardOpenOption.WRITE);
             case CREATE ->
-                FileChannel.open(path, StandardOpenOption.READ, StandardOpenOption.WRITE, StandardOpenOption.CREATE);
+                FileChannel.open(
+                        path,
+                        Set.of(StandardOpenOption.READ, StandardOpenOption.WRITE, StandardOpenOption.CREATE),
+                        access.ofFile(path));
         };
     }
 
@@ -95,7 +99,7 @@ final class ChannelDisk implements Disk {
     @Override
     public void createDirectories(Path directory) throws IOException {
         try {
-            Files.createDirectories(directory);
+            Files.createDirectories(directory, access.ofDirectory(directory));
         } catch (FileSystemException e) {
             throw SystemErrors.classify(directory, e);
         }

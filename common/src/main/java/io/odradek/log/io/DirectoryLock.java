@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * An exclusive lock on a directory, held on its {@code .lock} file as in Apache Kafka. The operating system releases it
@@ -29,8 +30,10 @@ public final class DirectoryLock implements AutoCloseable {
     @SuppressWarnings("UnusedVariable") // Closing the channel releases the lock.
     public static Optional<DirectoryLock> tryLock(Path directory) throws IOException {
         Path file = directory.resolve(FILE_NAME);
-        FileChannel channel =
-                FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
+        FileChannel channel = FileChannel.open(
+                file,
+                Set.of(StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE),
+                PosixFiles.Access.OWNER.ofFile(file));
         try {
             FileLock lock = channel.tryLock();
             if (lock != null) {

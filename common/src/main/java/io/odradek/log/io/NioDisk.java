@@ -17,8 +17,17 @@ public final class NioDisk extends WrappedDisk {
     /** Taken from the JDK's file system, because a wrong {@code os.name} must not switch off directory fsyncs. */
     static final boolean WINDOWS = FileSystems.getDefault().getSeparator().equals("\\");
 
+    /** Only their owner can use the files and directories that it creates, because they may hold records and secrets. */
     public NioDisk() {
-        super(WINDOWS ? new WindowsDisk(new ChannelDisk()) : new ChannelDisk());
+        this(PosixFiles.Access.OWNER);
+    }
+
+    public NioDisk(PosixFiles.Access access) {
+        this(new ChannelDisk(System.getProperty("os.name", ""), access));
+    }
+
+    private NioDisk(ChannelDisk channels) {
+        super(WINDOWS ? new WindowsDisk(channels) : channels);
     }
 
     @Override

@@ -4,14 +4,67 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
 
 /**
- * The file operations that only POSIX systems have. Elsewhere they fail with a {@link BlockedPathException} that says
+ * The file operations that only POSIX systems have. Elsewhere those that a caller relies on fail with a {@link BlockedPathException} that says
  * so, instead of the JDK's unchecked exception. Stateless.
  */
 public final class PosixFiles {
+    private static final int STICKY = 01000;
+
+    /** Who may use a file, at most. The umask can narrow that. */
+    public enum Access {
+        OWNER("rw-------", "rwx------", 0077),
+        GROUP("rw-rw----", "rwxrwx---", 0007);
+
+        private final String file;
+        private final String directory;
+        private final int excluded;
+
+        Access(String file, String directory, int excluded) {
+            this.file = file;
+            this.directory = directory;
+            this.excluded = excluded;
+        }
+
+        /** The attributes with which to create a file; none without POSIX permissions. */
+        public FileAttribute<?>[] ofFile(Path path) {
+            return attributes(path, file);
+        }
+
+        public FileAttribute<?>[] ofDirectory(Path path) {
+            return attributes(path, directory);
+        }
+    }
+
     private PosixFiles() {}
+
+    private static FileAttribute<?>[] attributes(Path path, String permissions) {
+        return hasPermissions(path)
+                ? new FileAttribute<?>[] {
+                    PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(permissions))
+                }
+                : new FileAttribute<?>[0];
+    }
+
+    /** Removes the permissions beyond {@code access}; does nothing without POSIX permissions. */
+    public static void restrict(Path path, Access access) throws IOException {
+        int mode = mode(path);
+        if ((mode & access.excluded) != 0) {
+            Files.setAttribute(path, "unix:mode", mode & ~access.excluded);
+        }
+    }
+
+    /** Whether {@code directory} is meant for all users, as {@code /tmp} is. */
+    public static boolean isPublicDirectory(Path directory) throws IOException {
+        return (mode(directory) & STICKY) != 0;
+    }
+
+    private static int mode(Path path) throws IOException {
+        return hasView(path, "unix") ? (int) Files.getAttribute(path, "unix:mode") & 07777 : 0;
+    }
 
     /** Whether the file system of {@code path} has POSIX permissions. */
     public static boolean hasPermissions(Path path) {

@@ -12,7 +12,6 @@ import io.odradek.iceberg.catalog.EmbeddedWarehouse;
 import io.odradek.iceberg.catalog.RestWarehouse;
 import io.odradek.iceberg.catalog.Warehouse;
 import io.odradek.iceberg.row.RecordConverter;
-import io.odradek.log.io.NioDisk;
 import io.odradek.tools.cli.CommandException;
 import java.io.IOException;
 import java.util.HashMap;
@@ -149,7 +148,7 @@ record WorkerConfig(Map<String, String> properties) {
 
     Warehouse warehouse(ClusterTables cluster) {
         return catalog().isEmpty()
-                ? new EmbeddedWarehouse(cluster, properties, store -> ObjectStores.open(store, new NioDisk()))
+                ? new EmbeddedWarehouse(cluster, properties, ObjectStores::open)
                 : new RestWarehouse(catalog(), RESTCatalog::new);
     }
 

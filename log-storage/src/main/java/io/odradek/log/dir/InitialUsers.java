@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
  */
 public record InitialUsers(List<User> users) {
 
-    static final String FILE_NAME = "initial-users";
+    public static final String FILE_NAME = "initial-users";
     public static final InitialUsers NONE = new InitialUsers(List.of());
 
     private static final String BYTES = "([A-Za-z0-9+/]+=*)";

@@ -17,7 +17,7 @@ final class ChannelDiskTest {
         Path journal = Files.createFile(directory.resolve("journal"));
         Path events = directory.resolve("events.jfr");
         try (var recording = new Recording();
-                DiskFile file = new ChannelDisk("Mac OS X").open(journal, Disk.Mode.BLOCKS)) {
+                DiskFile file = new ChannelDisk("Mac OS X", PosixFiles.Access.OWNER).open(journal, Disk.Mode.BLOCKS)) {
             recording.enable("jdk.FileForce").withoutThreshold();
             recording.start();
             file.write(ByteBuffer.allocate(Disk.BLOCK_BYTES), 0);

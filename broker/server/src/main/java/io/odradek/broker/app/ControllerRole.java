@@ -32,9 +32,6 @@ import org.slf4j.LoggerFactory;
 final class ControllerRole {
     private static final Logger LOG = LoggerFactory.getLogger(ControllerRole.class);
 
-    /** Apache Kafka's name for the directory of the metadata log. */
-    private static final String METADATA_LOG = "__cluster_metadata-0";
-
     /**
      * A marker file next to the metadata log, written at the first start. Holds the id of the directory in which the
      * log was created.
@@ -58,7 +55,7 @@ final class ControllerRole {
             throws StartupException {
         Listener listener =
                 plan.controllerListener().orElseThrow(() -> new StartupException("There is no controller listener."));
-        Path directory = plan.metadataDir().resolve(METADATA_LOG);
+        Path directory = plan.metadataDir().resolve(NodeDirectories.METADATA_LOG);
         Path marker = plan.metadataDir().resolve(LOG_MARKER_FILE);
         try {
             disk.createDirectories(directory);

@@ -6,8 +6,10 @@ import io.odradek.common.objectstore.ObjectStoreConfig;
 import io.odradek.common.objectstore.ObjectStoreException;
 import io.odradek.common.objectstore.StoreLocation;
 import io.odradek.common.plugin.IsolatedClassLoader;
+import io.odradek.log.io.DataDirectories;
 import io.odradek.log.io.Disk;
 import io.odradek.log.io.NioDisk;
+import io.odradek.log.io.PosixFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -29,7 +31,19 @@ public final class ObjectStores {
      * @throws ObjectStoreException if a setting is invalid or cannot be enforced; the message names its key
      */
     public static ObjectStore open(Map<String, String> properties) {
-        return open(new ObjectStoreConfig(properties), new NioDisk());
+        return open(new ObjectStoreConfig(properties));
+    }
+
+    /** A directory's group can use its objects, because table workers and query engines may run as other users. */
+    public static ObjectStore open(ObjectStoreConfig config) {
+        Disk disk = new NioDisk(PosixFiles.Access.GROUP);
+        if (!(config.location() instanceof StoreLocation.Directory directory)) {
+            return open(config, disk);
+        }
+        return open(config, () -> {
+            DataDirectories.closeToOthers(disk, directory.root());
+            return new DirectoryStore(disk, directory, System::currentTimeMillis);
+        });
     }
 
     public static ObjectStore open(ObjectStoreConfig config, Disk disk) {

@@ -1,11 +1,9 @@
 package io.odradek.tools.transfer;
 
 import io.odradek.log.dir.ReplicaFolder;
-import io.odradek.log.dir.TransferFiles;
 import io.odradek.log.io.CaseSensitiveDisk;
 import io.odradek.log.io.Disk;
 import io.odradek.log.io.NioDisk;
-import io.odradek.log.io.PosixFiles;
 import io.odradek.tools.cli.CommandException;
 import io.odradek.wire.control.inventory.StoredMetadata;
 import io.odradek.wire.offline.OfflineController;
@@ -20,14 +18,6 @@ public final class NodeFiles {
     public static final String METADATA_LOG = SourceNode.METADATA_LOG;
 
     private NodeFiles() {}
-
-    /** Like {@link TransferFiles#write}, but only the owner can read the file. For content with user credentials. */
-    public static void writePrivately(Disk disk, Path file, byte[] content) throws IOException {
-        Path tempFile = file.resolveSibling(file.getFileName() + ".tmp");
-        disk.delete(tempFile);
-        PosixFiles.createFile(tempFile, "rw-------");
-        TransferFiles.write(disk, file, content);
-    }
 
     /** Fails if {@code entry} of a log directory is a partition under an alias, whose records would be left out. */
     public static void rejectAlias(Path entry) {

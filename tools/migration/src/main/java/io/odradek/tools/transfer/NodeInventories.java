@@ -33,7 +33,7 @@ record NodeInventories(SortedMap<Integer, Inventory> nodes) {
     static Path write(Disk disk, Path directory, Inventory local) throws IOException {
         disk.createDirectories(directory);
         Path file = directory.resolve("node-" + local.getNodeId() + SUFFIX);
-        NodeFiles.writePrivately(disk, file, local.toByteArray());
+        TransferFiles.write(disk, file, local.toByteArray());
         return file;
     }
 

@@ -3,7 +3,6 @@ package io.odradek.tools.recovery;
 import io.odradek.log.dir.TransferFiles;
 import io.odradek.log.io.Disk;
 import io.odradek.tools.cli.CommandException;
-import io.odradek.tools.transfer.NodeFiles;
 import io.odradek.wire.control.recovery.RecoveryInventory;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -18,7 +17,7 @@ record InventoryDirectory(Disk disk, Path directory) {
     Path write(RecoveryInventory inventory) throws IOException {
         disk.createDirectories(directory);
         Path file = directory.resolve("node-" + inventory.getNodeId() + SUFFIX);
-        NodeFiles.writePrivately(disk, file, inventory.toByteArray());
+        TransferFiles.write(disk, file, inventory.toByteArray());
         return file;
     }
 

@@ -122,7 +122,7 @@ final class NodeRecovery {
             }
             new ReplicaAdoption(disk, node, generation).undo(earlier.get().getRenamesList());
         }
-        NodeFiles.writePrivately(disk, unfinished, state.toByteArray());
+        TransferFiles.write(disk, unfinished, state.toByteArray());
         new ReplicaAdoption(disk, node, generation).apply(state.getRenamesList());
         if (node.storage().isController()) {
             replaceMetadataLog(plan.snapshot(), new ReplacedFiles(disk, node.metadataDir(), generation));

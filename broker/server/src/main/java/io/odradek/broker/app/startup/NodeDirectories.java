@@ -2,8 +2,11 @@ package io.odradek.broker.app.startup;
 
 import io.odradek.config.node.NodeTopology;
 import io.odradek.log.dir.ApacheDirectory;
+import io.odradek.log.dir.InitialUsers;
 import io.odradek.log.dir.MetaProperties;
 import io.odradek.log.dir.RecoveryFiles;
+import io.odradek.log.dir.TransferFiles;
+import io.odradek.log.io.DataDirectories;
 import io.odradek.log.io.DirectoryLock;
 import io.odradek.log.io.Disk;
 import java.io.IOException;
@@ -30,14 +33,16 @@ import org.slf4j.LoggerFactory;
  */
 public record NodeDirectories(String clusterId, Map<Path, UUID> ids, UUID metadataId, List<DirectoryLock> locks)
         implements AutoCloseable {
+    /** Apache Kafka's name for the directory of the metadata log. */
+    public static final String METADATA_LOG = "__cluster_metadata-0";
+
     private static final Logger LOG = LoggerFactory.getLogger(NodeDirectories.class);
 
     /**
      * @param config the configuration file, for the format command in error messages
      */
     public static NodeDirectories open(Disk disk, NodeTopology plan, Path config) throws StartupException {
-        Set<Path> all = new LinkedHashSet<>(plan.logDirs());
-        all.add(plan.metadataDir());
+        Set<Path> all = directoriesOf(plan);
         rejectApacheDirectories(disk, all);
         rejectUnfinishedRecovery(disk, plan.metadataDir());
         rejectUnfinishedRestore(disk, all);
@@ -79,6 +84,23 @@ public record NodeDirectories(String clusterId, Map<Path, UUID> ids, UUID metada
             closeAll(locks);
             throw e;
         }
+    }
+
+    /** Closes a node's records to users outside its group, and its passwords and keys to all but its own. */
+    public static void restrictAccess(Disk disk, NodeTopology plan) {
+        for (Path directory : directoriesOf(plan)) {
+            DataDirectories.closeToOthers(disk, directory);
+            for (String name : List.of(
+                    METADATA_LOG, InitialUsers.FILE_NAME, TransferFiles.INITIAL_METADATA, RecoveryFiles.BACKUP)) {
+                DataDirectories.makePrivate(disk, directory.resolve(name));
+            }
+        }
+    }
+
+    private static Set<Path> directoriesOf(NodeTopology plan) {
+        Set<Path> all = new LinkedHashSet<>(plan.logDirs());
+        all.add(plan.metadataDir());
+        return all;
     }
 
     private static void rejectUnfinishedRecovery(Disk disk, Path metadataDir) throws StartupException {
@@ -143,8 +165,7 @@ public record NodeDirectories(String clusterId, Map<Path, UUID> ids, UUID metada
         }
         if (found.isEmpty()) {
             throw new StartupException(
-                    ("The directory %s is not formatted. Format it once, using the same cluster id on all"
-                                    + " nodes:%n%s")
+                    "The directory %s is not formatted. If it has held data, mount its disk or correct its path. If it is new, format it once, using the same cluster id on all nodes:%n%s"
                             .formatted(directory, formatCommand(config, findClusterId(disk, all))));
         }
         return found.get();

@@ -8,7 +8,6 @@ import io.odradek.common.objectstore.StoreProperties;
 import io.odradek.common.objectstore.runtime.ObjectStores;
 import io.odradek.config.node.BrokerConfig;
 import io.odradek.config.node.NodeTopology;
-import io.odradek.log.io.NioDisk;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,7 +34,7 @@ public final class ObjectStoreSetup {
         }
         LOG.info("Tiered storage uses the object store {}.", store.location());
         // Not the node's Disk: the store's files belong to the whole cluster.
-        return ObjectStores.open(store, new NioDisk());
+        return ObjectStores.open(store);
     }
 
     private static void check(StoreLocation.Directory directory, NodeTopology plan) throws StartupException {

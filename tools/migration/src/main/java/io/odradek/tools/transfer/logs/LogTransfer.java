@@ -5,6 +5,7 @@ import io.odradek.log.batch.BatchBuilder;
 import io.odradek.log.io.Disk;
 import io.odradek.log.io.DiskFile;
 import io.odradek.log.io.LinkedDisk;
+import io.odradek.log.io.PosixFiles;
 import io.odradek.log.partition.AppendOutcome;
 import io.odradek.log.partition.LogConfig;
 import io.odradek.log.partition.OpenInfo;
@@ -28,6 +29,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
 
 /**
@@ -289,7 +291,10 @@ public final class LogTransfer {
             return;
         }
         try (FileChannel in = FileChannel.open(source);
-                FileChannel out = FileChannel.open(target, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
+                FileChannel out = FileChannel.open(
+                        target,
+                        Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
+                        PosixFiles.Access.OWNER.ofFile(target))) {
             while (out.position() < bytes) {
                 if (in.transferTo(out.position(), bytes - out.position(), out) == 0) {
                     throw new EOFException(source + " shrank while it was copied: stop the node that uses it");
