@@ -24,15 +24,20 @@ log_format=${ODRADEK_LOG_FORMAT:-}
 log_format=${log_format//[[:space:]]/}
 case ${log_format:-text} in
   [Tt][Ee][Xx][Tt]|[Jj][Ss][Oo][Nn]) ;;
-  *) echo "WARNING: ODRADEK_LOG_FORMAT is '$log_format', which is neither text nor json; logging as text." >&2 ;;
+  *) die "ODRADEK_LOG_FORMAT is '$log_format': it must be text or json." ;;
 esac
 
-if [ $# = 0 ] && [ "$(property "$config" format.new.node)" = true ]; then
-  dir=$(property "$config" log.dirs)
-  if [ -n "$dir" ] && [ ! -e "$dir/meta.properties" ]; then
-    id=$(head -c 16 /dev/urandom | base64 | tr -d '=' | tr '+/' 'Aa')
-    "$ODRADEK_HOME/bin/kafka-storage.sh" format --standalone --new-node -t "$id" -c "$config" || exit 1
-  fi
+# Only the tutorial's node becomes a new cluster by itself. Any other empty directory may be a disk that is not mounted, and another
+# controller's address means that there are other nodes.
+tutorial_dir=/tmp/odradek-combined-logs
+is_new_tutorial_node() {
+  [ "$(property "$config" format.new.node)" = true ] && [ "$(property "$config" log.dirs)" = "$tutorial_dir" ] \
+    && [ -z "$(property "$config" metadata.log.dir)$(ls -A "$tutorial_dir" 2> /dev/null)" ] \
+    && [[ $(property "$config" controller.quorum.bootstrap.servers) =~ ^(localhost|127\.0\.0\.1):[0-9]+$ ]]
+}
+if [ $# = 0 ] && is_new_tutorial_node; then
+  id=$(head -c 16 /dev/urandom | base64 | tr -d '=' | tr '+/' 'Aa')
+  "$ODRADEK_HOME/bin/kafka-storage.sh" format --standalone --new-node -t "$id" -c "$config" || exit 1
 fi
 
 java=$(find_java) || exit 1

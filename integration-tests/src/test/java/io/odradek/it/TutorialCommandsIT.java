@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Properties;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.testcontainers.containers.GenericContainer;
 import org.testcontainers.utility.DockerImageName;
 
@@ -51,6 +53,8 @@ final class TutorialCommandsIT {
                 }
             }
         }
+        Path start = home.resolve("bin/kafka-server-start.sh");
+        Files.writeString(start, Files.readString(start).replace("=/tmp/", "=" + directory + "/"));
         Files.createSymbolicLink(home.resolve("libs"), dist.home().resolve("libs"));
         Path connect = home.resolve("config/connect-standalone.properties");
         Files.writeString(connect, Files.readString(connect) + "listeners=http://127.0.0.1:0\n");
@@ -139,6 +143,32 @@ final class TutorialCommandsIT {
                 "status " + unit.getProperty("SuccessExitStatus"))) {
             assertTrue(out.contains(expected), () -> expected + " is not in\n" + out);
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "log.dirs=/tmp/not-mounted/kafka",
+                "log.dirs=/tmp/odradek-combined-logs,/tmp/not-mounted/kafka",
+                "metadata.log.dir=/tmp/not-mounted/kafka",
+                "controller.quorum.bootstrap.servers=localhost:9093,localhost:9095"
+            })
+    void anEditedCopyOfTheShippedFileFormatsNothing(String line) throws IOException {
+        Files.writeString(home.resolve("config/server.properties"), localized(line) + "\n", StandardOpenOption.APPEND);
+        Result refused = shell("bin/kafka-server-start.sh -daemon config/server.properties");
+        assertEquals(1, refused.status(), refused::toString);
+        assertTrue(refused.err().contains("is not formatted. If it has held data, mount its disk"), refused::toString);
+        assertEquals("", shell("find .. -name meta.properties").ok());
+    }
+
+    @Test
+    void aMalformedValueStopsTheNodeAndNamesItsLine() throws IOException {
+        Path config = home.resolve("config/server.properties");
+        int line = Files.readAllLines(config).size() + 1;
+        Files.writeString(config, "log.retention.hours=17520 # two years\n", StandardOpenOption.APPEND);
+        Result refused = shell("bin/kafka-server-start.sh -daemon config/server.properties");
+        assertEquals(1, refused.status(), refused::toString);
+        assertTrue(refused.err().contains(config + ", line " + line + ": log.retention.hours"), refused::toString);
     }
 
     /** A user with a custom configuration can format the directory by running the last line of the error message. */

@@ -31,6 +31,8 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @SideBySide
 final class PortableScriptsIT {
+    private static final String TUTORIAL_DIR = "/tmp/odradek-combined-logs";
+
     private static final Path DEPLOY = Path.of("../deploy").toAbsolutePath().normalize();
 
     @TempDir
@@ -134,7 +136,10 @@ final class PortableScriptsIT {
                 Files.readString(home.resolve("config/server.properties"))
                         .replace("9092", "" + port)
                         .replace("9093", "" + Ports.free())
-                        .replaceAll("(?m)^log.dirs=.*", "log.dirs=" + home.resolve("data")));
+                        .replace(TUTORIAL_DIR, home.resolve("data").toString()));
+        Path start = home.resolve("bin/kafka-server-start.sh");
+        Files.writeString(
+                start, Files.readString(start).replace("=" + TUTORIAL_DIR, "='" + home.resolve("data") + "'"));
         quiet("bin/kafka-server-start.sh -daemon 'config/my node.properties'");
         String topic = " --bootstrap-server localhost:" + port + " --topic laptop";
         quiet("ln -s bin/kafka-topics.sh topics; ./topics --create" + topic);
