@@ -41,6 +41,7 @@ import io.odradek.wire.control.inventory.StoredMetadata;
 import io.odradek.wire.control.metadata.MetadataRecord;
 import io.odradek.wire.control.metadata.PartitionRecord;
 import io.odradek.wire.control.metadata.ScramRecord;
+import io.odradek.wire.control.metadata.TopicReadersRecord;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -354,7 +355,10 @@ final class RecoverTest {
         one.metadataCopy(
                 30,
                 metadata(live.topics().values().stream()
-                        .flatMap(topic -> DeletedTopicRecords.retain(live, topic, 5, 6, 7).stream())
+                        .flatMap(topic ->
+                                DeletedTopicRecords.retain(
+                                        live, topic, TopicReadersRecord.getDefaultInstance(), 5, 6, 7)
+                                        .stream())
                         .toList()));
         one.log("a/deleted-0", "deleted", 1000, 3);
         one.log("a/renamed-0", "restored", 1000, 3, 5);

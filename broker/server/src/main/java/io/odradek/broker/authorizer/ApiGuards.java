@@ -34,7 +34,7 @@ public final class ApiGuards {
         this.authorizer = authorizer;
         this.audit = new AuditLog(authorizer.isAuditOnly(), authorizer.plugin() != null);
         Stream.of(
-                        new TopicApiGuards(authorizer.metadata(), autoCreateTopics, authorizer.plugin() != null).all(),
+                        new TopicApiGuards(authorizer.metadata(), autoCreateTopics).all(),
                         new GroupApiGuards(authorizer.metadata()).all(),
                         ShareApiGuards.all(),
                         StreamsApiGuards.all(),

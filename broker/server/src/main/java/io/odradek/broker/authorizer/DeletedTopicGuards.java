@@ -4,6 +4,7 @@ import io.odradek.broker.authorizer.acl.AclAction;
 import io.odradek.broker.authorizer.acl.AclOperation;
 import io.odradek.common.undelete.DeletedTopicAddress;
 import io.odradek.common.undelete.UndeleteProtocol;
+import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.message.CreateTopicsRequest.CreatableTopic;
 import io.odradek.wire.message.DescribeConfigsResponse;
 import io.odradek.wire.message.DescribeConfigsResponse.DescribeConfigsResult;
@@ -11,13 +12,25 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The permissions for deleted topics, which follow the ACLs of the name that a topic had. The controller verifies that
- * the name in a request is that of its id.
+ * The permissions for deleted topics. A name can pass to a new owner, so only an administrator restores or purges a topic,
+ * within the ACLs of the name that it had. The controller verifies that the name in a request is that of its id.
  */
 final class DeletedTopicGuards {
     private static final int TOPIC = 2;
 
+    private static final AclAction ADMINISTRATION =
+            AclOperation.ALTER.cluster().deniedAs(ErrorCode.TOPIC_AUTHORIZATION_FAILED);
+
     private DeletedTopicGuards() {}
+
+    static @Nullable AclAction toRestore(CreatableTopic topic) {
+        return source(topic).isPresent() ? ADMINISTRATION : null;
+    }
+
+    /** @param name in DeleteTopics */
+    static @Nullable AclAction toPurge(@Nullable String name) {
+        return DeletedTopicAddress.parse(name).isPresent() ? ADMINISTRATION : null;
+    }
 
     /** The topic name whose ACLs apply to a name in DeleteTopics, which may be the address of a deleted topic. */
     static String aclName(String name) {
@@ -30,11 +43,6 @@ final class DeletedTopicGuards {
                 .filter(name -> !name.equals(topic.name()))
                 .map(AclOperation.READ::topic)
                 .orElse(null);
-    }
-
-    /** The controller cannot ask a plug-in who may read a name, so only those who manage ACLs may rename. */
-    static @Nullable AclAction toRenameUnderPlugin(CreatableTopic topic) {
-        return toRename(topic) == null ? null : AclOperation.ALTER.cluster();
     }
 
     /** A shorter retention would delete the restored records. */

@@ -59,14 +59,9 @@ final class TopicApiGuards {
     private final Supplier<ClusterImage> metadata;
     private final TopicNameResolver ids;
     private final boolean autoCreateTopics;
-    private final boolean plugin;
 
-    /**
-     * @param autoCreateTopics {@code auto.create.topics.enable}
-     * @param plugin whether an authorizer plug-in decides
-     */
-    TopicApiGuards(Supplier<ClusterImage> metadata, boolean autoCreateTopics, boolean plugin) {
-        this.plugin = plugin;
+    /** @param autoCreateTopics {@code auto.create.topics.enable} */
+    TopicApiGuards(Supplier<ClusterImage> metadata, boolean autoCreateTopics) {
         this.metadata = metadata;
         this.ids = new TopicNameResolver(metadata);
         this.autoCreateTopics = autoCreateTopics;
@@ -277,8 +272,8 @@ final class TopicApiGuards {
         var guard = new ApiGuard<CreateTopicsRequest, CreateTopicsResponse>(ApiKey.CREATE_TOPICS);
         List<Function<CreatableTopic, @Nullable AclAction>> requirements = List.of(
                 topic -> CREATE.topic(topic.name()).or(CREATE.cluster()),
+                DeletedTopicGuards::toRestore,
                 DeletedTopicGuards::toRename,
-                topic -> plugin ? DeletedTopicGuards.toRenameUnderPlugin(topic) : null,
                 DeletedTopicGuards::toOverrideConfigs);
         for (Function<CreatableTopic, @Nullable AclAction> requirement : requirements) {
             guard.requiresPerPart(
@@ -308,19 +303,24 @@ final class TopicApiGuards {
      * for its id.
      */
     private ApiGuard<?, ?> deleteTopics() {
-        return new ApiGuard<DeleteTopicsRequest, DeleteTopicsResponse>(ApiKey.DELETE_TOPICS)
-                .requiresPerPart(
-                        DeleteTopicsRequest::topics,
-                        (_, topic) -> toDelete(ids.name(topic.name(), topic.topicId())),
-                        DeleteTopicsRequest::withTopics,
-                        DeleteTopicsResponse::responses,
-                        DeleteTopicsResponse::withResponses)
-                .requiresPerPart(
-                        DeleteTopicsRequest::topicNames,
-                        (_, name) -> toDelete(name),
-                        DeleteTopicsRequest::withTopicNames,
-                        DeleteTopicsResponse::responses,
-                        DeleteTopicsResponse::withResponses);
+        var guard = new ApiGuard<DeleteTopicsRequest, DeleteTopicsResponse>(ApiKey.DELETE_TOPICS);
+        List<Function<@Nullable String, @Nullable AclAction>> requirements =
+                List.of(TopicApiGuards::toDelete, DeletedTopicGuards::toPurge);
+        for (Function<@Nullable String, @Nullable AclAction> requirement : requirements) {
+            guard.requiresPerPart(
+                            DeleteTopicsRequest::topics,
+                            (_, topic) -> requirement.apply(ids.name(topic.name(), topic.topicId())),
+                            DeleteTopicsRequest::withTopics,
+                            DeleteTopicsResponse::responses,
+                            DeleteTopicsResponse::withResponses)
+                    .requiresPerPart(
+                            DeleteTopicsRequest::topicNames,
+                            (_, name) -> requirement.apply(name),
+                            DeleteTopicsRequest::withTopicNames,
+                            DeleteTopicsResponse::responses,
+                            DeleteTopicsResponse::withResponses);
+        }
+        return guard;
     }
 
     private static @Nullable AclAction toDelete(@Nullable String name) {

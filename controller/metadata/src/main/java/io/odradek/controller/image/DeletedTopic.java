@@ -3,6 +3,7 @@ package io.odradek.controller.image;
 import io.odradek.controller.image.tiering.RemoteLogHead;
 import io.odradek.wire.control.metadata.DeferredMarker;
 import io.odradek.wire.control.metadata.FormerName;
+import io.odradek.wire.control.metadata.TopicReadersRecord;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -21,6 +22,7 @@ import org.pcollections.PMap;
  * @param deletionOffset the metadata offset of the latest deletion
  * @param partitions as they were at that deletion, like {@code configs}
  * @param formerNames of its earlier deletions
+ * @param readers who could read it at that deletion; null if that is unknown
  * @param restoredMs epoch milliseconds; -1 while it is deleted
  * @param replicas the brokers' reports, by broker id
  * @param markers the outcomes of transactions that were open at a deletion, by producer id
@@ -34,6 +36,7 @@ public record DeletedTopic(
         List<PartitionImage> partitions,
         Map<String, String> configs,
         List<FormerName> formerNames,
+        @Nullable TopicReadersRecord readers,
         long restoredMs,
         PMap<Integer, RetainedReplicas> replicas,
         PMap<Long, List<DeferredMarker>> markers) {
@@ -166,6 +169,7 @@ public record DeletedTopic(
                 partitions,
                 configs,
                 formerNames,
+                readers,
                 newRestoredMs,
                 newReplicas,
                 newMarkers);

@@ -9,6 +9,7 @@ import io.odradek.wire.control.metadata.DeletedTopicRecord;
 import io.odradek.wire.control.metadata.FormerName;
 import io.odradek.wire.control.metadata.MetadataRecord;
 import io.odradek.wire.control.metadata.RetainedReplicasRecord;
+import io.odradek.wire.control.metadata.TopicReadersRecord;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -52,7 +53,12 @@ public final class DeletedTopicRecords {
      * @param offset the metadata offset of that batch
      */
     public static List<MetadataRecord> retain(
-            ClusterImage image, TopicImage topic, long deletedMs, long expiresMs, long offset) {
+            ClusterImage image,
+            TopicImage topic,
+            TopicReadersRecord readers,
+            long deletedMs,
+            long expiresMs,
+            long offset) {
         List<MetadataRecord> records = new ArrayList<>();
         Map<String, FormerName> formerNames = new TreeMap<>();
         @Nullable DeletedTopic earlier = image.deletedTopics().byId().get(topic.id());
@@ -76,6 +82,7 @@ public final class DeletedTopicRecords {
                 topic.partitions(),
                 image.configsOf(ConfigResource.topic(topic.name())),
                 List.copyOf(formerNames.values()),
+                readers,
                 DeletedTopic.NOT_RESTORED,
                 HashTreePMap.empty(),
                 HashTreePMap.empty())));
@@ -156,6 +163,9 @@ public final class DeletedTopicRecords {
                 .setExpiresMs(topic.expiresMs())
                 .setDeletionOffset(topic.deletionOffset())
                 .addAllFormerNames(topic.formerNames());
+        if (topic.readers() != null) {
+            value.setReaders(topic.readers());
+        }
         for (PartitionImage partition : topic.partitions()) {
             value.addPartitions(ImageRecords.partition(topic.id(), partition).getPartition().toBuilder()
                     .clearTopicId());

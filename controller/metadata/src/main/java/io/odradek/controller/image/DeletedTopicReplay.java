@@ -73,6 +73,7 @@ final class DeletedTopicReplay {
                         .toList(),
                 Map.copyOf(configs),
                 List.copyOf(value.getFormerNamesList()),
+                value.hasReaders() ? value.getReaders() : null,
                 DeletedTopic.NOT_RESTORED,
                 HashTreePMap.empty(),
                 // A leader may not have written them before the topic was deleted again.

@@ -48,8 +48,9 @@ public final class DeletedTopicRetention {
             return records;
         }
         long expiresMs = wallMs + Math.min(retentionMs, Long.MAX_VALUE - wallMs);
+        var readers = new TopicReaders(image, context.settings().staticConfigs()).toStore(topic.name());
         List<MetadataRecord> records =
-                DeletedTopicRecords.retain(image, topic, wallMs, expiresMs, context.nextOffset());
+                DeletedTopicRecords.retain(image, topic, readers, wallMs, expiresMs, context.nextOffset());
         if (topic.partitions().size() > maxPartitions(context)
                 || records.getLast().getSerializedSize() > RECORD_BYTES_MAX) {
             throw new ItemRejectedException(

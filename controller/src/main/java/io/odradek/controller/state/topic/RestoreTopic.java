@@ -80,6 +80,7 @@ public final class RestoreTopic {
     List<MetadataRecord> records(PartitionLimit limit, PolicyVerdicts policies, long wallMs)
             throws ItemRejectedException {
         validateRequest();
+        validateReaders();
         validateBrokers();
         validateData();
         Map<String, String> configs = configs();
@@ -113,19 +114,27 @@ public final class RestoreTopic {
                     ErrorCode.INVALID_REQUEST,
                     "A restored topic keeps its partitions and replicas; the request must not specify them.");
         }
-        if (request.name().equals(deleted.name())) {
-            return;
-        }
-        if (request.name().startsWith("__")) {
+        if (!request.name().equals(deleted.name()) && request.name().startsWith("__")) {
             throw new ItemRejectedException(
                     ErrorCode.INVALID_TOPIC_EXCEPTION, "Names that begin with __ are reserved for internal topics.");
         }
-        if (new TopicReaders(image, context.settings().staticConfigs()).wouldGrow(deleted.name(), request.name())) {
-            throw new ItemRejectedException(
-                    ErrorCode.POLICY_VIOLATION,
-                    "The ACLs let some principal read topic '%s' who may not read '%s'. Choose another name, or change the ACLs first."
-                            .formatted(request.name(), deleted.name()));
+    }
+
+    private void validateReaders() throws ItemRejectedException {
+        var readers = new TopicReaders(image, context.settings().staticConfigs());
+        if (readers.wouldGrow(deleted.name(), request.name())) {
+            throw newReader("may not read '%s'".formatted(deleted.name()));
         }
+        if (deleted.readers() != null && readers.wouldGrowSince(deleted.readers(), deleted.name(), request.name())) {
+            throw newReader("could not read '%s' when it was deleted".formatted(deleted.name()));
+        }
+    }
+
+    private ItemRejectedException newReader(String who) {
+        return new ItemRejectedException(
+                ErrorCode.POLICY_VIOLATION,
+                "The ACLs let some principal read topic '%s' who %s. Choose another name, or change the ACLs first."
+                        .formatted(request.name(), who));
     }
 
     /** A broker of an earlier release would create an empty replica, and be elected without a report. */

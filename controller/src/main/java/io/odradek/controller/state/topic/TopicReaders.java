@@ -1,17 +1,24 @@
 package io.odradek.controller.state.topic;
 
+import com.google.protobuf.ByteString;
 import io.odradek.config.security.SecurityKeys;
 import io.odradek.controller.image.AccessImage;
 import io.odradek.controller.image.AclFilter;
 import io.odradek.controller.image.ClusterImage;
+import io.odradek.wire.control.metadata.TopicReadersRecord;
+import io.odradek.wire.control.metadata.TopicReadersRecord.Client;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Compares who may read two topic names, by their ACLs. It errs towards finding a new reader: a host range counts only
- * as itself.
+ * Compares who may read topics, by the ACLs of their names. It errs towards finding a new reader: a host range counts
+ * only as itself.
  */
 final class TopicReaders {
     private static final int TOPIC = 2;
@@ -20,25 +27,17 @@ final class TopicReaders {
     private static final int READ = 3;
     private static final int DENY = 2;
     private static final int ALLOW = 3;
-    private static final Client EVERYONE = new Client("User:*", "*");
+    private static final Client EVERYONE = client("User:*", "*");
+
+    /** Only the ACLs on all topics match this name. */
+    private static final String ANY_TOPIC = "*";
+
+    /** Of longer lists, a deleted topic keeps only a digest. */
+    private static final int STORED_BYTES_MAX = 1_500;
 
     private final Collection<AccessImage.Acl> acls;
     private final boolean openWithoutAcls;
     private final List<String> superUsers;
-
-    /** The clients that an ACL applies to. */
-    private record Client(String principal, String host) {
-        boolean includes(Client other) {
-            return (principal.equals(EVERYONE.principal) || principal.equals(other.principal))
-                    && (host.equals(EVERYONE.host) || host.equals(other.host));
-        }
-
-        boolean mayOverlap(Client other) {
-            return principal.equals(other.principal)
-                    || principal.equals(EVERYONE.principal)
-                    || other.principal.equals(EVERYONE.principal);
-        }
-    }
 
     TopicReaders(ClusterImage image, Map<String, String> staticConfigs) {
         this.acls = image.access().acls().values();
@@ -46,41 +45,96 @@ final class TopicReaders {
         this.superUsers = SecurityKeys.SUPER_USERS.in(staticConfigs);
     }
 
+    /** What a deleted topic keeps for {@link #wouldGrowSince}. */
+    TopicReadersRecord toStore(String topic) {
+        TopicReadersRecord readers = of(topic);
+        return readers.getSerializedSize() <= STORED_BYTES_MAX
+                ? readers
+                : TopicReadersRecord.newBuilder().setDigest(digest(readers)).build();
+    }
+
     /** Whether some client may read {@code to} but not {@code from}. */
     boolean wouldGrow(String from, String to) {
-        List<Client> allowedBefore = allowed(from);
-        List<Client> deniedBefore = clients(from, DENY);
-        List<Client> deniedAfter = clients(to, DENY);
-        for (Client reader : allowed(to)) {
-            if (superUsers.contains(reader.principal) || includes(deniedAfter, reader)) {
-                continue;
-            }
-            if (!includes(allowedBefore, reader)
-                    || deniedBefore.stream()
-                            .anyMatch(denied -> denied.mayOverlap(reader) && !includes(deniedAfter, denied))) {
-                return true;
-            }
+        return exceeds(of(to), of(from));
+    }
+
+    /** Whether some client may read {@code to} who could not read {@code from} when {@code stored} was taken. */
+    boolean wouldGrowSince(TopicReadersRecord stored, String from, String to) {
+        if (stored.getDigest().isEmpty()) {
+            return exceeds(of(to), stored);
         }
-        return false;
+        // Unless a name still has the readers of the digest, only those are known who read all topics.
+        TopicReadersRecord before = Stream.of(from, to)
+                .filter(topic -> stored.equals(toStore(topic)))
+                .map(this::of)
+                .findFirst()
+                .orElseGet(() -> listed(matching(ANY_TOPIC)));
+        return exceeds(of(to), before);
     }
 
-    private static boolean includes(List<Client> clients, Client client) {
-        return clients.stream().anyMatch(one -> one.includes(client));
+    private boolean exceeds(TopicReadersRecord after, TopicReadersRecord before) {
+        Set<Client> allowedBefore = Set.copyOf(before.getAllowedList());
+        Set<Client> deniedAfter = Set.copyOf(after.getDeniedList());
+        List<Client> noLongerDenied = before.getDeniedList().stream()
+                .filter(denied -> !includes(deniedAfter, denied))
+                .toList();
+        return after.getAllowedList().stream()
+                .filter(reader -> !superUsers.contains(reader.getPrincipal()) && !includes(deniedAfter, reader))
+                .anyMatch(reader -> !includes(allowedBefore, reader)
+                        || noLongerDenied.stream().anyMatch(denied -> mayOverlap(denied, reader)));
     }
 
-    private List<Client> allowed(String topic) {
-        return openWithoutAcls && of(topic).findAny().isEmpty() ? List.of(EVERYONE) : clients(topic, ALLOW);
+    private static boolean includes(Set<Client> clients, Client client) {
+        return clients.contains(client)
+                || clients.contains(EVERYONE)
+                || clients.contains(client(EVERYONE.getPrincipal(), client.getHost()))
+                || clients.contains(client(client.getPrincipal(), EVERYONE.getHost()));
     }
 
-    private List<Client> clients(String topic, int permission) {
-        return of(topic)
+    private static boolean mayOverlap(Client one, Client other) {
+        return one.getPrincipal().equals(other.getPrincipal())
+                || one.getPrincipal().equals(EVERYONE.getPrincipal())
+                || other.getPrincipal().equals(EVERYONE.getPrincipal());
+    }
+
+    private TopicReadersRecord of(String topic) {
+        List<AccessImage.Acl> matching = matching(topic);
+        return openWithoutAcls && matching.isEmpty()
+                ? TopicReadersRecord.newBuilder().addAllowed(EVERYONE).build()
+                : listed(matching);
+    }
+
+    private List<AccessImage.Acl> matching(String topic) {
+        var filter = new AclFilter(TOPIC, topic, MATCH, null, null, AclFilter.ANY, AclFilter.ANY);
+        return acls.stream().filter(filter::matches).toList();
+    }
+
+    private static TopicReadersRecord listed(List<AccessImage.Acl> matching) {
+        return TopicReadersRecord.newBuilder()
+                .addAllAllowed(clients(matching, ALLOW))
+                .addAllDenied(clients(matching, DENY))
+                .build();
+    }
+
+    /** Sorted, so that the same clients have the same digest. */
+    private static List<Client> clients(List<AccessImage.Acl> matching, int permission) {
+        return matching.stream()
                 .filter(acl -> acl.permission() == permission && (acl.operation() == READ || acl.operation() == ALL))
-                .map(acl -> new Client(acl.principal(), acl.host()))
+                .map(acl -> client(acl.principal(), acl.host()))
+                .distinct()
+                .sorted(Comparator.comparing(Client::getPrincipal).thenComparing(Client::getHost))
                 .toList();
     }
 
-    private Stream<AccessImage.Acl> of(String topic) {
-        return acls.stream()
-                .filter(new AclFilter(TOPIC, topic, MATCH, null, null, AclFilter.ANY, AclFilter.ANY)::matches);
+    private static Client client(String principal, String host) {
+        return Client.newBuilder().setPrincipal(principal).setHost(host).build();
+    }
+
+    private static ByteString digest(TopicReadersRecord readers) {
+        try {
+            return ByteString.copyFrom(MessageDigest.getInstance("SHA-256").digest(readers.toByteArray()));
+        } catch (NoSuchAlgorithmException e) {
+            throw new AssertionError("every JDK has SHA-256", e);
+        }
     }
 }

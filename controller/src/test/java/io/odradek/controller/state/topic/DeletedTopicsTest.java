@@ -36,6 +36,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.UUID;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -319,13 +320,13 @@ final class DeletedTopicsTest {
     }
 
     /** An ACL for Read, as "+" (allow) or "-" (deny), a user, and a topic that may end in "*" for a prefix. */
-    private static boolean grows(boolean openWithoutAcls, String... acls) {
+    private void addAcls(String... acls) {
         List<MetadataRecord> records = new ArrayList<>();
         for (String acl : acls) {
             String[] parts = acl.split(" ");
             records.add(MetadataRecord.newBuilder()
                     .setAcl(AclRecord.newBuilder()
-                            .setId(Uuids.toProto(new UUID(1, records.size())))
+                            .setId(Uuids.toProto(new UUID(harness.offset, records.size())))
                             .setResourceType(2)
                             .setResourceName(parts[2].replace("*", ""))
                             .setPatternType(parts[2].endsWith("*") ? AclFilter.PREFIXED : AclFilter.LITERAL)
@@ -335,8 +336,31 @@ final class DeletedTopicsTest {
                             .setPermission(parts[0].equals("+") ? 3 : 2))
                     .build());
         }
-        var configs = Map.of("allow.everyone.if.no.acl.found", Boolean.toString(openWithoutAcls));
-        return new TopicReaders(ClusterImage.EMPTY.apply(1, 1, records), configs).wouldGrow("t-old", "t-new");
+        harness.run((_, _, _) -> Decision.of(records, true));
+    }
+
+    private boolean grows(boolean openWithoutAcls, String... acls) {
+        harness = cluster(Map.of("allow.everyone.if.no.acl.found", Boolean.toString(openWithoutAcls)));
+        addAcls(acls);
+        return restore(createAndDelete("t-old"), "t-new", Map.of()) == ErrorCode.POLICY_VIOLATION;
+    }
+
+    /** Too many readers to record are compared as a whole. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2_000})
+    void aRestoreDoesNotShowTheRecordsToWhoeverGotTheNameAfterTheDeletion(int readers) {
+        addAcls(IntStream.range(0, readers)
+                .mapToObj(i -> "+ reader" + i + " t*")
+                .toArray(String[]::new));
+        DeletedTopicAddress topic = createAndDelete("t");
+        assertTrue(harness.last.stream().allMatch(record -> record.getSerializedSize() < 2_000));
+        addAcls("+ anna t");
+        assertEquals(List.of("t"), retained());
+
+        assertEquals(ErrorCode.POLICY_VIOLATION, restore(topic, "t", Map.of()));
+        addAcls("+ anna t-anna");
+        assertEquals(ErrorCode.POLICY_VIOLATION, restore(topic, "t-anna", Map.of()));
+        assertEquals(ErrorCode.NONE, restore(topic, "t-restored", Map.of()));
     }
 
     @Test

@@ -24,6 +24,7 @@ import io.odradek.wire.message.DeleteRecordsRequest;
 import io.odradek.wire.message.DeleteRecordsResponse;
 import io.odradek.wire.message.DeleteTopicsRequest;
 import io.odradek.wire.message.DeleteTopicsResponse;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -117,8 +118,13 @@ final class TopicOperations {
                 then);
     }
 
-    /** It is refused if the disk faults have left no complete replica. */
+    /** It is refused if the disk faults have left no complete replica, or if a denial has been lifted since the deletion. */
     void restore(DeletedTopic topic, String name, Runnable then) {
+        List<ErrorCode> refusals =
+                new ArrayList<>(List.of(ErrorCode.TOPIC_ALREADY_EXISTS, ErrorCode.ELIGIBLE_LEADERS_NOT_AVAILABLE));
+        if (topic.readers() != null && topic.readers().getDeniedCount() > 0) {
+            refusals.add(ErrorCode.POLICY_VIOLATION);
+        }
         var from = new CreateTopicsRequest.CreatableTopicConfig(
                 UndeleteProtocol.RESTORE_FROM, new DeletedTopicAddress(topic.name(), topic.id()).toString());
         var request = CreateTopicsRequest.builder()
@@ -137,10 +143,7 @@ final class TopicOperations {
                 CreateTopicsResponse.class,
                 (response, _) -> {
                     client.succeeded(
-                            response.topics().getFirst().errorCode(),
-                            response,
-                            ErrorCode.TOPIC_ALREADY_EXISTS,
-                            ErrorCode.ELIGIBLE_LEADERS_NOT_AVAILABLE);
+                            response.topics().getFirst().errorCode(), response, refusals.toArray(ErrorCode[]::new));
                     then.run();
                 },
                 then);
