@@ -3,7 +3,7 @@
     <fileSet>
       <directory>${project.basedir}/..</directory>
       <outputDirectory>/</outputDirectory>
-      <includes><include>LICENSE</include><include>NOTICE</include><include>docs/**</include></includes>
+      <includes><include>LICENSE</include><include>NOTICE</include><include>CHANGELOG.md</include><include>docs/**</include></includes>
       <fileMode>0644</fileMode>
     </fileSet>
     <fileSet>
