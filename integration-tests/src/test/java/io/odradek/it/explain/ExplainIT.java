@@ -20,7 +20,8 @@ import org.junit.jupiter.api.Test;
  */
 @SideBySide
 final class ExplainIT {
-    private static final String QUICK = "healthy,changes,poison,hidden,features,hidden-id,down,tiered,corrupt-object";
+    private static final String QUICK =
+            "healthy,unreplicated,changes,poison,hidden,features,hidden-id,down,tiered,corrupt-object";
 
     private static Map<String, ScenarioClients.Step> scenarios(ExplainFixture fixture, DiagnosisChecker checker) {
         var clients = new ScenarioClients(fixture);
@@ -43,6 +44,7 @@ final class ExplainIT {
         scenarios.put("failed", replicas::failed);
         scenarios.put("slow-writes", replicas::slowWrites);
         scenarios.put("slow-followers", replicas::slowFollowers);
+        scenarios.put("unreplicated", replicas::unreplicatedOffsets);
         scenarios.put("move", replicas::throttledMove);
         scenarios.put("throttle", replicas::forgottenThrottle);
         scenarios.put("one-address", access::oneWrongAddress);

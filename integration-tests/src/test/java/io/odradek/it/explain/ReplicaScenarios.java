@@ -1,5 +1,6 @@
 package io.odradek.it.explain;
 
+import io.odradek.common.id.ReservedTopics;
 import io.odradek.it.cluster.Await;
 import java.util.List;
 import java.util.Map;
@@ -76,6 +77,21 @@ record ReplicaScenarios(ExplainFixture fixture, ScenarioClients clients, Diagnos
                         "disk-slow"),
                 "--topic",
                 "orders");
+    }
+
+    void unreplicatedOffsets() throws Exception {
+        var _ = fixture.admin().listConsumerGroupOffsets("nobody").all().get();
+        fixture.awaitIsr(ReservedTopics.GROUPS, 3);
+        move(ReservedTopics.GROUPS, 2);
+        checker.check(
+                "A partition of the offsets topic has one replica",
+                ExpectedDiagnosis.passing(
+                        "internal-topic-unreplicated",
+                        "__consumer_offsets-0",
+                        "kafka-reassign-partitions.sh",
+                        "leaders-unbalanced"));
+        checker.runNextSteps();
+        fixture.awaitIsr(ReservedTopics.GROUPS, 3);
     }
 
     void throttledMove() throws Exception {

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.IntUnaryOperator;
 import org.apache.kafka.common.TopicPartition;
 
 /**
@@ -23,13 +24,20 @@ public final class ReassignmentPlan {
      */
     public static SortedMap<TopicPartition, List<Integer>> propose(
             SortedMap<TopicPartition, List<Integer>> current, Map<Integer, String> racks) {
+        return propose(current, racks, IntUnaryOperator.identity());
+    }
+
+    /** @param newFactor maps a topic's replication factor to the one that it is to get */
+    public static SortedMap<TopicPartition, List<Integer>> propose(
+            SortedMap<TopicPartition, List<Integer>> current, Map<Integer, String> racks, IntUnaryOperator newFactor) {
         List<Integer> ring = ring(racks);
         Map<String, Integer> factors = new HashMap<>();
         SortedMap<TopicPartition, List<Integer>> proposed = new TreeMap<>(PartitionJson.ORDER);
         int next = 0;
         for (Map.Entry<TopicPartition, List<Integer>> entry : current.entrySet()) {
             int factor = factors.computeIfAbsent(
-                    entry.getKey().topic(), _ -> entry.getValue().size());
+                    entry.getKey().topic(),
+                    _ -> newFactor.applyAsInt(entry.getValue().size()));
             if (factor > ring.size()) {
                 throw new CommandException("Replication factor: %d of topic %s is larger than available brokers: %d"
                         .formatted(factor, entry.getKey().topic(), ring.size()));

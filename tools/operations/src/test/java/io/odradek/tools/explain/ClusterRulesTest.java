@@ -44,6 +44,19 @@ final class ClusterRulesTest {
     }
 
     @Test
+    void anInternalTopicWithOneReplicaIsReportedWithTheCommandThatAddsMore() {
+        fixture.partition("scratch", 1, List.of(1), 1);
+        fixture.partition("__transaction_state", 1, ALL, 1, 2, 3);
+        assertEquals("", alarms());
+
+        fixture.partition("__consumer_offsets", 1, List.of(1), 1);
+        assertEquals("internal-topic-unreplicated", alarms());
+        String command = fixture.rules().cluster().getFirst().next().getLast();
+        assertTrue(
+                command.contains("kafka-reassign-partitions.sh") && command.contains("\"replicas\":[1,2,3]"), command);
+    }
+
+    @Test
     void anIsrInTooFewRacksIsReported() {
         ALL.forEach(id -> fixture.broker(
                 id,
