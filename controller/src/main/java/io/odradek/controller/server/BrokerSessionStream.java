@@ -103,7 +103,8 @@ final class BrokerSessionStream implements StreamObserver<SessionRequest> {
                         ControllerState.register(
                                 registration,
                                 request.getRegister().getHistoryIdsList(),
-                                request.getRegister().getTieredStorageVersion()),
+                                request.getRegister().getTieredStorageVersion(),
+                                request.getRegister().getRackRulesMap()),
                         decision -> decision.records().isEmpty()
                                 && !decision.reply().error().isError(),
                         result -> onRegistrationResult(

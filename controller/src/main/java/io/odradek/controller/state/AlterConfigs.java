@@ -4,11 +4,13 @@ import io.odradek.config.AddressLimit;
 import io.odradek.config.ClientMetricsKeys;
 import io.odradek.config.NetKeys;
 import io.odradek.config.PerGroupKeys;
+import io.odradek.config.RackKeys;
 import io.odradek.config.TopicKeys;
 import io.odradek.config.key.ConfigKey;
 import io.odradek.config.key.ConfigType;
 import io.odradek.config.key.ResourceKey;
 import io.odradek.config.key.ValueRule;
+import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.ConfigResource;
 import io.odradek.controller.record.MetadataRecords;
 import io.odradek.controller.state.config.ConfigRules;
@@ -21,6 +23,7 @@ import io.odradek.controller.state.context.DraftBatch;
 import io.odradek.controller.state.context.ItemRejectedException;
 import io.odradek.controller.state.context.PolicyVerdicts;
 import io.odradek.controller.state.replica.EligibleLeaders;
+import io.odradek.controller.state.topic.RackAssignments;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.control.metadata.MetadataRecord;
 import java.util.ArrayList;
@@ -130,7 +133,27 @@ public record AlterConfigs(List<Item> resources, boolean replaceAll, boolean val
                 records.add(MetadataRecords.config(resource, key, value));
             }
         }
+        if (RackKeys.RULES.stream().anyMatch(key -> !Objects.equals(before.get(key.name()), after.get(key.name())))) {
+            requireEnoughRacks(context, draftBatch.image(), resource, records);
+        }
         return records;
+    }
+
+    private static void requireEnoughRacks(
+            CommandContext context, ClusterImage image, ConfigResource resource, List<MetadataRecord> changes)
+            throws ItemRejectedException {
+        var changed = new DraftBatch(image);
+        changed.addAll(changes);
+        Optional<String> obstacle = RackAssignments.obstacleToConfigs(
+                context.withImage(image).configs(),
+                context.withImage(changed.image()).configs(),
+                resource.type() == ConfigResource.Type.TOPIC
+                        ? image.topic(resource.name()).stream().toList()
+                        : image.topics().values(),
+                image::rackOf);
+        if (obstacle.isPresent()) {
+            throw ConfigRules.invalid(obstacle.get());
+        }
     }
 
     /**

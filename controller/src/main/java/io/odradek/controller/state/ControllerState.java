@@ -211,8 +211,14 @@ public final class ControllerState {
     /** @param tieringLevel the highest {@code tiered.storage.version} that the broker supports */
     public static Command<BrokerRegistration.Reply> register(
             BrokerRegistration registration, List<String> histories, int tieringLevel) {
+        return register(registration, histories, tieringLevel, Map.of());
+    }
+
+    /** @param rackRules those in the broker's {@code server.properties} */
+    public static Command<BrokerRegistration.Reply> register(
+            BrokerRegistration registration, List<String> histories, int tieringLevel, Map<String, String> rackRules) {
         return (state, now, next) ->
-                registration.decide(state.context(now, next), histories, tieringLevel >= TieringImage.LEVEL);
+                registration.decide(state.context(now, next), histories, tieringLevel >= TieringImage.LEVEL, rackRules);
     }
 
     public static Command<BrokerHeartbeat.Reply> heartbeat(BrokerHeartbeat heartbeat) {

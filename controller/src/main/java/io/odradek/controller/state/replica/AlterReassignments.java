@@ -12,12 +12,12 @@ import io.odradek.controller.state.context.ReplicationRules;
 import io.odradek.controller.state.topic.LogDirPlacement;
 import io.odradek.controller.state.topic.ManualAssignment;
 import io.odradek.controller.state.topic.PartitionLimit;
+import io.odradek.controller.state.topic.RackAssignments;
 import io.odradek.controller.state.topic.Reassignments;
 import io.odradek.wire.api.ErrorCode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -103,14 +103,7 @@ public record AlterReassignments(boolean allowReplicationFactorChange, List<Item
             return edit.replicas(original, List.of(), List.of());
         }
         validate(context, name, current, target);
-        IntFunction<String> rackOf = context.image()::rackOf;
-        if (!rules.isr().hasRacks(target, target.size(), rackOf)
-                && rules.isr().hasRacks(original, original.size(), rackOf)) {
-            throw new ItemRejectedException(
-                    ErrorCode.INVALID_REPLICA_ASSIGNMENT,
-                    "Brokers %s are in too few racks for %s, which has min.insync.racks=%d: it would reject writes with acks=all."
-                            .formatted(target, name, rules.isr().minRacks()));
-        }
+        RackAssignments.checkTarget(context, name, rules, current, target);
         List<Integer> adding =
                 target.stream().filter(id -> !original.contains(id)).toList();
         List<Integer> removing =

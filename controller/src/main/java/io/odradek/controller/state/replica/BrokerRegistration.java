@@ -98,8 +98,10 @@ public record BrokerRegistration(
      *
      * @param histories the history ids of its partitions
      * @param hasStore whether it supports tiered storage
+     * @param rackRules those in its {@code server.properties}
      */
-    public Decision<Reply> decide(CommandContext context, List<String> histories, boolean hasStore) {
+    public Decision<Reply> decide(
+            CommandContext context, List<String> histories, boolean hasStore, Map<String, String> rackRules) {
         String historyId = MetadataHistory.of(context.image());
         @Nullable BrokerImage known = context.image().brokers().get(brokerId);
         boolean knownDirectory = known != null
@@ -110,7 +112,9 @@ public record BrokerRegistration(
                 || histories.contains(historyId)
                 || knownDirectory
                 || !clusterId.equals(context.image().clusterId())) {
-            return decide(context, hasStore);
+            return StaticRackRules.refusal(context, this, rackRules)
+                    .map(error -> Decision.reply(new Reply(error, -1, -1, List.of())))
+                    .orElseGet(() -> decide(context, hasStore));
         }
         ApiError error = new ApiError(
                 ErrorCode.INCONSISTENT_CLUSTER_ID,

@@ -1,23 +1,30 @@
 package io.odradek.controller.state.replica;
 
 import io.odradek.config.RackKeys;
+import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.ConfigResource;
 import io.odradek.controller.image.GatedFeature;
 import io.odradek.controller.image.event.Cause;
 import io.odradek.controller.image.event.CauseCode;
 import io.odradek.controller.state.config.RackRulesFeature;
+import io.odradek.controller.state.context.ApiError;
 import io.odradek.controller.state.context.CommandContext;
 import io.odradek.controller.state.context.Decision;
 import io.odradek.controller.state.context.DraftBatch;
+import io.odradek.controller.state.topic.RackAssignments;
+import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.control.metadata.MetadataRecord;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.IntFunction;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The rack rules in the nodes' {@code server.properties}. Leaders and controllers must agree on a rule, so it takes effect by becoming
- * the cluster's default, if there is none and every node knows such rules. Not replicated; confined to its owner.
+ * the cluster's default, if there is none, every node knows such rules, and it blocks no partition: files are changed one node at a time, so
+ * the first rule may arrive before the other brokers' racks. Not replicated; confined to its owner.
  */
 final class StaticRackRules {
     private static final Cause CAUSE = CauseCode.RACK_RULES.because(
@@ -25,6 +32,10 @@ final class StaticRackRules {
 
     private final Map<String, String> ofController;
     private final Map<Integer, Map<String, String>> ofBrokers = new TreeMap<>();
+
+    private @Nullable PlacementCheck lastCheck;
+
+    private record PlacementCheck(long offset, Map<String, String> rules, Optional<String> obstacle) {}
 
     StaticRackRules(Map<String, String> controllerConfigs) {
         this.ofController = RackKeys.rulesIn(controllerConfigs);
@@ -50,11 +61,52 @@ final class StaticRackRules {
     /** Why some rules are not in force, if they cannot be yet. */
     Optional<String> obstacle(CommandContext context) {
         Map<String, String> rules = missing(context);
-        return rules.isEmpty() || GatedFeature.RACK_RULES.isEnabled(context.image())
+        if (rules.isEmpty()) {
+            return Optional.empty();
+        }
+        Optional<String> obstacle = GatedFeature.RACK_RULES.isEnabled(context.image())
                 ? Optional.empty()
-                : RackRulesFeature.obstacleToRaising(context)
-                        .map(reason -> "The settings %s of server.properties are not in force yet. %s"
-                                .formatted(rules, reason));
+                : RackRulesFeature.obstacleToRaising(context);
+        return obstacle.or(() -> obstacleInPlacement(context, rules))
+                .map(reason ->
+                        "The settings %s of server.properties are not in force yet. %s".formatted(rules, reason));
+    }
+
+    /** Looks at the partitions only once for each image. */
+    private Optional<String> obstacleInPlacement(CommandContext context, Map<String, String> rules) {
+        ClusterImage image = context.image();
+        if (lastCheck == null || lastCheck.offset != image.offset() || !lastCheck.rules.equals(rules)) {
+            lastCheck = new PlacementCheck(image.offset(), rules, blockedPartition(context, rules, image::rackOf));
+        }
+        return lastCheck.obstacle;
+    }
+
+    private static Optional<String> blockedPartition(
+            CommandContext context, Map<String, String> rules, IntFunction<String> rackOf) {
+        var changed = new DraftBatch(context.image());
+        changed.addAll(RackRulesFeature.asDefaults(rules));
+        return RackAssignments.obstacleToConfigs(
+                context.configs(),
+                context.withImage(changed.image()).configs(),
+                context.image().topics().values(),
+                rackOf);
+    }
+
+    /** Refuses a starting broker whose file has a rule that would become the default and block writes. Brokers of every release then exit. */
+    static Optional<ApiError> refusal(CommandContext context, BrokerRegistration broker, Map<String, String> configs) {
+        ClusterImage image = context.image();
+        Map<String, String> rules = RackKeys.rulesIn(configs);
+        rules.keySet().removeAll(image.configsOf(ConfigResource.brokerDefault()).keySet());
+        if (rules.isEmpty()
+                || broker.previousBrokerEpoch() >= 0
+                || !broker.clusterId().equals(image.clusterId())) {
+            return Optional.empty();
+        }
+        return blockedPartition(context, rules, id -> id == broker.brokerId() ? broker.rack() : image.rackOf(id))
+                .map(reason -> new ApiError(
+                        ErrorCode.UNSUPPORTED_VERSION,
+                        "Broker %d cannot start with min.insync.racks in its server.properties; remove it for now. %s"
+                                .formatted(broker.brokerId(), reason)));
     }
 
     boolean isDue(CommandContext context) {

@@ -9,6 +9,7 @@ import io.odradek.controller.state.context.ControllerSettings;
 import io.odradek.controller.state.context.Decision;
 import io.odradek.controller.state.context.DraftBatch;
 import io.odradek.controller.state.context.ItemRejectedException;
+import io.odradek.controller.state.context.ReplicationRules;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.control.metadata.MetadataRecord;
 import java.util.ArrayList;
@@ -84,14 +85,10 @@ public record CreatePartitions(List<Item> topics, boolean validateOnly) {
         }
         CreateTopics.checkRequestLimit(added, partitionsLeft);
         int factor = Reassignments.target(topic.partitions().get(0)).size();
+        ReplicationRules rules = context.configs().replicationRules(topic.name());
         List<List<Integer>> replicas = item.assignments().isEmpty()
-                ? placement.place(
-                        topic.partitions(),
-                        added,
-                        factor,
-                        context.configs().replicationRules(topic.name()).isr(),
-                        context.configs().leaderPreference(topic.name()))
-                : manual(context, item, existing, added, factor);
+                ? placement.place(topic.name(), topic.partitions(), added, factor, rules)
+                : manual(context, item, existing, added, factor, rules);
         limit.reserve(replicas);
         List<MetadataRecord> records = new ArrayList<>();
         List<DeletedTopic> namesakes = context.image().deletedTopics().formerlyNamed(topic.name());
@@ -104,7 +101,8 @@ public record CreatePartitions(List<Item> topics, boolean validateOnly) {
         return added;
     }
 
-    private static List<List<Integer>> manual(CommandContext context, Item item, int existing, int added, int factor)
+    private static List<List<Integer>> manual(
+            CommandContext context, Item item, int existing, int added, int factor, ReplicationRules rules)
             throws ItemRejectedException {
         if (item.assignments().size() != added) {
             throw new ItemRejectedException(
@@ -122,6 +120,8 @@ public record CreatePartitions(List<Item> topics, boolean validateOnly) {
                                 .formatted(existing + i, brokers.size(), factor));
             }
         }
+        RackAssignments.checkNew(
+                context, item.topic(), rules, item.assignments(), ErrorCode.INVALID_REPLICA_ASSIGNMENT);
         return item.assignments();
     }
 }

@@ -3,8 +3,6 @@ package io.odradek.controller.state.topic;
 import static io.odradek.controller.image.PartitionImage.NO_LEADER;
 
 import io.odradek.common.id.KafkaUuid;
-import io.odradek.common.rack.IsrRequirement;
-import io.odradek.common.rack.LeaderPreference;
 import io.odradek.config.TopicKeys;
 import io.odradek.controller.image.ConfigResource;
 import io.odradek.controller.image.CoordinatorTopics;
@@ -23,6 +21,7 @@ import io.odradek.controller.state.context.Decision;
 import io.odradek.controller.state.context.DraftBatch;
 import io.odradek.controller.state.context.ItemRejectedException;
 import io.odradek.controller.state.context.PolicyVerdicts;
+import io.odradek.controller.state.context.ReplicationRules;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.control.metadata.MetadataRecord;
 import io.odradek.wire.plugin.PolicyPlugin;
@@ -212,6 +211,8 @@ public record CreateTopics(List<NewTopic> topics, boolean validateOnly, long wal
             Map<String, String> configs,
             int partitionsLeft)
             throws ItemRejectedException {
+        ReplicationRules rules =
+                context.configs().replicationRules(topic.name()).overriddenBy(configs);
         if (!topic.assignments().isEmpty()) {
             if (topic.partitions() != -1 || topic.replicationFactor() != -1) {
                 throw new ItemRejectedException(
@@ -221,7 +222,9 @@ public record CreateTopics(List<NewTopic> topics, boolean validateOnly, long wal
                                 + "' has both replica assignments and a number of partitions or a replication factor; leave those at -1.");
             }
             checkRequestLimit(topic.assignments().size(), partitionsLeft);
-            return ManualAssignment.validate(context, topic.assignments(), 0);
+            List<List<Integer>> assigned = ManualAssignment.validate(context, topic.assignments(), 0);
+            RackAssignments.checkNew(context, topic.name(), rules, assigned, ErrorCode.INVALID_REPLICA_ASSIGNMENT);
+            return assigned;
         }
         int partitions = topic.partitions() == -1 ? context.settings().numPartitions() : topic.partitions();
         if (partitions < 1) {
@@ -232,16 +235,7 @@ public record CreateTopics(List<NewTopic> topics, boolean validateOnly, long wal
         checkRequestLimit(partitions, partitionsLeft);
         int factor =
                 topic.replicationFactor() == -1 ? context.settings().replicationFactor() : topic.replicationFactor();
-        int minIsr = configs.containsKey(TopicKeys.MIN_INSYNC.name())
-                ? TopicKeys.MIN_INSYNC.key().in(configs)
-                : context.configs().minInsyncReplicas(topic.name());
-        int minRacks = configs.containsKey(TopicKeys.MIN_INSYNC_RACKS.name())
-                ? TopicKeys.MIN_INSYNC_RACKS.key().in(configs)
-                : context.configs().replicationRules(topic.name()).isr().minRacks();
-        LeaderPreference preference = configs.containsKey(TopicKeys.LEADERS.name())
-                ? TopicKeys.LEADERS.key().in(configs)
-                : context.configs().leaderPreference(topic.name());
-        return placement.place(List.of(), partitions, factor, new IsrRequirement(minIsr, minRacks), preference);
+        return placement.place(topic.name(), List.of(), partitions, factor, rules);
     }
 
     static void checkRequestLimit(int partitions, int partitionsLeft) throws ItemRejectedException {

@@ -1,11 +1,11 @@
 package io.odradek.controller.state.topic;
 
 import io.odradek.common.rack.IsrRequirement;
-import io.odradek.common.rack.LeaderPreference;
 import io.odradek.controller.image.BrokerImage;
 import io.odradek.controller.image.PartitionImage;
 import io.odradek.controller.state.context.CommandContext;
 import io.odradek.controller.state.context.ItemRejectedException;
+import io.odradek.controller.state.context.ReplicationRules;
 import io.odradek.wire.api.ErrorCode;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -16,7 +16,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import java.util.random.RandomGenerator;
 
 /**
  * Places the replicas of new partitions: racks first, then load. Load is what a broker has of the topic, and then of all topics, so that a
@@ -84,7 +83,7 @@ final class ReplicaPlacement {
         }
     }
 
-    private final RandomGenerator random;
+    private final CommandContext context;
     private final List<Candidate> brokers;
     private final long active;
     private final int cordoned;
@@ -98,7 +97,7 @@ final class ReplicaPlacement {
         Predicate<BrokerImage> isReachable =
                 isActive.and(broker -> !context.sessions().health().isUnreachable(broker.id()));
         Predicate<BrokerImage> isUsable = accepting.stream().anyMatch(isReachable) ? isReachable : isActive;
-        this.random = context.random();
+        this.context = context;
         this.brokers = interleave(accepting).stream()
                 .map(broker -> new Candidate(context, broker, isUsable.test(broker)))
                 .toList();
@@ -125,19 +124,15 @@ final class ReplicaPlacement {
     /**
      * Replicas for {@code count} more partitions of a topic, leader first.
      *
-     * @param required the active replicas meet it if possible, even if they then share a rack, so that the topic accepts writes
+     * @param rules the active replicas meet their requirement if possible, even if they then share a rack, so that the topic accepts writes
      */
     List<List<Integer>> place(
-            List<PartitionImage> existing,
-            int count,
-            int replicationFactor,
-            IsrRequirement required,
-            LeaderPreference preference)
+            String topic, List<PartitionImage> existing, int count, int replicationFactor, ReplicationRules rules)
             throws ItemRejectedException {
         validate(replicationFactor);
         for (Candidate broker : brokers) {
             broker.topicSuccessors.clear();
-            broker.rank = preference.rank(broker.rack);
+            broker.rank = rules.leaders().rank(broker.rack);
             broker.topicLeaders = 0;
             broker.topicReplicas = 0;
             for (PartitionImage partition : existing) {
@@ -146,7 +141,7 @@ final class ReplicaPlacement {
             }
         }
         List<Candidate> ring = new ArrayList<>(brokers);
-        Collections.rotate(ring, -random.nextInt(ring.size()));
+        Collections.rotate(ring, -context.random().nextInt(ring.size()));
         // All leaders come first, or the last of them would look idle and get more followers.
         List<Candidate> leaders = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
@@ -155,25 +150,35 @@ final class ReplicaPlacement {
             leader.topicLeaders++;
             leaders.add(leader);
         }
-        long activeRacks = brokers.stream()
-                .filter(one -> one.active)
-                .map(one -> one.rack)
-                .distinct()
-                .count();
-        var possible = new IsrRequirement(
-                (int) Math.min(required.minReplicas(), active), (int) Math.min(required.minRacks(), activeRacks));
+        IsrRequirement possible = requiredOfActive(rules, replicationFactor);
         List<List<Candidate>> placed = new ArrayList<>(count);
         for (Candidate leader : leaders) {
             placed.add(withFollowers(leader, new ArrayList<>(ring), replicationFactor, possible));
             Collections.rotate(ring, -1);
         }
         placed.reversed().forEach(this::evenOut);
-        return placed.stream()
+        List<List<Integer>> assignment = placed.stream()
                 .map(replicas -> replicas.stream()
                         .sorted(Comparator.comparingInt(one -> one.rank))
                         .map(one -> one.id)
                         .toList())
                 .toList();
+        RackAssignments.checkNew(context, topic, rules, assignment, ErrorCode.INVALID_REPLICATION_FACTOR);
+        return assignment;
+    }
+
+    /** If writes must wait for a rack that is down, the replicas do not crowd into the others, where they would wait for ever. */
+    private IsrRequirement requiredOfActive(ReplicationRules rules, int replicationFactor) {
+        int activeRacks = (int) brokers.stream()
+                .filter(one -> one.active)
+                .map(one -> one.rack)
+                .distinct()
+                .count();
+        int minRacks = Math.min(rules.isr().minRacks(), replicationFactor);
+        return activeRacks < minRacks && !rules.rackFallback()
+                ? IsrRequirement.ofReplicas(1)
+                : new IsrRequirement(
+                        (int) Math.min(rules.isr().minReplicas(), active), Math.min(minRacks, activeRacks));
     }
 
     private void validate(int replicationFactor) throws ItemRejectedException {

@@ -16,20 +16,24 @@ import io.odradek.controller.state.ControllerState;
 import io.odradek.controller.state.config.UpdateFeatures;
 import io.odradek.controller.state.context.ApiError;
 import io.odradek.controller.state.context.EffectiveConfigs;
+import io.odradek.controller.state.topic.CreatePartitions;
 import io.odradek.controller.state.topic.CreateTopics;
 import io.odradek.wire.api.BrokerFeature;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.control.HealthReport;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 /** Brokers 1 and 2 are in rack a, 3 and 4 in rack b, and 5 and 6 in rack c. */
 final class RackRulesTest {
     private static final String MIN_RACKS = "min.insync.racks";
+    private static final String FALLBACK = "min.insync.racks.fallback";
     private static final String LEADERS = "leaders.preference";
 
     private final ControllerHarness harness = new ControllerHarness(Map.of("min.insync.replicas", "2"));
@@ -156,6 +160,152 @@ final class RackRulesTest {
         harness.createWith("t", Map.of(MIN_RACKS, "2"), 1, 3);
         assertEquals(ErrorCode.INVALID_REPLICA_ASSIGNMENT, harness.reassign("t", 1, 2));
         assertEquals(ErrorCode.NONE, harness.reassign("t", 1, 5));
+    }
+
+    private ApiError create(String name, int factor, Map<String, String> configs, Integer... brokers) {
+        var topic = brokers.length == 0
+                ? new CreateTopics.NewTopic(name, 4, factor, List.of(), new HashMap<>(configs))
+                : new CreateTopics.NewTopic(
+                        name,
+                        -1,
+                        -1,
+                        List.of(new CreateTopics.Assignment(0, List.of(brokers))),
+                        new HashMap<>(configs));
+        return harness.run(ControllerState.createTopics(new CreateTopics(List.of(topic), false)))
+                .getFirst()
+                .error();
+    }
+
+    private ErrorCode addPartition(Integer... brokers) {
+        var item = new CreatePartitions.Item("t", 2, brokers.length == 0 ? List.of() : List.of(List.of(brokers)));
+        return harness.run(ControllerState.createPartitions(new CreatePartitions(List.of(item), false)))
+                .getFirst()
+                .error()
+                .code();
+    }
+
+    private void unregister(int... brokers) {
+        kill(brokers);
+        for (int id : brokers) {
+            assertEquals(ApiError.NONE, harness.run(ControllerState.unregisterBroker(new UnregisterBroker(id))));
+        }
+    }
+
+    @Test
+    void newPartitionsAreNotAssignedToOneRack() {
+        ApiError error = create("t", -1, Map.of(MIN_RACKS, "2"), 1, 2);
+        assertEquals(ErrorCode.INVALID_REPLICA_ASSIGNMENT, error.code());
+        assertTrue(error.message().contains("broker 1 in rack a, broker 2 in rack a"), error::message);
+
+        set(ConfigResource.brokerDefault(), MIN_RACKS, "2");
+        assertEquals(
+                ErrorCode.INVALID_REPLICA_ASSIGNMENT,
+                create("t", -1, Map.of(), 1, 2).code());
+        assertEquals(
+                ErrorCode.INVALID_REPLICA_ASSIGNMENT,
+                create("t", -1, Map.of(FALLBACK, "true"), 1, 2).code());
+        assertEquals(ApiError.NONE, create("local", -1, Map.of(MIN_RACKS, "1"), 1, 2));
+        assertEquals(ApiError.NONE, create("t", -1, Map.of(), 1, 3));
+        assertEquals(ErrorCode.INVALID_REPLICA_ASSIGNMENT, addPartition(3, 4));
+        assertEquals(ErrorCode.NONE, addPartition(3, 5));
+    }
+
+    @Test
+    void placementIsRefusedIfOnlyOneRackIsLeft() {
+        set(ConfigResource.brokerDefault(), MIN_RACKS, "2");
+        harness.create("t", 1, 3);
+        unregister(3, 4, 5, 6);
+        assertEquals(
+                ErrorCode.INVALID_REPLICATION_FACTOR, create("u", 2, Map.of()).code());
+        assertEquals(ErrorCode.INVALID_REPLICATION_FACTOR, addPartition());
+    }
+
+    @Test
+    void aTopicThatIsCreatedWhileOnlyOneRackIsUpAcceptsWritesOnceAnotherReturns() {
+        kill(3, 4, 5, 6);
+        assertEquals(ApiError.NONE, create("t", 2, Map.of(MIN_RACKS, "2")));
+        for (PartitionImage partition : harness.topic("t").partitions()) {
+            assertEquals(
+                    2,
+                    partition.replicas().stream()
+                            .map(harness.image()::rackOf)
+                            .distinct()
+                            .count());
+        }
+    }
+
+    @Test
+    void theMinimumIsNotRaisedAboveTheRacksOfAPartition() {
+        harness.createWith("t", Map.of(MIN_RACKS, "1"), 1, 2);
+        harness.create("u", 3, 4);
+        assertTrue(set(ConfigResource.topic("t"), MIN_RACKS, "2").message().contains("t-0"));
+        assertTrue(set(ConfigResource.brokerDefault(), MIN_RACKS, "2").message().contains("u-0"));
+
+        harness.reassign("u", 3, 5);
+        assertEquals(
+                ErrorCode.INVALID_CONFIG,
+                set(ConfigResource.brokerDefault(), MIN_RACKS, "2").code());
+        harness.alterIsr("u", 3, 4, 5);
+        assertEquals(ApiError.NONE, set(ConfigResource.brokerDefault(), MIN_RACKS, "2"));
+        assertEquals(
+                ErrorCode.INVALID_CONFIG,
+                harness.alterConfig(ConfigResource.topic("t"), MIN_RACKS, AlterConfigs.Kind.DELETE, null)
+                        .code());
+    }
+
+    @Test
+    void aPartitionThatOnlyTheFallbackKeepsWritableKeepsItUntilItIsSpread() {
+        kill(3, 4, 5, 6);
+        harness.createWith("t", Map.of(MIN_RACKS, "2", FALLBACK, "true"), 1, 2);
+        review();
+        assertEquals(
+                ErrorCode.INVALID_CONFIG,
+                set(ConfigResource.topic("t"), FALLBACK, "false").code());
+        assertEquals(ErrorCode.NONE, harness.reassign("t", 2, 1));
+        join(3);
+        assertEquals(ErrorCode.NONE, harness.reassign("t", 1, 3));
+        harness.alterIsr("t", 1, 2, 3);
+        assertEquals(ApiError.NONE, set(ConfigResource.topic("t"), FALLBACK, "false"));
+    }
+
+    @Test
+    void aPartitionInOneRackIsNotMovedToOneOtherRack() {
+        harness.createWith("t", Map.of(MIN_RACKS, "2"), 1, 3);
+        kill(3);
+        harness.registerWith(3, "a", BrokerFeature.NAMES, ++streams);
+        assertEquals(ErrorCode.INVALID_REPLICA_ASSIGNMENT, harness.reassign("t", 5, 6));
+        assertEquals(ErrorCode.NONE, harness.reassign("t", 1, 5));
+    }
+
+    @Test
+    void aRuleInAFileThatWouldBlockAPartitionKeepsItsBrokerFromStarting() {
+        harness.create("t", 1, 2);
+        kill(2);
+        assertTrue(startWithRule(2, "a").message().contains("t-0"));
+        assertEquals(ApiError.NONE, startWithRule(2, "b"));
+    }
+
+    private ApiError startWithRule(int id, String rack) {
+        var registration = harness.registration(id, rack, new UUID(id, ++streams), -1);
+        return harness.run(ControllerState.register(registration, List.of(), 0, Map.of(MIN_RACKS, "2")))
+                .error();
+    }
+
+    @Test
+    void aRuleInAControllersFileWaitsUntilItBlocksNoPartition() {
+        harness.create("t", 1, 2);
+        var restarted = new ControllerHarness(Map.of(MIN_RACKS, "2"));
+        restarted.state = new ControllerState(harness.image(), restarted.settings, restarted.random, harness.nowMs);
+        restarted.offset = harness.offset;
+        assertFalse(restarted.state.rackReviewDue(restarted.nowMs));
+        assertTrue(restarted
+                .state
+                .obstacleToRackRules(restarted.nowMs)
+                .orElseThrow()
+                .contains("t-0"));
+
+        restarted.reassign("t", 1);
+        assertTrue(restarted.state.rackReviewDue(restarted.nowMs));
     }
 
     @Test

@@ -98,9 +98,17 @@ final class AssignmentDraft {
     boolean allows(int partition, int from, int to) {
         return position(replicas[partition], to) < 0
                 && rackOverlapChange(partition, from, to) <= 0
+                && keepsKnownRacks(partition, from, to)
                 && keepsPreferredRack(partition, from, to)
                 && freeBytes[to] > added(partition, to)
                 && !isCordoned(partition, to);
+    }
+
+    /** A broker without a rack counts for none in {@code min.insync.racks}, so it does not replace the last replica in a rack. */
+    private boolean keepsKnownRacks(int partition, int from, int to) {
+        return !brokers.get(to).rack().isEmpty()
+                || brokers.get(from).rack().isEmpty()
+                || Arrays.stream(replicas[partition]).anyMatch(other -> other != from && racks[other] == racks[from]);
     }
 
     /** Whether some replica stays in a rack that {@code leaders.preference} ranks as high as the one that is left. */

@@ -246,6 +246,15 @@ final class BalancePlannerTest {
     }
 
     @Test
+    void theLastReplicaInARackDoesNotMoveToABrokerWithoutOne() {
+        var before = IntStream.range(0, 12)
+                .mapToObj(i -> partition(i, 10 * MIB, 0, List.of(i % 2, 1 - i % 2)))
+                .toList();
+        var brokers = List.of(broker(0, "a", PLENTY), broker(1, "b", PLENTY), broker(2, "", PLENTY));
+        assertEquals(List.of(), plan(brokers, before).moves());
+    }
+
+    @Test
     void aSharedRackThatCannotBeRepairedIsReported() {
         var pinned = new PartitionModel(new TopicPartition("t", 1), List.of(0, 1), 0, 0, 0, true);
         var before = List.of(partition(0, 2 * MIB, 0, List.of(0, 1)), pinned);
