@@ -8,7 +8,8 @@ import java.util.function.IntFunction;
 
 /**
  * Whether an ISR is sufficient to commit records: the one test for leaders, the controller and the tools. Both minimums are capped at the
- * partition's number of replicas, but not at the racks that those are in, which would hide a bad placement.
+ * partition's number of replicas, without those that a reassignment is adding. They are not capped at the racks that those are in, which
+ * would hide a bad placement.
  *
  * @param minReplicas {@code min.insync.replicas}
  * @param minRacks {@code min.insync.racks}

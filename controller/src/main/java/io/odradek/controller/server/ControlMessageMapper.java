@@ -86,7 +86,8 @@ final class ControlMessageMapper {
                     item.getLeaderEpoch(),
                     item.getPartitionEpoch(),
                     isr,
-                    item.getLeaderRecoveryState() != 0));
+                    item.getLeaderRecoveryState() != 0,
+                    item.getDeletedBefore()));
         }
         return new AlterPartitions(request.getBrokerId(), request.getBrokerEpoch(), items);
     }

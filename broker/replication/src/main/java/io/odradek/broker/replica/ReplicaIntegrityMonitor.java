@@ -299,7 +299,16 @@ final class ReplicaIntegrityMonitor implements CorruptionListener {
                 log == null ? 0 : log.integrity().missingOffsets(),
                 log == null ? Map.of() : epochEnds(log),
                 log != null && refuses,
-                log == null ? -1 : log.logStartOffset());
+                hosted == null ? -1 : reportedStart(hosted));
+    }
+
+    /** A log that has missed the end of its remote log may start above records that the other replicas have recalled. */
+    private static long reportedStart(HostedPartition hosted) {
+        @Nullable PartitionTier tier = hosted.access().tier();
+        boolean missedEnd = hosted.log().isMarkedTiered() && (tier == null || tier.head() == null);
+        return missedEnd && hosted.log().logStartOffset() > 0
+                ? -1
+                : hosted.log().logStartOffset();
     }
 
     private static Map<Integer, Long> epochEnds(PartitionLog log) {

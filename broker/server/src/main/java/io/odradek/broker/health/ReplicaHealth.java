@@ -79,9 +79,7 @@ public record ReplicaHealth(ClusterImage image, int broker) {
 
     private boolean hasRacksWithoutThisBroker(IsrRequirement required, List<Integer> inSync, PartitionImage partition) {
         return required.hasRacks(
-                inSync.stream().filter(id -> id != broker).toList(),
-                partition.replicas().size(),
-                image::rackOf);
+                inSync.stream().filter(id -> id != broker).toList(), partition.replicationFactor(), image::rackOf);
     }
 
     private boolean dependsOnThisBroker(PartitionImage partition) {

@@ -79,10 +79,9 @@ record PartitionCounts(
                 required = required == null ? requirements.apply(topic.name()) : required;
                 int minIsr = required.minReplicas();
                 int inSync = partition.isr().size();
-                int replicationFactor = partition.replicas().size();
+                int replicationFactor = partition.replicationFactor();
                 int effectiveMinIsr = Math.min(minIsr, replicationFactor);
-                underReplicated +=
-                        inSync < replicationFactor - partition.addingReplicas().size() ? 1 : 0;
+                underReplicated += inSync < replicationFactor ? 1 : 0;
                 underMinIsr +=
                         required.isMetBy(partition.isr(), replicationFactor, image::rackOf, partition.excusedRacks())
                                 ? 0

@@ -136,6 +136,7 @@ public final class ImageRecords {
                 .setLeaderRecoveryState(partition.recovering() ? 1 : 0)
                 .setUncleanLeaderEpoch(partition.uncleanLeaderEpoch())
                 .addAllExcusedRacks(partition.excusedRacks())
+                .addAllDeletedPrefixes(DeletedPrefix.toProto(partition.deletedPrefixes()))
                 .addAllDirectories(toProto(partition.directories()));
         if (partition.unverifiedLeaderEpoch() > 0) {
             record.setUnverifiedLeaderEpoch(partition.unverifiedLeaderEpoch());

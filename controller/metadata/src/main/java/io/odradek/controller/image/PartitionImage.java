@@ -13,6 +13,7 @@ import java.util.UUID;
  * @param unverifiedLeaderEpoch that of the last leader that was elected after a crash without every replica's report,
  *     and so may lack acknowledged records; 0 if there was none
  * @param excusedRacks racks that are out, and count for {@code min.insync.racks} until they are in the ISR again
+ * @param deletedPrefixes what DeleteRecords has removed; a tiered partition has that in its head
  */
 public record PartitionImage(
         int partition,
@@ -29,7 +30,8 @@ public record PartitionImage(
         List<UUID> directories,
         int uncleanLeaderEpoch,
         int unverifiedLeaderEpoch,
-        List<String> excusedRacks) {
+        List<String> excusedRacks,
+        List<DeletedPrefix> deletedPrefixes) {
 
     public static final int NO_LEADER = -1;
 
@@ -68,6 +70,7 @@ public record PartitionImage(
                 directories,
                 0,
                 0,
+                List.of(),
                 List.of());
     }
 
@@ -103,6 +106,11 @@ public record PartitionImage(
     public UUID directory(int brokerId) {
         int index = replicas.indexOf(brokerId);
         return index < 0 || index >= directories.size() ? UNASSIGNED : directories.get(index);
+    }
+
+    /** The number of replicas without those that a reassignment is adding. */
+    public int replicationFactor() {
+        return replicas.size() - addingReplicas.size();
     }
 
     public boolean isReplica(int brokerId) {

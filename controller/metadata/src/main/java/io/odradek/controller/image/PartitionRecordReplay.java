@@ -34,7 +34,8 @@ final class PartitionRecordReplay {
                 directories(record.getDirectoriesList()),
                 record.getUncleanLeaderEpoch(),
                 record.getUnverifiedLeaderEpoch(),
-                racks(record.getExcusedRacksList()));
+                racks(record.getExcusedRacksList()),
+                DeletedPrefix.fromProto(record.getDeletedPrefixesList()));
     }
 
     PartitionImage change(PartitionImage old, PartitionChangeRecord change) {
@@ -59,7 +60,10 @@ final class PartitionRecordReplay {
                 change.hasDirectories() ? directories(change.getDirectories().getValuesList()) : old.directories(),
                 change.getLeaderRecoveryState() != 0 ? leaderEpoch : old.uncleanLeaderEpoch(),
                 change.getUnverifiedElection() ? leaderEpoch : old.unverifiedLeaderEpoch(),
-                change.hasExcusedRacks() ? racks(change.getExcusedRacks().getRacksList()) : old.excusedRacks());
+                change.hasExcusedRacks() ? racks(change.getExcusedRacks().getRacksList()) : old.excusedRacks(),
+                change.hasDeletedPrefixes()
+                        ? DeletedPrefix.fromProto(change.getDeletedPrefixes().getPrefixesList())
+                        : old.deletedPrefixes());
     }
 
     private List<Integer> or(boolean present, IntList changed, List<Integer> old) {

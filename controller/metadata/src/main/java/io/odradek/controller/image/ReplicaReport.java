@@ -14,7 +14,7 @@ import java.util.UUID;
  * @param missingOffsets how many offsets below the log end are in holes
  * @param epochEndOffsets where the last few leader epochs end in this log; empty if it has no record
  * @param leaderLacksCommitted following the leader would truncate committed records
- * @param logStartOffset -1 if unknown
+ * @param logStartOffset -1 if unknown, or if the records below it may have been copied back from the bucket since
  */
 public record ReplicaReport(
         UUID topicId,

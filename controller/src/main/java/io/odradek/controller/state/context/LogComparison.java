@@ -2,6 +2,8 @@ package io.odradek.controller.state.context;
 
 import static io.odradek.controller.image.PartitionImage.NO_LEADER;
 
+import io.odradek.controller.image.DeletedPrefix;
+import io.odradek.controller.image.PartitionImage;
 import io.odradek.controller.image.ReplicaReport;
 import io.odradek.controller.image.tiering.RemoteLogHead;
 import io.odradek.log.partition.LogCondition;
@@ -101,6 +103,25 @@ public record LogComparison(
                 .filter(id -> id == leader
                         || (!report(id).condition().isAtLeast(LogCondition.SUSPECT)
                                 && report(id).isSameLog(report(leader))))
+                .toList();
+    }
+
+    /**
+     * What other replicas have deleted and {@code leader} has not. The metadata lacks what retention or a leader of an earlier release has
+     * deleted. A damaged log proves nothing, because it may have lost its first segments; nor does one from before an unclean election,
+     * whose offsets may have been used again.
+     */
+    public List<DeletedPrefix> deletionsMissedBy(int leader, PartitionImage partition) {
+        long start = reports.containsKey(leader) ? report(leader).logStartOffset() : 0;
+        int unclean = partition.uncleanLeaderEpoch();
+        return reports.keySet().stream()
+                .filter(id ->
+                        unclean == 0 || candidates.contains(id) || report(id).lastEpoch() >= unclean)
+                .map(this::report)
+                .filter(report ->
+                        report.logStartOffset() > start && !report.condition().isAtLeast(LogCondition.SUSPECT))
+                .map(report -> new DeletedPrefix(
+                        report.logStartOffset(), report.lastEpoch() < 0 ? partition.leaderEpoch() : report.lastEpoch()))
                 .toList();
     }
 

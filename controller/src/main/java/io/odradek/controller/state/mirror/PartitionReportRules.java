@@ -113,7 +113,10 @@ record PartitionReportRules(MirrorDraft draft, int brokerId) {
     /** Returns false if another leader will have to ask again. */
     private boolean rewind(PartitionReport report, PartitionImage partition, MirrorPartitionRecord.Builder state) {
         Optional<MetadataRecord> change = MirrorEdits.rewind(
-                draft.context(), draft.hosted(draft.topic(report.getTopic()).orElseThrow()), partition);
+                draft.context(),
+                draft.hosted(draft.topic(report.getTopic()).orElseThrow()),
+                partition,
+                report.getRewind().getOffset());
         if (change.isEmpty()) {
             return false;
         }

@@ -2,6 +2,7 @@ package io.odradek.controller.state.replica;
 
 import io.odradek.common.id.KafkaUuid;
 import io.odradek.controller.image.BrokerImage;
+import io.odradek.controller.image.DeletedPrefix;
 import io.odradek.controller.image.PartitionImage;
 import io.odradek.controller.state.context.ApiError;
 import io.odradek.controller.state.context.BrokerEpochs;
@@ -9,6 +10,7 @@ import io.odradek.controller.state.context.CommandContext;
 import io.odradek.controller.state.context.Decision;
 import io.odradek.controller.state.context.DraftBatch;
 import io.odradek.controller.state.context.ItemRejectedException;
+import io.odradek.controller.state.topic.Reassignments;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.control.metadata.MetadataRecord;
 import java.util.ArrayList;
@@ -28,6 +30,7 @@ public record AlterPartitions(int brokerId, long brokerEpoch, List<Item> partiti
      * The requested change to one partition.
      *
      * @param recovering the leader has not yet recovered from an unclean election
+     * @param deletedBefore DeleteRecords has removed the records below it; 0 if there is nothing to record
      */
     public record Item(
             UUID topicId,
@@ -35,7 +38,19 @@ public record AlterPartitions(int brokerId, long brokerEpoch, List<Item> partiti
             int leaderEpoch,
             int partitionEpoch,
             List<Member> newIsr,
-            boolean recovering) {}
+            boolean recovering,
+            long deletedBefore) {
+        /** A change of the ISR alone. */
+        public Item(
+                UUID topicId,
+                int partition,
+                int leaderEpoch,
+                int partitionEpoch,
+                List<Member> newIsr,
+                boolean recovering) {
+            this(topicId, partition, leaderEpoch, partitionEpoch, newIsr, recovering, 0);
+        }
+    }
 
     /**
      * A member of the proposed ISR.
@@ -91,7 +106,8 @@ public record AlterPartitions(int brokerId, long brokerEpoch, List<Item> partiti
                             current,
                             context.configs().replicationRules(topic),
                             context::isActive)
-                    .isr(inReplicaOrder(current, item.newIsr()));
+                    .isr(inReplicaOrder(current, item.newIsr()))
+                    .delete(new DeletedPrefix(item.deletedBefore(), current.leaderEpoch()));
             if (!item.recovering()) {
                 edit.recovered();
             }
@@ -218,7 +234,7 @@ public record AlterPartitions(int brokerId, long brokerEpoch, List<Item> partiti
                         context.image().topic(item.topicId()).orElseThrow().name();
                 if (context.configs()
                         .replicationRules(topic)
-                        .isSufficient(context, current, current.replicas(), current.isr())) {
+                        .isSufficient(context, current, Reassignments.original(current), current.isr())) {
                     throw new ItemRejectedException(
                             ErrorCode.INELIGIBLE_REPLICA,
                             "Broker %d is demoted and cannot join the ISR of %s.".formatted(id, name));

@@ -13,7 +13,8 @@ public final class MirrorEdits {
     private MirrorEdits() {}
 
     /** Lets the leader give up committed records in its next epoch. Empty if it is about to lose its leadership. */
-    public static Optional<MetadataRecord> rewind(CommandContext context, TopicImage topic, PartitionImage partition) {
+    public static Optional<MetadataRecord> rewind(
+            CommandContext context, TopicImage topic, PartitionImage partition, long offset) {
         if (!context.isActive(partition.leader(), partition.directory(partition.leader()))) {
             return Optional.empty();
         }
@@ -23,7 +24,7 @@ public final class MirrorEdits {
                         partition,
                         context.configs().replicationRules(topic.name()),
                         context::isActive)
-                .rewind()
+                .rewind(offset)
                 .record();
     }
 

@@ -4,6 +4,8 @@ import static io.odradek.controller.image.PartitionImage.NO_LEADER;
 import static io.odradek.controller.image.Uuids.toProto;
 
 import io.odradek.controller.image.BrokerImage;
+import io.odradek.controller.image.CoordinatorTopics;
+import io.odradek.controller.image.DeletedPrefix;
 import io.odradek.controller.image.PartitionImage;
 import io.odradek.controller.image.ReplicaReport;
 import io.odradek.controller.record.MetadataRecords;
@@ -13,6 +15,7 @@ import io.odradek.controller.state.context.ReplicationRules;
 import io.odradek.controller.state.topic.LogDirPlacement;
 import io.odradek.controller.state.topic.RestoreTopic;
 import io.odradek.log.partition.LogCondition;
+import io.odradek.wire.control.metadata.DeletedPrefixList;
 import io.odradek.wire.control.metadata.MetadataRecord;
 import io.odradek.wire.control.metadata.PartitionChangeRecord;
 import io.odradek.wire.control.metadata.RackList;
@@ -69,6 +72,7 @@ final class PartitionEdit {
     private List<Integer> adding;
     private List<Integer> removing;
     private List<Integer> isr;
+    private List<DeletedPrefix> deleted;
     private Election election = Election.KEEP;
     private boolean uncleanAllowed;
     private boolean recovering;
@@ -99,6 +103,7 @@ final class PartitionEdit {
         this.adding = old.addingReplicas();
         this.removing = old.removingReplicas();
         this.isr = old.isr();
+        this.deleted = old.deletedPrefixes();
         this.recovering = old.recovering();
     }
 
@@ -131,7 +136,7 @@ final class PartitionEdit {
 
     /** Shrinks the ISR, unless the partition would then reject writes. */
     PartitionEdit isrIfSufficient(List<Integer> smaller) {
-        return rules.isSufficient(context, old, replicas, smaller) ? isr(smaller) : this;
+        return rules.isSufficient(context, old, original(), smaller) ? isr(smaller) : this;
     }
 
     /** Assigns the replica of {@code brokerId} to {@code directory}. */
@@ -190,11 +195,21 @@ final class PartitionEdit {
     /**
      * The leader gives up committed records. That is an unclean election of the same leader: the other replicas quarantine
      * and truncate those records before they are in sync again.
+     *
+     * @param offset where the log will end; the records that are then written above it are not deleted ones
      */
-    PartitionEdit rewind() {
+    PartitionEdit rewind(long offset) {
+        deleted = List.of();
+        old.deletedPrefixes()
+                .forEach(prefix -> delete(new DeletedPrefix(Math.min(offset, prefix.offset()), prefix.leaderEpoch())));
         isr = List.of(old.leader());
         unclean = true;
         return bumpLeaderEpoch();
+    }
+
+    PartitionEdit delete(DeletedPrefix prefix) {
+        deleted = prefix.addTo(deleted);
+        return this;
     }
 
     PartitionEdit recovered() {
@@ -236,7 +251,7 @@ final class PartitionEdit {
             inSync = retainReplicas(inSync);
             leader = elect(inSync);
         }
-        boolean sufficient = rules.isSufficient(context, old, replicas, inSync);
+        boolean sufficient = rules.isSufficient(context, old, original(), inSync);
         // After an unclean election, the logs of the other replicas may diverge.
         List<Integer> elr = sufficient || unclean ? List.of() : eligible(inSync);
         return toChangeRecord(leader, inSync, elr, lastKnown(leader));
@@ -256,6 +271,13 @@ final class PartitionEdit {
     /** A reassignment is complete once all target replicas are in the ISR. */
     private boolean isReassignmentComplete(List<Integer> inSync) {
         return (!adding.isEmpty() || !removing.isEmpty()) && inSync.containsAll(target());
+    }
+
+    /** A replica that is being added does not raise what writes need. */
+    private List<Integer> original() {
+        return adding.isEmpty()
+                ? replicas
+                : replicas.stream().filter(id -> !adding.contains(id)).toList();
     }
 
     private List<Integer> target() {
@@ -346,7 +368,22 @@ final class PartitionEdit {
                         : outcome.isr();
         unclean = !elected.isEmpty() && (eligible.isEmpty() || !outcome.clean());
         unverified = outcome.unverified();
+        if (!elected.isEmpty() && startsAtOldestRecord()) {
+            comparison.deletionsMissedBy(elected.getFirst(), old).forEach(this::delete);
+        }
         return elected;
+    }
+
+    /**
+     * Whether a replica's log start offset means that the records below it are obsolete. Those of a tiered partition are in the bucket, and
+     * a coordinator's are replaced by a snapshot that the elected log may lack.
+     */
+    private boolean startsAtOldestRecord() {
+        return context.image().tiering().head(topicId, old.partition()) == null
+                && context.image()
+                        .topic(topicId)
+                        .filter(topic -> CoordinatorTopics.contains(topic.name()))
+                        .isEmpty();
     }
 
     private LogComparison compareLogs(List<Integer> candidates, boolean anyEligible) {
@@ -472,9 +509,12 @@ final class PartitionEdit {
             change.setEligibleLeaderReplicas(MetadataRecords.ints(elr));
         }
         // Without a leader nothing is committed, and every rack may be out.
-        List<String> excused = leader == NO_LEADER ? List.of() : rules.excusedRacks(context, old, replicas, inSync);
+        List<String> excused = leader == NO_LEADER ? List.of() : rules.excusedRacks(context, old, original(), inSync);
         if (!excused.equals(old.excusedRacks())) {
             change.setExcusedRacks(RackList.newBuilder().addAllRacks(excused));
+        }
+        if (!deleted.equals(old.deletedPrefixes())) {
+            change.setDeletedPrefixes(DeletedPrefixList.newBuilder().addAllPrefixes(DeletedPrefix.toProto(deleted)));
         }
         if (!lastKnown.equals(old.lastKnownElr())) {
             change.setLastKnownElr(MetadataRecords.ints(lastKnown));

@@ -5,6 +5,7 @@ import io.odradek.config.TopicKeys;
 import io.odradek.controller.image.BucketLayout;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.ConfigResource;
+import io.odradek.controller.image.DeletedPrefix;
 import io.odradek.controller.image.PartitionImage;
 import io.odradek.controller.image.TieringRecords;
 import io.odradek.controller.image.TopicImage;
@@ -148,7 +149,20 @@ public final class RemoteLogRules {
                         topic.id(), partition.partition(), untieredStart(current, request.getRecalled())),
                 TieringRecords.purgeTask(
                         new PurgeTask(current.directory(), wallMs, offset, current.inheritedDirectories())),
-                MetadataRecords.leaderEpochBump(topic.id(), partition.partition()));
+                endLeaderEpoch(current));
+    }
+
+    /** The partition takes over the head's start offset, which a replica that is down may have missed. */
+    private MetadataRecord endLeaderEpoch(RemoteLogHead removed) {
+        List<DeletedPrefix> deleted =
+                new DeletedPrefix(removed.startOffset(), partition.leaderEpoch()).addTo(partition.deletedPrefixes());
+        MetadataRecord.Builder record = MetadataRecords.leaderEpochBump(topic.id(), partition.partition()).toBuilder();
+        if (!deleted.equals(partition.deletedPrefixes())) {
+            record.getPartitionChangeBuilder()
+                    .getDeletedPrefixesBuilder()
+                    .addAllPrefixes(DeletedPrefix.toProto(deleted));
+        }
+        return record.build();
     }
 
     /** Local logs never start above the uploaded end, unless the head was rolled back. */

@@ -219,7 +219,8 @@ public final class RestoreTopic {
                         .toList(),
                 old.uncleanLeaderEpoch(),
                 old.unverifiedLeaderEpoch(),
-                List.of());
+                List.of(),
+                old.deletedPrefixes());
     }
 
     /** An older copy can lead only if no complete replica is left. Otherwise the replica waits for its original disk. */

@@ -10,6 +10,8 @@ import static io.odradek.log.partition.LogCondition.UNREADABLE;
 import static io.odradek.log.partition.LogCondition.UNVERIFIED;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.odradek.controller.image.DeletedPrefix;
+import io.odradek.controller.image.PartitionImage;
 import io.odradek.controller.image.ReplicaReport;
 import io.odradek.log.partition.LogCondition;
 import java.util.List;
@@ -52,6 +54,46 @@ final class LogComparisonTest {
         report(2, UNVERIFIED, 0, 0, Map.of(0, 10L));
         reports.put(3, new ReplicaReport(new UUID(1, 1), 0, 9, UNVERIFIED, 10, 0, 0, Map.of(1, 10L), false, 4));
         assertEquals(List.of(1), now(ALL).inSyncWith(1));
+    }
+
+    private void reportStart(int id, LogCondition condition, long start, int lastEpoch) {
+        reports.put(
+                id,
+                new ReplicaReport(new UUID(1, 1), 0, 9, condition, 10, 10, 0, Map.of(lastEpoch, 10L), false, start));
+    }
+
+    private List<DeletedPrefix> missedByTheFirst(int uncleanLeaderEpoch) {
+        List<Integer> none = List.of();
+        var partition = new PartitionImage(
+                0,
+                ALL,
+                none,
+                List.of(3),
+                none,
+                none,
+                none,
+                -1,
+                9,
+                9,
+                false,
+                List.of(),
+                uncleanLeaderEpoch,
+                0,
+                List.of(),
+                List.of());
+        return now(List.of(3)).deletionsMissedBy(1, partition);
+    }
+
+    @Test
+    void theWinnerTakesOverTheLogStartsOfIntactReplicasOfItsHistory() {
+        reportStart(1, UNVERIFIED, 2, 4);
+        reportStart(2, UNVERIFIED, 6, 4);
+        reportStart(3, UNVERIFIED, 2, 4);
+        assertEquals(List.of(new DeletedPrefix(6, 4)), missedByTheFirst(0));
+        assertEquals(List.of(), missedByTheFirst(5), "its offsets may have been used again");
+
+        reportStart(2, LogCondition.SUSPECT, 6, 4);
+        assertEquals(List.of(), missedByTheFirst(0), "it may have lost its first segment");
     }
 
     @Test

@@ -103,7 +103,8 @@ record ConfigImpactRules(ClusterFacts facts, SuggestedCommands commands, Propose
         Set<String> down = facts.racksDown();
         BiPredicate<PartitionView, ConfigView> hasRacks = (one, config) -> {
             RackSettings rules = facts.rackSettings(config);
-            return rules.isr().hasRacks(one.isr(), one.replicas().size(), racks, rules.fallback() ? down : Set.of());
+            return rules.isr()
+                    .hasRacks(one.isr(), facts.replicationFactor(one), racks, rules.fallback() ? down : Set.of());
         };
         return ifAny(
                 one -> hasRacks.test(one, facts.settings(one)) && !hasRacks.test(one, configAfter(one)),
@@ -121,8 +122,7 @@ record ConfigImpactRules(ClusterFacts facts, SuggestedCommands commands, Propose
     }
 
     private long minIsr(PartitionView partition) {
-        return Math.min(
-                configAfter(partition).number(MIN_ISR, 1), partition.replicas().size());
+        return Math.min(configAfter(partition).number(MIN_ISR, 1), facts.replicationFactor(partition));
     }
 
     private long expired(PartitionView partition) {

@@ -91,7 +91,7 @@ record RackRules(ClusterFacts facts, SuggestedCommands commands) {
             RackSettings settings = byTopic.computeIfAbsent(one.topic(), _ -> facts.rackSettings(facts.settings(one)));
             return one.hasLeader()
                     && settings.fallback() == fallback
-                    && !settings.isr().hasRacks(one.isr(), one.replicas().size(), racks);
+                    && !settings.isr().hasRacks(one.isr(), facts.replicationFactor(one), racks);
         });
         if (partitions.isEmpty()) {
             return Optional.empty();

@@ -88,7 +88,8 @@ public final class AlterPartitionManager {
                 .setTopicId(Uuids.toProto(key.topicId()))
                 .setPartition(key.partition())
                 .setLeaderEpoch(proposal.leaderEpoch())
-                .setPartitionEpoch(proposal.partitionEpoch());
+                .setPartitionEpoch(proposal.partitionEpoch())
+                .setDeletedBefore(proposal.deletedBefore());
         for (IsrProposal.Member member : proposal.members()) {
             item.addNewIsr(IsrMember.newBuilder().setBrokerId(member.brokerId()).setBrokerEpoch(member.brokerEpoch()));
         }

@@ -297,6 +297,10 @@ public final class HostedPartition extends ManagedReplica
             }
         }
         if (roleChange == PartitionReplica.RoleChange.NEW_EPOCH) {
+            // First, because ending the previous role lets waiting consumers read.
+            if (replica.isLeader() && replica.undeletedStart() > log.logStartOffset()) {
+                deleter().applyMissedDeletions();
+            }
             onRoleEnded();
             if (replica.isLeader()) {
                 if (context.durability() == Durability.SYNC) {

@@ -205,13 +205,13 @@ final class PartitionReader implements IdleReplicaSweeper.Part {
         @Nullable String rack = request.watch().rack();
         return rack != null
                 && !rack.isEmpty()
-                && replica.mayStrandConsumerAt(request.offset())
+                && replica.defersToLeaderAt(request.offset())
                 && replica.checkLeader(request.leaderEpoch()) == ErrorCode.NOT_LEADER_OR_FOLLOWER;
     }
 
     /** Null while the validation waits for the remote log. */
     private @Nullable FetchValidation validateConsumer(FetchWatch.ReadRequest request, @Nullable PartitionTier tier) {
-        boolean anyReplica = request.watch().rack() != null && !replica.mayStrandConsumerAt(request.offset());
+        boolean anyReplica = request.watch().rack() != null && !replica.defersToLeaderAt(request.offset());
         return tier == null
                 ? replica.consumerFetch(request.leaderEpoch(), request.lastFetchedEpoch(), request.offset(), anyReplica)
                 : TieredFetchValidator.validate(

@@ -29,6 +29,8 @@ import org.jspecify.annotations.Nullable;
 public final class RecordDeleter implements IdleReplicaSweeper.Part {
     private static final Cause LEADER_LOG_START =
             CauseCode.LEADER_LOG_START.because("the leader deleted these records");
+    private static final Cause MISSED =
+            CauseCode.LEADER_LOG_START.because("these records were deleted while this replica was out of sync");
     private static final Cause SNAPSHOT = CauseCode.COORDINATOR_SNAPSHOT.because("a snapshot replaces these records");
 
     private final ManagedReplica host;
@@ -75,15 +77,13 @@ public final class RecordDeleter implements IdleReplicaSweeper.Part {
     }
 
     /**
-     * Makes {@code before} the first readable offset, here and on every in-sync or eligible replica.
+     * Makes {@code before} the first readable offset, here, on every in-sync or eligible replica, and in the metadata, from
+     * which any other replica learns it before it serves records.
      *
      * @param before -1 for the high watermark
      */
     public void deleteRecords(long before, int index, DeleteRecordsSink sink) {
-        deleteRecords(before, index, sink, sink.cause());
-    }
 
-    private void deleteRecords(long before, int index, DeleteRecordsSink sink, Cause cause) {
         ErrorCode error = replica.checkLeader(-1);
         if (error != ErrorCode.NONE) {
             sink.deleted(index, error, -1);
@@ -97,9 +97,9 @@ public final class RecordDeleter implements IdleReplicaSweeper.Part {
         try {
             @Nullable PartitionTier tier = access.tier();
             if (tier != null) {
-                keeper(tier).deleteBefore(start, cause);
+                keeper(tier).deleteBefore(start, sink.cause());
             } else if (start > log.logStartOffset()) {
-                advanceLogStart(start, cause);
+                advanceLogStart(start, sink.cause());
             } else if (log.logStartOffset() > storedStart) {
                 deleteBefore(start);
             }
@@ -108,17 +108,37 @@ public final class RecordDeleter implements IdleReplicaSweeper.Part {
             context.disk().logFailed(access, e);
             return;
         }
+        if (access.tier() == null) {
+            replica.recordStart(start, context.now());
+        }
         deletions.add(start, index, sink);
         host.afterStateChange();
     }
 
-    /** Like {@link #deleteRecords}, for a coordinator, which needs no result. Runs after the current task. */
+    /** Deletes a coordinator's obsolete records, which do no harm if they return. Runs after the current task. */
     void deleteInternalRecords(long before) {
         context.loop().execute(() -> {
-            if (!host.isClosed()) {
-                deleteRecords(before, 0, (_, _, _) -> {}, SNAPSHOT);
+            if (!host.isClosed() && replica.isLeader() && before <= replica.highWatermark()) {
+                advanceLogStartOrFail(before, SNAPSHOT);
+                host.afterStateChange();
             }
         });
+    }
+
+    /** For a new leader, before it serves anything. Once a tiered partition has a head, that hides its deleted records. */
+    void applyMissedDeletions() {
+        @Nullable PartitionTier tier = access.tier();
+        if (tier == null || tier.head() == null) {
+            advanceLogStartOrFail(replica.undeletedStart(), MISSED);
+        }
+    }
+
+    private void advanceLogStartOrFail(long start, Cause cause) {
+        try {
+            advanceLogStart(start, cause);
+        } catch (LogException e) {
+            context.disk().logFailed(access, e);
+        }
     }
 
     /**
@@ -288,12 +308,14 @@ public final class RecordDeleter implements IdleReplicaSweeper.Part {
         return !deletions.isEmpty();
     }
 
-    /** Completes the DeleteRecords requests that are durable here, and that every in-sync or eligible replica has applied. */
+    /** Completes the DeleteRecords requests that are durable here and in the metadata, and that every in-sync or eligible replica has applied. */
     void completePending() {
         if (!deletions.isEmpty() && replica.isLeader()) {
             // The start of a tiered partition is in the metadata.
             long durable = access.tier() == null ? storedStart : access.logStartOffset();
-            deletions.onLowWatermark(Math.min(durable, replica.lowWatermark()));
+            deletions.complete(
+                    Math.min(durable, replica.lowWatermark()),
+                    access.tier() == null ? replica.recordedStart() : durable);
         }
     }
 
@@ -328,8 +350,11 @@ public final class RecordDeleter implements IdleReplicaSweeper.Part {
             return waiting.isEmpty();
         }
 
-        void onLowWatermark(long lowWatermark) {
-            waiting.release(lowWatermark, waiter -> waiter.sink.deleted(waiter.index, ErrorCode.NONE, lowWatermark));
+        /** @param recordedStart the log start offset that the metadata has */
+        void complete(long lowWatermark, long recordedStart) {
+            waiting.release(
+                    Math.min(lowWatermark, recordedStart),
+                    waiter -> waiter.sink.deleted(waiter.index, ErrorCode.NONE, lowWatermark));
         }
 
         void failAll(ErrorCode error) {

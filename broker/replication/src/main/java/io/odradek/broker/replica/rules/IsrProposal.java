@@ -2,8 +2,12 @@ package io.odradek.broker.replica.rules;
 
 import java.util.List;
 
-/** A new ISR that a leader proposes to the controller. */
-public record IsrProposal(int leaderEpoch, int partitionEpoch, List<Member> members) {
+/**
+ * The ISR that a leader proposes to the controller.
+ *
+ * @param deletedBefore the log start offset that the controller is to record with it; 0 for none
+ */
+public record IsrProposal(int leaderEpoch, int partitionEpoch, List<Member> members, long deletedBefore) {
 
     /**
      * @param brokerEpoch the epoch of the incarnation that fetched; -1 if unknown

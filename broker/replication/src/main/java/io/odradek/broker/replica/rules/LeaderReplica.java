@@ -1,6 +1,7 @@
 package io.odradek.broker.replica.rules;
 
 import io.odradek.common.rack.IsrRequirement;
+import io.odradek.controller.image.DeletedPrefix;
 import io.odradek.controller.image.PartitionImage;
 import io.odradek.log.io.Invariants;
 import java.util.ArrayList;
@@ -50,6 +51,11 @@ final class LeaderReplica {
     private long logEnd;
     private long durable;
     private long highWatermark;
+    /** Where DeleteRecords has moved the log start offset in this epoch, and how much of that the controller has committed. */
+    private long requestedStart;
+
+    private long recordedStart;
+
     private @Nullable IsrProposal pending;
     private boolean pendingUnsent;
     private boolean backingOff;
@@ -123,7 +129,8 @@ final class LeaderReplica {
     }
 
     private boolean isSufficient(List<Integer> inSync) {
-        return required.isMetBy(inSync, followers.size() + 1, isrEligibility::rackOf, partition.excusedRacks());
+        return required.isMetBy(
+                inSync, partition.replicationFactor(), isrEligibility::rackOf, partition.excusedRacks());
     }
 
     /**
@@ -153,6 +160,10 @@ final class LeaderReplica {
                 image.leaderEpoch(),
                 leaderEpoch);
         partition = image;
+        // The image may overtake the response, and must not cause another proposal.
+        for (DeletedPrefix prefix : image.deletedPrefixes()) {
+            recordedStart = Math.max(recordedStart, prefix.leaderEpoch() == leaderEpoch ? prefix.offset() : 0);
+        }
         if (image.partitionEpoch() > partitionEpoch) {
             pending = null;
             updateFollowers(image, now);
@@ -265,6 +276,15 @@ final class LeaderReplica {
         return min;
     }
 
+    void recordStart(long offset, long now) {
+        requestedStart = Math.max(requestedStart, offset);
+        reevaluate(now);
+    }
+
+    long recordedStart() {
+        return recordedStart;
+    }
+
     /** The response to an ISR change says whether there are eligible leader replicas, but only the image names them. */
     private boolean mayBeEligible(FollowerState followerState) {
         return othersEligible
@@ -320,6 +340,9 @@ final class LeaderReplica {
 
     /** Handles the controller's response to the pending proposal. */
     void onAlterIsrResult(AlterIsrResult result, long now) {
+        if (result instanceof AlterIsrResult.Accepted && result.proposal().leaderEpoch() == leaderEpoch) {
+            recordedStart = Math.max(recordedStart, result.proposal().deletedBefore());
+        }
         if (pending == null || !pending.equals(result.proposal())) {
             return;
         }
@@ -441,8 +464,9 @@ final class LeaderReplica {
                 members.add(new IsrProposal.Member(followerState.id(), followerState.brokerEpoch()));
             }
         }
-        if (changes) {
-            pending = new IsrProposal(leaderEpoch, partitionEpoch, members);
+        long unrecordedStart = requestedStart > recordedStart ? requestedStart : 0;
+        if (changes || unrecordedStart > 0) {
+            pending = new IsrProposal(leaderEpoch, partitionEpoch, members, unrecordedStart);
             pendingUnsent = true;
         }
     }

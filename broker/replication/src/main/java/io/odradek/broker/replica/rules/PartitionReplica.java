@@ -1,6 +1,7 @@
 package io.odradek.broker.replica.rules;
 
 import io.odradek.common.rack.IsrRequirement;
+import io.odradek.controller.image.DeletedPrefix;
 import io.odradek.controller.image.PartitionImage;
 import io.odradek.log.io.Invariants;
 import io.odradek.wire.api.ErrorCode;
@@ -27,8 +28,8 @@ public final class PartitionReplica {
     private long cleanedByAll;
     private boolean inSync;
     private int uncleanLeaderEpoch;
-    private int unverifiedLeaderEpoch;
     private int withheldEpoch = NO_EPOCH;
+    private @Nullable PartitionImage applied;
     private @Nullable BucketCheck bucketCheck;
     private @Nullable LeaderReplica leaderState;
 
@@ -101,6 +102,7 @@ public final class PartitionReplica {
             return RoleChange.NONE;
         }
         inSync = image.isr().contains(rules.brokerId());
+        applied = image;
         if (image.leaderEpoch() == leaderEpoch) {
             if (leaderState != null) {
                 leaderState.applyImage(image, required, now);
@@ -113,9 +115,9 @@ public final class PartitionReplica {
         partitionEpoch = image.partitionEpoch();
         leader = leaderEpoch == withheldEpoch ? PartitionImage.NO_LEADER : image.leader();
         uncleanLeaderEpoch = uncleanLeaderEpoch(image);
-        unverifiedLeaderEpoch = image.unverifiedLeaderEpoch();
         leaderState = null;
         if (leader == rules.brokerId()) {
+            onCommittedBeforeEpoch(undeletedStart());
             leaderState = new LeaderReplica(
                     rules, eligibility, new FollowerStarts(), image, required, highWatermark, log, now);
             leaderState.tick(now);
@@ -127,6 +129,21 @@ public final class PartitionReplica {
     private static int uncleanLeaderEpoch(PartitionImage image) {
         // Snapshots of releases 1 and 2 have only the recovery state.
         return image.recovering() && image.uncleanLeaderEpoch() == 0 ? image.leaderEpoch() : image.uncleanLeaderEpoch();
+    }
+
+    /** The log start offset that this replica would have if it had missed none of the deletions in the metadata. */
+    public long undeletedStart() {
+        long start = log.logStartOffset();
+        if (applied == null || applied.deletedPrefixes().isEmpty()) {
+            return start;
+        }
+        for (DeletedPrefix prefix : applied.deletedPrefixes()) {
+            if (prefix.offset() > start) {
+                long epochEnd = log.endOffsetForEpoch(prefix.leaderEpoch()).endOffset();
+                start = Math.max(start, Math.min(prefix.offset(), epochEnd));
+            }
+        }
+        return start;
     }
 
     private void adoptWatermark() {
@@ -151,9 +168,14 @@ public final class PartitionReplica {
         return isFollower() && inSync;
     }
 
-    /** Whether it is a follower outside the ISR with no record at {@code offset}, for which a consumer could wait here without end. */
-    public boolean mayStrandConsumerAt(long offset) {
-        return isFollower() && !inSync && offset >= highWatermark;
+    /**
+     * Whether it is a follower that must leave a consumer at {@code offset} to the leader: because it has missed the deletion of that record,
+     * or is outside the ISR and has no record there, for which the consumer could wait without end.
+     */
+    public boolean defersToLeaderAt(long offset) {
+        return isFollower()
+                && ((!inSync && offset >= highWatermark)
+                        || (offset >= log.logStartOffset() && offset < undeletedStart()));
     }
 
     /** -1 if the partition has no leader. */
@@ -413,6 +435,19 @@ public final class PartitionReplica {
         return leaderState == null ? 0 : leaderState.lowWatermark(log.logStartOffset());
     }
 
+    /** Has the controller record that DeleteRecords has removed the records below {@code offset}. Only a leader can. */
+    public void recordStart(long offset, long now) {
+        if (leaderState != null) {
+            leaderState.recordStart(offset, now);
+            adoptWatermark();
+        }
+    }
+
+    /** The highest offset of {@link #recordStart} that the controller has committed in this leader epoch. */
+    public long recordedStart() {
+        return leaderState == null ? 0 : leaderState.recordedStart();
+    }
+
     /**
      * Applies the high watermark that the leader of {@code epoch} sent, after its records were appended.
      *
@@ -465,7 +500,7 @@ public final class PartitionReplica {
 
     /** Whether a leader was elected without every replica's report after this log's last record was written. */
     public boolean predatesUnverifiedElection() {
-        return unverifiedLeaderEpoch > Math.max(0, log.latestEpoch());
+        return applied != null && applied.unverifiedLeaderEpoch() > Math.max(0, log.latestEpoch());
     }
 
     /**

@@ -65,11 +65,14 @@ public record ClusterFacts(
                 .orElse(ConfigView.UNKNOWN);
     }
 
-    /** Brokers cap {@code min.insync.replicas} at the partition's replica count. */
+    /** Brokers cap {@code min.insync.replicas} at the partition's {@link #replicationFactor}. */
     public long minIsr(PartitionView partition) {
-        return Math.min(
-                settings(partition).number("min.insync.replicas", 1),
-                partition.replicas().size());
+        return Math.min(settings(partition).number("min.insync.replicas", 1), replicationFactor(partition));
+    }
+
+    /** The number of replicas without those that a reassignment is adding. */
+    public int replicationFactor(PartitionView partition) {
+        return partition.replicas().size() - adding(partition).size();
     }
 
     /** The racks whose brokers are all fenced. */
