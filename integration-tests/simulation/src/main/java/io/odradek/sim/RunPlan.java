@@ -40,6 +40,10 @@ record RunPlan(
         return stresses.contains(stress);
     }
 
+    boolean hasBlackouts() {
+        return has(Stress.BLACKOUTS) && !tier.isEnabled() && swarm.brokers() > 1;
+    }
+
     ZoneLayout layout(long seed) {
         return has(Stress.ZONES) && swarm.brokers() > 1
                 ? ZoneLayout.draw(Stress.ZONES.random(seed))

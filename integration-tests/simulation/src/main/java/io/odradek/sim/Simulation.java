@@ -106,6 +106,7 @@ public final class Simulation implements SimEnvironment {
     private final TransactionWorkload transactions;
     private final ShareGroupWorkload shareGroupWorkload;
     private final MixedWorkload mixed;
+    private final DeletionWorkload deletions = new DeletionWorkload(hosts);
     private final ImportedTopic imported;
     private final SimStore store;
     private final @Nullable TierWorkload tiering;
@@ -159,7 +160,7 @@ public final class Simulation implements SimEnvironment {
         this.tiering = plan.tier().isEnabled()
                 ? new TierWorkload(this, store, plan.tier(), hosts, mixed, plainPartitions(), swarm.clockDrift())
                 : null;
-        checkers.addAll(List.of(durability, mixed));
+        checkers.addAll(List.of(durability, mixed, deletions));
         checkers.addAll(generalCheckers());
         checkers.addAll(shareGroupWorkload.checkers(
                 swarm, tiering != null || plan.has(Stress.FILLED_DISK) || plan.has(Stress.IO_PAUSES)));
@@ -192,7 +193,7 @@ public final class Simulation implements SimEnvironment {
 
     /** The checkers that need nothing from a workload. */
     static List<ClusterChecker> generalCheckers() {
-        return generalCheckers(MixedWorkload::ownsTopic);
+        return generalCheckers(topic -> MixedWorkload.ownsTopic(topic) || DeletionWorkload.ownsTopic(topic));
     }
 
     /** @param trimmed the topics whose replicas differ through compaction and retention */
@@ -288,6 +289,9 @@ public final class Simulation implements SimEnvironment {
             if (plan.has(Stress.LARGE_RECORDS)) {
                 enlargeRecords();
             }
+            if (plan.hasBlackouts()) {
+                runBlackouts();
+            }
             if (plan.has(Stress.FILLED_DISK)) {
                 var restart = new FullDiskRestart(this, hosts, Stress.FILLED_DISK.random(seed));
                 checkers.add(restart);
@@ -296,12 +300,13 @@ public final class Simulation implements SimEnvironment {
             if (plan.has(Stress.IO_PAUSES)) {
                 hosts.forEach(host -> host.pauseIo(pauses));
             }
+            long faultNanos = plan.faultPhaseMs() * MS / (plan.hasBlackouts() ? 2 : 1);
             if (hasBitRot()) {
                 new BitRot(this, hosts.get(FaultyDiskInjector.HOST - 1), Stress.BIT_ROT.random(seed))
-                        .schedule(plan.faultPhaseMs() * MS);
+                        .schedule(faultNanos);
             }
             faultInjector.begin();
-            advance(plan.faultPhaseMs() * MS);
+            advance(faultNanos);
             faultInjector.end();
             hosts.forEach(host -> host.pauseIo(null));
             raftNetwork.quality(SimNetwork.Quality.PERFECT);
@@ -312,6 +317,7 @@ public final class Simulation implements SimEnvironment {
             transactions.settle();
             shareGroupWorkload.settle();
             mixed.stop();
+            deletions.stop();
             if (tiering != null) {
                 tiering.settle();
             }
@@ -390,6 +396,13 @@ public final class Simulation implements SimEnvironment {
         imported.begin(hosts, client(), history(), (what, reached) -> await(what, SETUP_NANOS, reached));
         produceTo(imported.partitions(), 400);
         imported.partitions().forEach(this::readerOf);
+    }
+
+    private void runBlackouts() {
+        // A damaged file could hit the only copy of a record.
+        deletions.begin(this::client, swarm.load().replicas(), !FaultyDiskInjector.existsIn(seed, swarm));
+        await("the trimmed topics are created", SETUP_NANOS, deletions::isSetUp);
+        new Blackouts(this, hosts, Stress.BLACKOUTS.random(seed), swarm.syncFlush()).run(this::advance);
     }
 
     private boolean hasBitRot() {

@@ -31,7 +31,9 @@ enum Stress {
     SLOW_LINKS(3),
 
     /** A cluster of several brokers gets a {@link ZoneLayout} of up to 12 instead, and {@link ZoneFault}s. */
-    ZONES(8);
+    ZONES(8),
+    /** An untiered cluster of several brokers runs a {@link DeletionWorkload}, and {@link Blackouts} replace half of its other faults. */
+    BLACKOUTS(4);
 
     private final int oneIn;
 

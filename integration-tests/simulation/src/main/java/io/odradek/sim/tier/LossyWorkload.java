@@ -50,8 +50,9 @@ public final class LossyWorkload {
         this.uploads = uploads;
     }
 
+    /** Also true for the topics of other workloads that allow unclean elections. */
     public static boolean ownsTopic(String name) {
-        return name.equals(PARTITION.topic());
+        return name.startsWith(PARTITION.topic());
     }
 
     /** Two replicas, because the only in-sync one then fails more often. */
@@ -95,7 +96,7 @@ public final class LossyWorkload {
         ReplicaInspector.each(hosts.stream().filter(host -> host.id() == broker).toList(), (_, replica) -> {
             PartitionTier tier = replica.tier();
             RemoteLogHead head = tier == null ? null : tier.head();
-            if (head != null && ownsTopic(replica.topic())) {
+            if (head != null && replica.topic().equals(PARTITION.topic())) {
                 end[0] = head.endOffset();
             }
         });

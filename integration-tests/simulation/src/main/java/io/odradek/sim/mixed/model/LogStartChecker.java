@@ -1,8 +1,6 @@
 package io.odradek.sim.mixed.model;
 
 import io.odradek.broker.replica.rules.PartitionKey;
-import io.odradek.controller.image.BrokerImage;
-import io.odradek.controller.image.ClusterImage;
 import io.odradek.sim.check.ClusterChecker.Violation;
 import io.odradek.sim.client.SimPartition;
 import io.odradek.wire.api.ErrorCode;
@@ -12,8 +10,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
-import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** Checks that the log start offset passes only records that DeleteRecords or retention may remove, and that deleted records are not served. */
@@ -106,7 +102,7 @@ public final class LogStartChecker {
         });
     }
 
-    /** A confirmed deletion outlasts restarts and elections. Only a replica that is out of sync may have missed it. */
+    /** A confirmed deletion outlasts restarts and elections.  */
     public void served(PartitionKey key, long offset, RoundTrip trip) {
         if (offset < model.partition(key).localStarts.getOrDefault(trip.broker(), 0L)) {
             model.observe(key, Feature.REMOTE_READ, trip.receivedMs());
@@ -116,32 +112,13 @@ public final class LogStartChecker {
             if (confirmation != null
                     && offset < deletion.offset
                     && key.equals(deletion.target)
-                    && model.follows(trip, confirmation)
-                    && (isInSync(key, trip) || wasInSync(key, trip, confirmation))) {
+                    && model.follows(trip, confirmation)) {
                 throw new Violation(
                         LogStartChecker.class,
                         "%s received offset %d of %s after %s deleted the records before %d"
                                 .formatted(trip, offset, model.partition(key), confirmation, deletion.offset));
             }
         }
-    }
-
-    private boolean isInSync(PartitionKey key, RoundTrip read) {
-        return wasInSync(key, read, read);
-    }
-
-    /** Whether the process that served the read was in the ISR throughout another request. */
-    private boolean wasInSync(PartitionKey key, RoundTrip read, RoundTrip during) {
-        Optional<UUID> process = incarnation(model.images(read).getFirst(), read.broker());
-        return model.images(during).stream()
-                .allMatch(image -> incarnation(image, read.broker()).equals(process)
-                        && image.partition(key.topicId(), key.partition())
-                                .filter(partition -> partition.isr().contains(read.broker()))
-                                .isPresent());
-    }
-
-    private static Optional<UUID> incarnation(ClusterImage image, int broker) {
-        return Optional.ofNullable(image.brokers().get(broker)).map(BrokerImage::incarnationId);
     }
 
     private long requestedStart(PartitionModel partition, long atMs) {
