@@ -36,6 +36,11 @@ public interface SchemaLog {
         return -1;
     }
 
+    /** A number that changes whenever the log may have lost records, and never returns; 0 if it has lost none. */
+    default int idEpoch() {
+        return 0;
+    }
+
     /** The known outcome of an append. */
     sealed interface AppendResult {
         /** The records are committed, with consecutive offsets from the expected end on. */

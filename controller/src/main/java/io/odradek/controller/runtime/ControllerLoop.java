@@ -320,7 +320,7 @@ public final class ControllerLoop implements StateMachine {
         ImageDelta delta;
         List<Answered> cachedResponses;
         try {
-            decision = command.decide(current, nowMs(), lastIndex + 1);
+            decision = current.completed(command.decide(current, nowMs(), lastIndex + 1));
             delta = current.preview(decision, lastIndex + 1, term);
             // Only a command's last batch stores the response; a retry that finds only earlier batches starts over.
             cachedResponses = decision.records().isEmpty() || ControllerState.continuation(decision) != null

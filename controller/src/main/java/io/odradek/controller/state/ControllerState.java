@@ -8,6 +8,7 @@ import io.odradek.controller.image.TieringImage;
 import io.odradek.controller.image.event.BatchCauses;
 import io.odradek.controller.image.event.Cause;
 import io.odradek.controller.image.event.CauseCode;
+import io.odradek.controller.image.schemas.SchemaIdEpoch;
 import io.odradek.controller.state.access.AlterQuotas;
 import io.odradek.controller.state.access.AlterScram;
 import io.odradek.controller.state.access.ChangeToken;
@@ -128,6 +129,13 @@ public final class ControllerState {
 
     public BrokerSessionTracker sessions() {
         return sessions;
+    }
+
+    /** Adds the records that follow from those of {@code decision}, whichever command has made it. */
+    public <R> Decision<R> completed(Decision<R> decision) {
+        return SchemaIdEpoch.onBatch(image, decision.records())
+                .map(decision::with)
+                .orElse(decision);
     }
 
     /**

@@ -238,8 +238,10 @@ final class SchemaLogTest {
         Script script = new Script(Map.of("deleted.topic.retention.ms", "0"));
         TopicSchemaLog log = script.open(1);
         script.append(log, 0, "a");
+        assertEquals(0, log.idEpoch());
         script.delete();
         assertTrue(script.failure(log.append(1, records("x"))).contains("was deleted"));
+        assertEquals(1, log.idEpoch());
         script.cluster.createTopic(TOPIC, 1, 3, COMPACT);
         script.append(script.open(2), 0, "other");
         assertTrue(script.failure(log.append(1, records("x"))).contains("replaced"));
@@ -255,6 +257,7 @@ final class SchemaLogTest {
         script.cluster.hosts.get(4).kill();
         script.append(log, 1, "lost");
         script.readAll(log);
+        int epoch = log.idEpoch();
         script.cluster.hosts.get(3).kill();
         script.cluster.hosts.get(4).start();
         script.cluster.await(
@@ -263,6 +266,7 @@ final class SchemaLogTest {
                 () -> script.cluster.partition(AT).leader() == 5);
         script.append(script.open(2), 1, "b", "c");
         assertTrue(script.failure(log.read(2)).contains("lost committed records"));
+        assertTrue(log.idEpoch() > epoch);
         assertTrue(log.replaced().isDone());
     }
 

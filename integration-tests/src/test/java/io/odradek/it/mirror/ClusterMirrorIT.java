@@ -175,7 +175,8 @@ final class ClusterMirrorIT {
             write(primary, 50, 60, Map.of());
             assertOutput(1, mirrors(standby, "--reverse", "--force"), "Topic orders has since moved to cluster");
             assertEquals(numbers(50, 60), consume(primary, "shop"));
-            assertEquals(id + 1_003, first.registry(1).register("third", "AVRO", "\"long\""));
+            // The failback has discarded a schema, which starts a new range of ids.
+            assertEquals(10_100_001, first.registry(1).register("third", "AVRO", "\"long\""));
         }
     }
 

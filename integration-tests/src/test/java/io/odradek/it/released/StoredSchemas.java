@@ -3,6 +3,7 @@ package io.odradek.it.released;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
@@ -117,7 +118,8 @@ final class StoredSchemas {
                     () -> producer.send(record(SOFT_DELETED_ID)).get());
             assertInstanceOf(InvalidRecordException.class, failure.getCause());
         }
-        assertEquals(DELETED_ID + 1, registry(cluster).register("later", "AVRO", "\"double\""));
+        // An unverified election after a crash starts a new range of ids.
+        assertTrue(registry(cluster).register("later", "AVRO", "\"double\"") > DELETED_ID);
     }
 
     private static ProducerRecord<byte[], byte[]> record(int id) {

@@ -131,7 +131,7 @@ final class SchemaNodeIT {
             cluster.createTopic("_schemas", 1, 1, Map.of("cleanup.policy", "compact"));
             awaitHealth(monitoring, 200, "schemas ready");
             schemas.awaitRegistry(1);
-            assertEquals(1, registry.register("d", "AVRO", "\"int\""));
+            assertEquals(10_100_001, registry.register("d", "AVRO", "\"int\""));
         }
     }
 

@@ -99,7 +99,7 @@ final class SchemaStorageIT {
                     "the registry has forgotten the old topic",
                     DEADLINE,
                     () -> registry.get("/schemas/ids/7").errorCode() == 40403);
-            assertEquals(1, registry.register("first", "AVRO", "\"string\""));
+            assertEquals(10_100_001, registry.register("first", "AVRO", "\"string\""));
         }
     }
 

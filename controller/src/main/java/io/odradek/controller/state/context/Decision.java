@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,6 +54,11 @@ public record Decision<R>(
      */
     public static <R> Decision<R> partial(List<MetadataRecord> records, R reply, Continuation<R> continuation) {
         return new Decision<>(records, reply, _ -> {}, continuation, BatchCauses.UNKNOWN);
+    }
+
+    public Decision<R> with(MetadataRecord last) {
+        return new Decision<>(
+                Stream.concat(records.stream(), Stream.of(last)).toList(), reply, onAccepted, continuation, causes);
     }
 
     public Decision<R> andThen(Consumer<BrokerSessionTracker> action) {

@@ -74,7 +74,7 @@ public final class SchemaRegistry implements AutoCloseable {
 
     private SchemaRegistry(SchemaLog log, Function<SchemaType, SchemaFormat> formats, RegistrySettings settings) {
         this.settings = settings;
-        this.rules = new RegistryRules(state, formats, settings, log::failoverOffset);
+        this.rules = new RegistryRules(state, formats, settings, log);
         this.subjects = rules.subjects();
         this.ids = new IdQueries(state);
         this.store = new SchemaStore(

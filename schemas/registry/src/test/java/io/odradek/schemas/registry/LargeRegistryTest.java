@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.odradek.schemas.registry.log.InMemorySchemaLog;
 import io.odradek.schemas.registry.model.ContextId;
 import io.odradek.schemas.registry.model.Mode;
 import io.odradek.schemas.registry.model.QualifiedSubject;
@@ -76,7 +77,8 @@ class LargeRegistryTest {
     void aRegistrationDoesNotScanTheVersionsOfItsSubject() {
         RegistryState state = new RegistryState();
         RecordApplier applier = new RecordApplier(state);
-        RegistryRules rules = new RegistryRules(state, new FieldListFormat(), RegistrySettings.DEFAULT, () -> -1);
+        RegistryRules rules =
+                new RegistryRules(state, new FieldListFormat(), RegistrySettings.DEFAULT, new InMemorySchemaLog());
         for (int version = 1; version <= 5000; version++) {
             rules.register(QualifiedSubject.parse(version <= 2 ? "small" : "large"), schema("f" + version + "?"), false)
                     .decide(1)

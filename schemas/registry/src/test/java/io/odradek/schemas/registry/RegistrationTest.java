@@ -225,4 +225,29 @@ class RegistrationTest {
             assertEquals(1_001, standby.register(":.lost:orders", "a").id());
         }
     }
+
+    @Test
+    void eachContextContinuesInANewRangeOnceAfterALoss() {
+        try (var node = new RegistryFixture()) {
+            node.register("orders", "a");
+            node.log.setIdEpoch(1);
+            assertEquals(1, node.register("copy", "a").id());
+            assertEquals(10_100_001, node.register("payments", "b").id());
+            assertEquals(10_100_002, node.register("refunds", "c").id());
+            // The deletion rewrites the record that has the epoch.
+            node.deleteForGood("refunds");
+            assertEquals(10_100_003, node.register("refunds", "d").id());
+            assertEquals(10_100_001, node.register(":.lost:orders", "a").id());
+
+            // The log may have lost everything of epoch 2.
+            node.log.setIdEpoch(3);
+            assertEquals(10_300_001, node.register("later", "e").id());
+
+            // A mirror has copied the log to a cluster that has lost nothing yet.
+            node.log.setIdEpoch(0);
+            assertEquals(10_300_002, node.register("moved", "f").id());
+            node.log.setIdEpoch(3);
+            assertEquals(10_600_001, node.register("last", "g").id());
+        }
+    }
 }

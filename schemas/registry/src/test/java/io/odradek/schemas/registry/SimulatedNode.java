@@ -2,6 +2,7 @@ package io.odradek.schemas.registry;
 
 import io.odradek.common.schemas.SchemaLog;
 import io.odradek.log.shard.Shard;
+import io.odradek.schemas.registry.log.InMemorySchemaLog;
 import io.odradek.schemas.registry.model.QualifiedSubject;
 import io.odradek.schemas.registry.model.RegisteredSchema;
 import io.odradek.schemas.registry.model.RegistrySettings;
@@ -20,7 +21,8 @@ final class SimulatedNode implements Shard {
     static final long TIMEOUT_MS = 2000;
 
     final RegistryState state = new RegistryState();
-    final RegistryRules rules = new RegistryRules(state, new FieldListFormat(), RegistrySettings.DEFAULT, () -> -1);
+    final RegistryRules rules =
+            new RegistryRules(state, new FieldListFormat(), RegistrySettings.DEFAULT, new InMemorySchemaLog());
     final IdQueries ids = new IdQueries(state);
     final SchemaStore store;
     private final VirtualTime time;

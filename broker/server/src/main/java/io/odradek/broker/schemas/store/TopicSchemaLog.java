@@ -16,6 +16,7 @@ import io.odradek.controller.image.PartitionImage;
 import io.odradek.controller.image.SchemasTopic;
 import io.odradek.controller.image.TopicImage;
 import io.odradek.controller.image.config.TopicConfigs;
+import io.odradek.controller.image.schemas.SchemaIdEpoch;
 import io.odradek.log.shard.Shard;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.codec.ByteRecords;
@@ -128,6 +129,11 @@ public final class TopicSchemaLog implements SchemaLog, AutoCloseable {
     @Override
     public boolean isNodeInService() {
         return context.inService().getAsBoolean();
+    }
+
+    @Override
+    public int idEpoch() {
+        return SchemaIdEpoch.of(metadata.current());
     }
 
     @Override

@@ -82,6 +82,10 @@ public final class RecordReader {
         return atLeast(0, value, "highestId");
     }
 
+    public static int idEpoch(JsonFields value) {
+        return value.integer("idEpoch", 0);
+    }
+
     private static QualifiedSubject subject(JsonFields key) {
         return QualifiedSubject.parse(key.text("subject"));
     }

@@ -51,8 +51,9 @@ public final class RecordWriter {
                 JSON.createObjectNode().put("tenant", TENANT).put("context", context));
     }
 
-    public static LogRecord highestId(String context, int id) {
-        return record(new RecordKey.HighestId(context), JSON.createObjectNode().put("highestId", id));
+    public static LogRecord highestId(String context, int id, int idEpoch) {
+        ObjectNode value = JSON.createObjectNode().put("highestId", id);
+        return record(new RecordKey.HighestId(context), idEpoch == 0 ? value : value.put("idEpoch", idEpoch));
     }
 
     /** The tombstone with this registry's spelling of the key. */

@@ -63,7 +63,7 @@ final class DecisionBuilder {
         List<LogRecord> batch = new ArrayList<>();
         for (String context : state.contextsWithIds()) {
             if (!state.isHighestIdRecorded(context) && mayLoseHighestId(context)) {
-                batch.add(RecordWriter.highestId(context, state.highestId(context)));
+                batch.add(RecordWriter.highestId(context, state.highestId(context), state.idEpoch(context)));
             }
         }
         batch.addAll(records);

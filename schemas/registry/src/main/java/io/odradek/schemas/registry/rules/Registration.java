@@ -1,6 +1,8 @@
 package io.odradek.schemas.registry.rules;
 
+import io.odradek.common.id.UnusedRange;
 import io.odradek.common.schemas.LogRecord;
+import io.odradek.common.schemas.SchemaLog;
 import io.odradek.schemas.registry.model.ContextId;
 import io.odradek.schemas.registry.model.DeletedFilter;
 import io.odradek.schemas.registry.model.Mode;
@@ -21,7 +23,6 @@ import io.odradek.schemas.registry.state.VersionTable;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
 /** Decides {@code POST /subjects/S/versions}. */
@@ -29,8 +30,13 @@ final class Registration implements Operation<RegisteredSchema> {
     /** Records that arrived before a failover may use ids whose schemas did not, and must not be read with other schemas. */
     private static final int IDS_SKIPPED_BY_FAILOVER = 1_000;
 
+    private static final int IDS_PER_EPOCH = 100_000;
+
+    /** Far above the ids that a lost topic may have imported from another registry. */
+    private static final int RANGES_START = 10_000_000;
+
     private final RegistryRules rules;
-    private final LongSupplier failoverOffset;
+    private final SchemaLog log;
     private final RegistryState state;
     private final VersionTable versions;
     private final QualifiedSubject subject;
@@ -38,12 +44,8 @@ final class Registration implements Operation<RegisteredSchema> {
     private final Submission submission;
 
     Registration(
-            RegistryRules rules,
-            QualifiedSubject subject,
-            SchemaRequest request,
-            boolean normalize,
-            LongSupplier failoverOffset) {
-        this.failoverOffset = failoverOffset;
+            RegistryRules rules, QualifiedSubject subject, SchemaRequest request, boolean normalize, SchemaLog log) {
+        this.log = log;
         this.rules = rules;
         this.state = rules.state();
         this.versions = state.versions();
@@ -115,6 +117,7 @@ final class Registration implements Operation<RegisteredSchema> {
         }
         SchemaContent stored = content;
         UUID hash = Guids.of(stored);
+        var decision = new DecisionBuilder(state);
         RegisteredSchema schema = versions.byGuid().get(hash).stream()
                 .map(StoredVersion::schema)
                 .filter(other -> other.subject().context().equals(subject.context()))
@@ -122,8 +125,9 @@ final class Registration implements Operation<RegisteredSchema> {
                 .findFirst()
                 .map(other ->
                         new RegisteredSchema(subject, version, other.id(), other.guid(), other.content(), false, nowMs))
-                .orElseGet(() -> new RegisteredSchema(subject, version, nextId(), hash, stored, false, nowMs));
-        DecisionBuilder decision = store(schema, new DecisionBuilder(state));
+                .orElseGet(
+                        () -> new RegisteredSchema(subject, version, assignId(decision), hash, stored, false, nowMs));
+        store(schema, decision);
         // As in Confluent's registry, the new version replaces a soft-deleted one with the same id.
         versions.byId().get(schema.contextId(), subject).stream()
                 .filter(old -> !old.isLive()
@@ -177,12 +181,26 @@ final class Registration implements Operation<RegisteredSchema> {
                 state.highestVersion(subject), "Subject '" + subject + "' has used the highest possible version");
     }
 
-    private int nextId() {
+    /** The first id after a loss is stored with the log's epoch, so that the context skips ahead only once. */
+    private int assignId(DecisionBuilder decision) {
         String context = subject.context();
-        long skipped = state.hasNoIdSince(context, failoverOffset.getAsLong()) ? IDS_SKIPPED_BY_FAILOVER : 0;
-        return successor(
-                Math.clamp(state.highestId(context) + skipped, 0, Integer.MAX_VALUE),
+        int epoch = log.idEpoch();
+        int recordedEpoch = state.idEpoch(context);
+        long highest = state.highestId(context);
+        if (state.hasNoIdSince(context, log.failoverOffset())) {
+            highest += IDS_SKIPPED_BY_FAILOVER;
+        }
+        if (epoch != recordedEpoch && epoch > 0) {
+            highest = RANGES_START
+                    + UnusedRange.start(Math.max(0, highest - RANGES_START), IDS_PER_EPOCH, recordedEpoch, epoch);
+        }
+        int id = successor(
+                Math.clamp(highest, 0, Integer.MAX_VALUE),
                 "Context '" + context + "' has used the highest possible id");
+        if (epoch != recordedEpoch) {
+            decision.add(RecordWriter.highestId(context, id, epoch));
+        }
+        return id;
     }
 
     private static int successor(int number, String exhausted) {

@@ -1,5 +1,6 @@
 package io.odradek.schemas.registry.rules;
 
+import io.odradek.common.schemas.SchemaLog;
 import io.odradek.schemas.format.ParseMode;
 import io.odradek.schemas.format.ParsedSchema;
 import io.odradek.schemas.format.SchemaFormat;
@@ -19,14 +20,13 @@ import io.odradek.schemas.registry.state.StoredVersion;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** The queries and decisions over one state. Thread-safe. */
 public final class RegistryRules {
     private final RegistryState state;
-    private final LongSupplier failoverOffset;
+    private final SchemaLog log;
     private final SchemaParser parser;
     private final TextIndex texts;
     private final Scopes scopes;
@@ -36,11 +36,8 @@ public final class RegistryRules {
     private final ScopeChanges scopeChanges;
 
     public RegistryRules(
-            RegistryState state,
-            Function<SchemaType, SchemaFormat> formats,
-            RegistrySettings settings,
-            LongSupplier failoverOffset) {
-        this.failoverOffset = failoverOffset;
+            RegistryState state, Function<SchemaType, SchemaFormat> formats, RegistrySettings settings, SchemaLog log) {
+        this.log = log;
         this.state = state;
         this.parser = new SchemaParser(state, formats, settings.parsedCacheCharsMax());
         this.texts = new TextIndex(state.versions());
@@ -52,7 +49,7 @@ public final class RegistryRules {
     }
 
     public Operation<RegisteredSchema> register(QualifiedSubject subject, SchemaRequest request, boolean normalize) {
-        return new Registration(this, subject, request, normalize, failoverOffset);
+        return new Registration(this, subject, request, normalize, log);
     }
 
     /** Finds the schema as it is given, or else with the metadata and rules that a registration would add, or else without its empty rule set. Live versions win. */

@@ -81,7 +81,8 @@ public final class RecordApplier {
             case RecordKey.HighestId(String context) -> {
                 int id = RecordReader.highestId(value);
                 raiseHighestId(context, id);
-                added(state.recordedHighestIds.put(context, id) == null, context);
+                var recorded = new RegistryState.RecordedId(id, RecordReader.idEpoch(value));
+                added(state.recordedHighestIds.put(context, recorded) == null, context);
             }
             case RecordKey.Unknown(String type) ->
                 throw new RegistryException(RegistryError.STORE_ERROR, "Unknown key type '" + type + "'");

@@ -34,7 +34,7 @@ public final class RegistryState {
     final NavigableMap<String, HighestId> highestIds = new ConcurrentSkipListMap<>();
 
     /** The values of the {@link RecordKey.HighestId} records. */
-    final Map<String, Integer> recordedHighestIds = new ConcurrentHashMap<>();
+    final Map<String, RecordedId> recordedHighestIds = new ConcurrentHashMap<>();
 
     final Set<String> declaredContexts = ConcurrentHashMap.newKeySet();
 
@@ -57,6 +57,10 @@ public final class RegistryState {
     /** @param offset of the first record that had it */
     record HighestId(int id, long offset) {
         static final HighestId NONE = new HighestId(0, -1);
+    }
+
+    record RecordedId(int id, int epoch) {
+        static final RecordedId NONE = new RecordedId(0, 0);
     }
 
     public long nextOffset() {
@@ -92,7 +96,12 @@ public final class RegistryState {
 
     /** Whether a {@link RecordKey.HighestId} record has the context's highest id. */
     public boolean isHighestIdRecorded(String context) {
-        return recordedHighestIds.getOrDefault(context, 0) >= highestId(context);
+        return recordedHighestIds.getOrDefault(context, RecordedId.NONE).id >= highestId(context);
+    }
+
+    /** The log's id epoch when the context last assigned an id. */
+    public int idEpoch(String context) {
+        return recordedHighestIds.getOrDefault(context, RecordedId.NONE).epoch;
     }
 
     /** Whether the context has a CONTEXT record. */

@@ -24,6 +24,17 @@ public final class InMemorySchemaLog implements SchemaLog {
     private CompletableFuture<Void> nextAppend = new CompletableFuture<>();
     private long end;
     private long failoverOffset = -1;
+    private int idEpoch;
+
+    /** As if the log had lost the records after its end. */
+    public synchronized void setIdEpoch(int epoch) {
+        idEpoch = epoch;
+    }
+
+    @Override
+    public synchronized int idEpoch() {
+        return idEpoch;
+    }
 
     /** As if the log were a mirror's copy that is stopped now, without its source. */
     public synchronized void failOver() {

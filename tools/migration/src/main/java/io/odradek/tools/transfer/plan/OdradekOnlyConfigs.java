@@ -16,6 +16,9 @@ public final class OdradekOnlyConfigs {
     /** The same for Iceberg tables; see tables.proto. */
     private static final String TABLES = "iceberg/tables";
 
+    /** The same for the state of the schema registry's ids, which is no setting. */
+    private static final String SCHEMA_IDS = "schema-ids";
+
     private OdradekOnlyConfigs() {}
 
     /** Returns the dynamic configs that Apache Kafka supports. */
@@ -31,7 +34,7 @@ public final class OdradekOnlyConfigs {
                                 .formatted(setting.getKey()));
             } else if (controller.isOwnSetting(setting.getKey())) {
                 findings.skipped().add(DynamicConfigMigration.name(setting) + reason(setting.getKey()));
-            } else {
+            } else if (!setting.getResourceName().equals(SCHEMA_IDS)) {
                 shared.add(setting);
             }
         }

@@ -1,0 +1,50 @@
+package io.odradek.controller.image.schemas;
+
+import io.odradek.controller.image.ClusterImage;
+import io.odradek.controller.image.ConfigResource;
+import io.odradek.controller.image.ImageRecords;
+import io.odradek.controller.image.SchemasTopic;
+import io.odradek.controller.image.Uuids;
+import io.odradek.wire.control.metadata.MetadataRecord;
+import io.odradek.wire.control.metadata.PartitionChangeRecord;
+import io.odradek.wire.control.metadata.Uuid;
+import io.odradek.wire.offline.RecoveryGeneration;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A number that rises whenever {@link SchemasTopic} may have lost records, and with them ids that are in use. The
+ * registry then continues in a new range of ids. The topic cannot hold this number, so the controller counts the losses
+ * in a config of a nonexistent broker. A restore or quorum recovery may roll that count back, and therefore adds more.
+ */
+public final class SchemaIdEpoch {
+
+    private static final ConfigResource RESOURCE = new ConfigResource(ConfigResource.Type.BROKER, "schema-ids");
+    private static final String LOSSES = "losses";
+    private static final int EPOCHS_PER_GENERATION = 10;
+
+    private SchemaIdEpoch() {}
+
+    public static int of(ClusterImage image) {
+        return RecoveryGeneration.ofOffset(image.offset()) * EPOCHS_PER_GENERATION + losses(image);
+    }
+
+    private static int losses(ClusterImage image) {
+        return Integer.parseInt(image.configsOf(RESOURCE).getOrDefault(LOSSES, "0"));
+    }
+
+    /** The record to commit with {@code batch} if that deletes the topic, or elects a replica that may lack records. */
+    public static Optional<MetadataRecord> onBatch(ClusterImage before, List<MetadataRecord> batch) {
+        return before.topic(SchemasTopic.NAME)
+                .map(topic -> Uuids.toProto(topic.id()))
+                .filter(id -> batch.stream().anyMatch(record -> mayLoseRecords(record, id)))
+                .map(_ -> ImageRecords.config(RESOURCE, LOSSES, Integer.toString(losses(before) + 1)));
+    }
+
+    private static boolean mayLoseRecords(MetadataRecord record, Uuid topicId) {
+        PartitionChangeRecord change = record.getPartitionChange();
+        return record.getRemoveTopic().getTopicId().equals(topicId)
+                || (change.getTopicId().equals(topicId)
+                        && (change.getLeaderRecoveryState() != 0 || change.getUnverifiedElection()));
+    }
+}
