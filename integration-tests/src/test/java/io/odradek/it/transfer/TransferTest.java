@@ -23,6 +23,7 @@ import io.odradek.log.partition.PartitionLog;
 import io.odradek.tools.transfer.NodeTransfer;
 import io.odradek.tools.transfer.TargetNode;
 import io.odradek.tools.transfer.plan.MetadataRecordFactory;
+import io.odradek.wire.control.metadata.ConfigRecord;
 import io.odradek.wire.control.metadata.MetadataBatch;
 import io.odradek.wire.control.metadata.MetadataRecord;
 import java.io.IOException;
@@ -36,6 +37,7 @@ import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -237,9 +239,56 @@ final class TransferTest {
     @Test
     void oldServerPropertiesAreNotDroppedSilently() throws IOException {
         Files.writeString(one.from(), "\nmin.insync.replicas=2\nlog.retention.hours=-1", StandardOpenOption.APPEND);
-        assertOutput(one.run("--nodes=1"), 0, "log.retention.hours was -1, and is not set");
+        assertOutput(one.run("--nodes=1"), 1, "Set log.retention.ms=-1");
+        Files.writeString(one.config(), "log.retention.minutes=-1\n", StandardOpenOption.APPEND);
+        Files.writeString(one.from(), "\nlog.cleanup.policy=compact", StandardOpenOption.APPEND);
+        assertOutput(one.run("--nodes=1", "--accept-loss"), 1, "Set log.cleanup.policy=compact");
+        Files.writeString(one.config(), "log.cleanup.policy=compact\n", StandardOpenOption.APPEND);
+        Files.writeString(one.from(), "\nauthorizer.class.name=x", StandardOpenOption.APPEND);
+        assertOutput(one.run("--nodes=1"), 1, "has no authorizer.class.name");
+        assertFalse(Files.exists(one.target()));
+        Files.writeString(one.config(), "authorizer.class.name=y\n", StandardOpenOption.APPEND);
+        assertOutput(one.run("--nodes=1"), 0, "authorizer.class.name was x, and is y");
         assertTrue(metadata()
                 .contains(MetadataRecordFactory.config(MetadataRecordFactory.BROKER, "", "min.insync.replicas", "2")));
+    }
+
+    private Map<String, String> configsOf(String resource) throws IOException {
+        return metadata().stream()
+                .filter(record -> record.hasConfig()
+                        && record.getConfig().getResourceName().equals(resource))
+                .map(MetadataRecord::getConfig)
+                .collect(Collectors.toMap(ConfigRecord::getKey, ConfigRecord::getValue));
+    }
+
+    @Test
+    void aTopicWithUnknownConfigsKeepsAllRecords() throws IOException {
+        one.append(T, 0, batch(0, 0, "a"), batch(1, 0, "b"));
+        one.append("a/plain-0", 0, batch(0, 0, "a"));
+        one.checkpoint(CheckpointFile.CLEANED_OFFSETS, 1);
+        assertOutput(
+                one.run("--nodes=1"), 0, "topic plain, which is not described: retention and compaction are suspended");
+        assertEquals(
+                Map.of("cleanup.policy", "delete", "retention.ms", "-1", "retention.bytes", "-1"), configsOf("plain"));
+        assertEquals(Map.of("cleanup.policy", "compact", "min.compaction.lag.ms", "" + Long.MAX_VALUE), configsOf("t"));
+    }
+
+    @Test
+    void aRetentionThatIsInvalidOrOnlyInheritedDoesNotBecomeTheDefault() throws IOException {
+        one.append(T, 0, batch(0, 0, "a"));
+        one.append("a/heir-0", 0, batch(0, 0, "a"));
+        // Old releases took any negative value for "unlimited". The brokers' dynamic configs were not saved.
+        Path saved = Files.writeString(root.resolve("saved"), """
+                Topic:t\tPartitionCount:1\tReplicationFactor:1\tConfigs:retention.ms=-5
+                \tTopic: t\tPartition: 0\tLeader: 1\tReplicas: 1\tIsr: 1
+                Topic:heir\tPartitionCount:1\tReplicationFactor:1\tConfigs:retention.ms=9000000000,segment.ms=77
+                \tTopic: heir\tPartition: 0\tLeader: 1\tReplicas: 1\tIsr: 1
+                Dynamic configs for topic heir are:
+                """);
+        assertOutput(one.run("--described=" + saved), 0);
+        assertEquals(
+                List.of(Map.of("retention.ms", "-1"), Map.of("retention.ms", "9000000000")),
+                List.of(configsOf("t"), configsOf("heir")));
     }
 
     @Test

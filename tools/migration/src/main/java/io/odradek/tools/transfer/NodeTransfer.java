@@ -219,7 +219,7 @@ public final class NodeTransfer {
         if (cluster.nodes.isEmpty() && !ZooKeeperMetadata.hasTopics(described)) {
             throw new CommandException("This cluster's brokers and configs are stored only in ZooKeeper: pass the saved"
                     + " output of kafka-topics.sh --describe as --described, or list all brokers with"
-                    + " --nodes to use default configs.");
+                    + " --nodes to import the topics without their configs.");
         }
         if (!cluster.nodes.isEmpty()) {
             all.require(cluster.nodes);

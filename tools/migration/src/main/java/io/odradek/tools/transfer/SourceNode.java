@@ -2,6 +2,7 @@ package io.odradek.tools.transfer;
 
 import io.odradek.tools.cli.CommandException;
 import io.odradek.tools.cli.PropertyArguments;
+import io.odradek.tools.transfer.plan.RetentionDefaults;
 import io.odradek.tools.transfer.plan.TransferFindings;
 import io.odradek.wire.control.inventory.StoredReplica;
 import java.nio.file.Path;
@@ -9,6 +10,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Properties;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -19,6 +21,8 @@ import java.util.stream.Stream;
 record SourceNode(List<Path> logDirs, Path metadataDir, Properties settings) {
 
     static final String METADATA_LOG = "__cluster_metadata-0";
+
+    private static final String AUTHORIZER = "authorizer.class.name";
 
     /** The keys of {@code server.properties} that control retention and authorization. */
     private static final Pattern CRITICAL_KEYS = Pattern.compile(
@@ -77,8 +81,18 @@ record SourceNode(List<Path> logDirs, Path metadataDir, Properties settings) {
         return !logDirs.isEmpty() && value.matches("\\d{1,9}") ? Integer.parseInt(value) : 0;
     }
 
+    /** Fails if the new configuration would delete more, or stop enforcing ACLs. Other differences are reported. */
     void compareSettings(Path newConfig, TransferFindings findings) {
         Properties newSettings = PropertyArguments.load(newConfig);
+        if (!logDirs.isEmpty()) {
+            retentionDefaults(settings).requireKeptBy(retentionDefaults(newSettings), newConfig);
+        }
+        if (!list(settings, AUTHORIZER).isEmpty()
+                && list(newSettings, AUTHORIZER).isEmpty()) {
+            throw new CommandException(
+                    "%s has no %s, unlike the old node, so every client could do everything: set it and super.users."
+                            .formatted(newConfig, AUTHORIZER));
+        }
         Stream.of(settings, newSettings)
                 .flatMap(each -> each.stringPropertyNames().stream())
                 .filter(CRITICAL_KEYS.asMatchPredicate())
@@ -91,5 +105,10 @@ record SourceNode(List<Path> logDirs, Path metadataDir, Properties settings) {
                                         settings.getProperty(key, "not set"),
                                         newSettings.getProperty(key, "not set"),
                                         newConfig)));
+    }
+
+    private static RetentionDefaults retentionDefaults(Properties settings) {
+        return new RetentionDefaults(List.of(
+                settings.stringPropertyNames().stream().collect(Collectors.toMap(key -> key, settings::getProperty))));
     }
 }

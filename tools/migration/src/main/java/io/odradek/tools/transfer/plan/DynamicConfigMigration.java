@@ -6,6 +6,7 @@ import io.odradek.wire.offline.OfflineController;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -29,11 +30,26 @@ final class DynamicConfigMigration {
                 .forEach(setting -> controller
                         .objection(setting)
                         .ifPresentOrElse(
-                                reason -> findings.skipped().add(name(setting) + ": " + reason),
+                                reason -> skip(setting, reason, migrated, findings),
                                 () -> migrated.add(MetadataRecord.newBuilder()
                                         .setConfig(setting)
                                         .build())));
         return migrated;
+    }
+
+    /** Without a limit that it cannot carry over, a topic would get the default, which may delete its records. */
+    private static void skip(
+            ConfigRecord setting, String reason, List<MetadataRecord> migrated, TransferFindings findings) {
+        Optional<String> unlimited = RetentionDefaults.unlimited(setting.getKey())
+                .filter(_ -> !setting.getKey().equals(RetentionDefaults.OFFSETS_MINUTES));
+        unlimited.ifPresent(value -> migrated.add(MetadataRecord.newBuilder()
+                .setConfig(setting.toBuilder().setValue(value))
+                .build()));
+        findings.skipped()
+                .add(name(setting) + ": " + reason
+                        + unlimited
+                                .map(value -> "; it becomes '" + value + "', which deletes nothing")
+                                .orElse(""));
     }
 
     private static Stream<ConfigRecord> modernize(ConfigRecord setting, TransferFindings findings) {

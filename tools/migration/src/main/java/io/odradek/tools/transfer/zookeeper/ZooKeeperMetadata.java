@@ -3,6 +3,7 @@ package io.odradek.tools.transfer.zookeeper;
 import io.odradek.common.id.ReservedTopics;
 import io.odradek.tools.cli.CommandException;
 import io.odradek.tools.transfer.plan.MetadataRecordFactory;
+import io.odradek.tools.transfer.plan.RetentionDefaults;
 import io.odradek.tools.transfer.plan.TransferFindings;
 import io.odradek.wire.control.inventory.EpochStart;
 import io.odradek.wire.control.inventory.Inventory;
@@ -113,12 +114,24 @@ public final class ZooKeeperMetadata {
                             .getOrDefault(partition.getKey(), PartitionRecord.getDefaultInstance())
                             .getReplicasList());
         }
-        described
-                .configs
-                .topics
-                .getOrDefault(name, topic.settings())
+        configsOf(name, topic)
                 .forEach((key, value) ->
                         replay.accept(MetadataRecordFactory.config(MetadataRecordFactory.TOPIC, name, key, value)));
+    }
+
+    /**
+     * {@code kafka-topics.sh} also prints what a topic inherits from the brokers, so the output of {@code
+     * kafka-configs.sh} is preferred. If the brokers' dynamic configs were not saved, an inherited retention is kept.
+     */
+    private Map<String, String> configsOf(String name, DescribeOutputParser.Topic topic) {
+        Map<String, String> configs = new TreeMap<>(described.configs.topics.getOrDefault(name, topic.settings()));
+        if (described.configs.brokers.isEmpty() && described.topics.containsKey(name)) {
+            topic.settings().entrySet().stream()
+                    .filter(setting ->
+                            RetentionDefaults.unlimited(setting.getKey()).isPresent())
+                    .forEach(setting -> configs.putIfAbsent(setting.getKey(), setting.getValue()));
+        }
+        return configs;
     }
 
     /** The output was saved before the shutdown, and may be out of date. */
@@ -173,19 +186,23 @@ public final class ZooKeeperMetadata {
                             .addAllReplicas(replicas)
                             .build());
         });
-        boolean compacted =
-                ALWAYS_COMPACTED.contains(name) || logs.stream().anyMatch(held -> held.log.getCleanedTo() > 0);
-        if (!described.configs.topics.containsKey(name) && !ALWAYS_COMPACTED.contains(name)) {
-            findings.skipped()
-                    .add("the configs of topic %s, which is not described: %s"
-                            .formatted(
-                                    name,
-                                    compacted
-                                            ? "it has been compacted, and gets cleanup.policy=compact"
-                                            : "the brokers' default retention will apply to it"));
+        return new DescribeOutputParser.Topic(null, count, inferConfigs(name, logs), partitions);
+    }
+
+    /** A topic that has been compacted keeps that policy, which clients such as Kafka Connect check. */
+    private Map<String, String> inferConfigs(String name, List<HostedReplica> logs) {
+        if (ALWAYS_COMPACTED.contains(name)) {
+            return Map.of("cleanup.policy", "compact");
         }
-        return new DescribeOutputParser.Topic(
-                null, count, compacted ? Map.of("cleanup.policy", "compact") : Map.of(), partitions);
+        Map<String, String> configs = logs.stream().anyMatch(held -> held.log.getCleanedTo() > 0)
+                ? Map.of("cleanup.policy", "compact", "min.compaction.lag.ms", Long.toString(Long.MAX_VALUE))
+                : RetentionDefaults.KEEP_EVERYTHING;
+        if (!described.configs.topics.containsKey(name)) {
+            findings.skipped()
+                    .add("the configs of topic %s, which is not described: retention and compaction are suspended by %s"
+                            .formatted(name, new TreeMap<>(configs)));
+        }
+        return configs;
     }
 
     private void addRemainingMetadata() {

@@ -1,6 +1,7 @@
 package io.odradek.tools.recovery.plan;
 
 import io.odradek.tools.transfer.plan.MetadataRecordFactory;
+import io.odradek.tools.transfer.plan.RetentionDefaults;
 import io.odradek.tools.transfer.plan.TransferFindings;
 import io.odradek.wire.control.metadata.AclRecord;
 import io.odradek.wire.control.metadata.ConfigRecord;
@@ -23,8 +24,7 @@ record Safeguards(SurveyedCluster cluster, BaseMetadata base, TransferFindings f
     /** An ACL for this principal makes a resource one that has ACLs, without affecting any real user. */
     private static final String PLACEHOLDER = "User:odradek-recovery";
 
-    private static final Map<String, String> KEEP_EVERYTHING =
-            new TreeMap<>(Map.of("cleanup.policy", "delete", "retention.ms", "-1", "retention.bytes", "-1"));
+    private static final Map<String, String> KEEP_EVERYTHING = new TreeMap<>(RetentionDefaults.KEEP_EVERYTHING);
 
     // Kafka's codes.
     private static final int ACL_TOPIC = 2;
