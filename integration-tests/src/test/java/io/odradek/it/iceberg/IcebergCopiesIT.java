@@ -161,7 +161,9 @@ final class IcebergCopiesIT {
             var _ = run(restored, "kafka-iceberg.sh", "--take-over", "--topic", "t");
             write(restored);
             var reader = new TableReader(TableWorker.url(restored, "iceberg.catalog"), Map.of());
-            assertEquals(List.of("0:0", "0:1", "0:2", "0:3"), TableReader.origins(reader.rows("kafka.t")));
+            assertEquals(
+                    List.of("0:0", "0:1", "0:10000000000000", "0:10000000000001"),
+                    TableReader.origins(reader.rows("kafka.t")));
         }
     }
 }

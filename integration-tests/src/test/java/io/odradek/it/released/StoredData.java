@@ -158,7 +158,9 @@ record StoredData(Path folder) {
 
     /** Creates one node with the stored bucket and empty disks, without starting it. */
     ProcessCluster withBucketOnly(String name, Distribution dist) {
-        return unpack(ProcessCluster.laidOut(spec(name, 1), dist), RetainedData.BUCKET);
+        // The backups of earlier releases do not record the brokers' defaults.
+        var spec = spec(name, 1).with("log.retention.hours", "168").with("log.cleanup.policy", "delete");
+        return unpack(ProcessCluster.laidOut(spec, dist), RetainedData.BUCKET);
     }
 
     /** Creates the source of an {@link #unpacked} cluster's mirrors, without starting it. */

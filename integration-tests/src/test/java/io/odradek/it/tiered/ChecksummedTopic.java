@@ -113,7 +113,7 @@ final class ChecksummedTopic {
     }
 
     /** Reads every partition from offset 0, and compares offsets and checksums with what was written. */
-    void verify() {
+    void verify(long logEndOffset) {
         List<CRC32C> read = newChecksums();
         long[] next = new long[PARTITIONS];
         try (var consumer = consumer(Map.of())) {
@@ -131,7 +131,7 @@ final class ChecksummedTopic {
                         System.nanoTime() - progressNanos < MAX_SILENCE.toNanos(),
                         () -> "the reader is stuck at " + Arrays.toString(next) + " of " + endOffset);
             }
-            consumer.endOffsets(partitions()).values().forEach(end -> assertEquals(endOffset, end));
+            consumer.endOffsets(partitions()).values().forEach(end -> assertEquals(logEndOffset, end));
         }
         assertEquals(
                 written.stream().map(CRC32C::getValue).toList(),

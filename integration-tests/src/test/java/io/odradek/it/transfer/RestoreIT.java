@@ -11,14 +11,23 @@ import io.odradek.it.cluster.ClusterSpec;
 import io.odradek.it.cluster.Command;
 import io.odradek.it.cluster.ProcessCluster;
 import io.odradek.it.oracle.TopicReader;
+import io.odradek.it.queue.Workers;
 import io.odradek.it.schemas.RegisteredSchemas;
+import io.odradek.it.schemas.RestClient;
+import io.odradek.wire.backup.BackupFormat;
+import io.odradek.wire.backup.BackupKey;
+import io.odradek.wire.control.backup.BackupIndex;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -29,10 +38,14 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.ListShareGroupOffsetsSpec;
+import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.ScramCredentialInfo;
 import org.apache.kafka.clients.admin.ScramMechanism;
 import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
+import org.apache.kafka.clients.consumer.AcknowledgeType;
 import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -45,6 +58,7 @@ import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclBindingFilter;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.acl.AclPermissionType;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
@@ -61,6 +75,8 @@ final class RestoreIT {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(90);
     private static final int INPUTS = 2_000;
+    private static final int RECORDS = 3;
+    private static final String REGISTRY = "schema.registry.listener";
     private static final TopicPartition INPUT = new TopicPartition("input", 0);
     private static final TopicPartition UNTIERED = new TopicPartition("untiered", 0);
     private static final Map<String, String> TIERED = Map.of("remote.storage.enable", "true");
@@ -147,7 +163,7 @@ final class RestoreIT {
                     .run()
                     .ok();
             TransferSteps.start(cluster);
-            assertEquals(INPUTS, committed(cluster, "transformers", INPUT));
+            assertTrue(committed(cluster, "transformers", INPUT) >= INPUTS);
             assertOutput(cluster, INPUTS);
             checkContent(cluster);
             RegisteredSchemas.assertKept(cluster);
@@ -192,6 +208,169 @@ final class RestoreIT {
             DrillClients.write(cluster, INPUT.topic(), "joined");
             assertEquals(List.of("before", "after", "joined"), DrillClients.values(cluster, INPUT.topic()));
         }
+    }
+
+    @Test
+    void noOffsetOrSchemaIdIsGivenOutAgainEvenByASecondRestore() throws Exception {
+        ClusterSpec spec = spec("restore-gap", 2)
+                .with("remote.log.backup.retention.count", "1000")
+                .with("authorizer.class.name", "")
+                .with("offsets.topic.replication.factor", "2")
+                .with("share.coordinator.state.topic.replication.factor", "2")
+                .with("log.cleaner.backoff.ms", "200")
+                .with("log.retention.hours", "17520")
+                .with(REGISTRY, "127.0.0.1:{port+1}");
+        Map<String, String> compacted = Map.of("cleanup.policy", "compact", "max.compaction.lag.ms", "200");
+        var both = new HashMap<>(compacted);
+        both.putAll(TIERED);
+        Map<String, Map<String, String>> topics =
+                Map.of("tiered", TIERED, "untiered", Map.of(), "compacted", compacted, "both", both);
+        try (ProcessCluster cluster = ProcessCluster.start(spec);
+                var running = consumer(cluster)) {
+            List<TopicPartition> partitions = topics.keySet().stream()
+                    .map(name -> new TopicPartition(name, 0))
+                    .toList();
+            for (var topic : topics.entrySet()) {
+                cluster.createTopic(topic.getKey(), 1, 2, topic.getValue());
+            }
+            write(cluster, partitions, "kept");
+            Set<Integer> ids = new HashSet<>(Set.of(register(cluster, "kept")));
+            cluster.admin()
+                    .alterShareGroupOffsets("workers", Map.of(new TopicPartition("tiered", 0), 1L))
+                    .all()
+                    .get();
+            awaitBackup(cluster.clusterId(), () -> {});
+            String backup = BackupKey.parse(backups(cluster.clusterId()).getLast())
+                            .orElseThrow()
+                            .id() + "";
+            write(cluster, partitions, "lost");
+            Set<Integer> otherIds = new HashSet<>(Set.of(register(cluster, ":.other:lost")));
+            ids.add(register(cluster, "lost"));
+            running.assign(partitions);
+            running.seekToBeginning(partitions);
+            awaitRecords(running, "lost");
+
+            byte[] index = Files.readAllBytes(
+                    bucket.resolve(backups(cluster.clusterId()).getLast()));
+            assertEquals(
+                    "63072000000",
+                    BackupFormat.decode(ByteBuffer.wrap(index), BackupIndex.parser())
+                            .getRetentionDefaultsOrThrow("log.retention.ms"));
+
+            for (String name : List.of("first", "second")) {
+                Map<TopicPartition, Long> stored = running.endOffsets(partitions);
+                cluster.killAll();
+                cluster.nodes().forEach(ProcessCluster::wipe);
+                String[] arguments = {
+                    "restore",
+                    "-c",
+                    config(cluster, 1),
+                    "-c",
+                    config(cluster, 2),
+                    "-t",
+                    name,
+                    "--source",
+                    cluster.clusterId(),
+                    "--backup",
+                    backup
+                };
+                Command.script(cluster.distribution(), "kafka-storage.sh", arguments)
+                        .run()
+                        .ok();
+                TransferSteps.start(cluster);
+                write(cluster, partitions, name);
+
+                try (var seeking = consumer(cluster)) {
+                    seeking.assign(partitions);
+                    stored.forEach(seeking::seek);
+                    awaitRecords(seeking, name);
+                }
+                if (name.equals("first")) {
+                    awaitRecords(running, name);
+                }
+                assertTrue(ids.add(register(cluster, name)), ids::toString);
+                assertTrue(otherIds.add(register(cluster, ":.other:" + name)), otherIds::toString);
+                awaitBackup(name, () -> {});
+            }
+            checkLogsWithAGap(cluster, partitions);
+        }
+    }
+
+    /** Share groups, compaction, a recall, a new replica and log recovery all cross the unused offsets. */
+    private static void checkLogsWithAGap(ProcessCluster cluster, List<TopicPartition> partitions) throws Exception {
+        try (var workers =
+                new Workers(1, cluster.client(Map.of("group.id", "workers")), "tiered", _ -> AcknowledgeType.ACCEPT)) {
+            Await.until("the share group has all records", TIMEOUT, () -> workers.records() == 2 * RECORDS - 1);
+        }
+        var off = new AlterConfigOp(new ConfigEntry("remote.storage.enable", "false"), AlterConfigOp.OpType.SET);
+        cluster.admin()
+                .incrementalAlterConfigs(Map.of(new ConfigResource(ConfigResource.Type.TOPIC, "tiered"), List.of(off)))
+                .all()
+                .get();
+        var tiered = new TopicPartition("tiered", 0);
+        Await.until(
+                "the recall is complete",
+                TIMEOUT,
+                () -> cluster.admin()
+                                .listOffsets(Map.of(tiered, OffsetSpec.latestTiered()))
+                                .partitionResult(tiered)
+                                .get()
+                                .offset()
+                        < 0);
+        Await.until("the restored records are compacted", TIMEOUT, () -> {
+            write(cluster, List.of(new TopicPartition("compacted", 0), new TopicPartition("both", 0)), "latest");
+            return Stream.of("compacted", "both")
+                    .allMatch(topic ->
+                            Set.copyOf(DrillClients.values(cluster, topic)).equals(Set.of("latest")));
+        });
+        cluster.killAll();
+        for (TopicPartition partition : partitions) {
+            TransferSteps.delete(cluster.node(2).config().dir().resolve("data/" + partition));
+        }
+        TransferSteps.start(cluster);
+        for (TopicPartition partition : partitions) {
+            cluster.awaitInSync(partition.topic(), 2, TIMEOUT);
+        }
+        assertEquals(2 * RECORDS, DrillClients.values(cluster, "tiered").size());
+        assertEquals(Collections.nCopies(RECORDS, "second"), DrillClients.values(cluster, "untiered"));
+    }
+
+    /** It has the default {@code auto.offset.reset}, so an offset out of range makes it skip records. */
+    private static KafkaConsumer<String, String> consumer(ProcessCluster cluster) {
+        return new KafkaConsumer<>(
+                cluster.client(Map.of("fetch.max.wait.ms", "20")), new StringDeserializer(), new StringDeserializer());
+    }
+
+    private static void awaitRecords(KafkaConsumer<String, String> consumer, String value) {
+        List<String> read = new ArrayList<>();
+        int expected = RECORDS * consumer.assignment().size();
+        Await.until("the consumer has all records with the value " + value, Duration.ofSeconds(40), () -> {
+            consumer.poll(Duration.ofMillis(100)).forEach(record -> read.add(record.value()));
+            return Collections.frequency(read, value) == expected;
+        });
+    }
+
+    private static void write(ProcessCluster cluster, List<TopicPartition> partitions, String value) throws Exception {
+        try (var producer =
+                new KafkaProducer<>(cluster.client(Map.of()), new StringSerializer(), new StringSerializer())) {
+            for (TopicPartition partition : partitions) {
+                for (int key = 0; key < RECORDS; key++) {
+                    producer.send(new ProducerRecord<>(partition.topic(), "" + key, value))
+                            .get();
+                }
+            }
+        }
+    }
+
+    /** Registers a schema that no other subject has, and returns its id. */
+    private static int register(ProcessCluster cluster, String subject) {
+        var registry =
+                new RestClient("http://" + cluster.node(1).config().properties().get(REGISTRY));
+        Await.until(
+                "the registry has loaded",
+                TIMEOUT,
+                () -> registry.get("/subjects").status() == 200);
+        return registry.register(subject, "JSON", "{\"title\": \"" + subject + "\"}");
     }
 
     private static String config(ProcessCluster cluster, int node) {
@@ -243,7 +422,12 @@ final class RestoreIT {
         assertEquals(
                 List.of("anna"), admin.describeUserScramCredentials().users().get());
         assertEquals(List.of(), DrillClients.values(cluster, UNTIERED.topic()));
-        assertEquals(0, committed(cluster, "readers", UNTIERED));
+        assertEquals(
+                admin.listOffsets(Map.of(UNTIERED, OffsetSpec.latest()))
+                        .partitionResult(UNTIERED)
+                        .get()
+                        .offset(),
+                committed(cluster, "readers", UNTIERED));
         var shares = admin.listShareGroupOffsets(Map.of("workers", new ListShareGroupOffsetsSpec()))
                 .all()
                 .get();

@@ -53,6 +53,9 @@ import io.odradek.wire.control.metadata.MetadataBatch;
 import io.odradek.wire.control.metadata.MetadataRecord;
 import io.odradek.wire.control.metadata.PartitionRecord;
 import io.odradek.wire.control.metadata.Uuid;
+import io.odradek.wire.coordinator.CoordinatorRecord;
+import io.odradek.wire.coordinator.OffsetCommitKey;
+import io.odradek.wire.coordinator.OffsetCommitValue;
 import io.odradek.wire.offline.RecoveryGeneration;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -152,6 +155,7 @@ final class RestoreTest {
         return BackupIndex.newBuilder()
                 .setRoot(OLD.root())
                 .setId(id)
+                .putRetentionDefaults("log.retention.ms", "604800000")
                 .addAllBrokers(List.of(1, 2, 3))
                 .addRecords(ImageRecords.feature(TieringImage.FEATURE, 1))
                 .addRecords(MetadataRecordFactory.topic("t", topic))
@@ -224,7 +228,7 @@ final class RestoreTest {
         ClusterImage first = image(6);
         PartitionImage partition = first.partition(TOPIC, 0).orElseThrow();
         assertEquals(List.of(5, 6), partition.replicas());
-        assertEquals(1_000_004, partition.leaderEpoch());
+        assertEquals(2_000_000, partition.leaderEpoch());
         assertTrue(head().directory().startsWith(BucketLayout.of(first).topic(TOPIC)));
         assertEquals(List.of(), head().inheritedDirectories());
 
@@ -393,7 +397,7 @@ final class RestoreTest {
     @Test
     void aClusterWithoutBackupsStillOwnsItsDirectory() throws IOException {
         var _ = restore(0, "Node 6 is restored");
-        String uploaded = new RemoteKey(head().directory(), 2, 2, 1_000_005, 1, RemoteKey.Kind.DATA).toString();
+        String uploaded = new RemoteKey(head().directory(), 2, 2, 2_000_001, 1, RemoteKey.Kind.DATA).toString();
         wipe();
         var _ = restore(0, "Node 6 is restored");
         wipe();
@@ -469,6 +473,12 @@ final class RestoreTest {
     }
 
     @Test
+    void aClusterThatOnlySuperUsersCouldUseIsNotOpened() throws IOException {
+        publish(index(20, 2).setHadAuthorizer(true), BackupKey.COMPLETE);
+        assertRefused("The old cluster had an authorizer");
+    }
+
+    @Test
     void aWrongBucketOrAnOccupiedDirectoryChangesNothing() throws IOException {
         assertRefused("--brokers must list", "--brokers=5,7");
         Files.createDirectories(root.resolve("6b/t-0"));
@@ -531,5 +541,59 @@ final class RestoreTest {
         publish(index(20, 2).setTimeMs(backupMs), BackupKey.COMPLETE);
         var _ = restore(0, "Node 6 is restored", "--take-over");
         assertTrue(System.currentTimeMillis() - backupMs > 6_900);
+    }
+
+    @Test
+    void aSecondRestoreOfOneBackupUsesOtherEpochsAndProducerIds() throws IOException {
+        var _ = restore(0, "Node 6 is restored");
+        ClusterImage first = image(5);
+        wipe();
+        var _ = restore(0, "Node 6 is restored", "--copy");
+        ClusterImage second = image(5);
+        assertTrue(second.partition(TOPIC, 0).orElseThrow().leaderEpoch()
+                >= first.partition(TOPIC, 0).orElseThrow().leaderEpoch() + 1_000_000);
+        assertTrue(second.nextProducerId() >= first.nextProducerId() + (1L << 40));
+    }
+
+    @Test
+    void noBrokerDeletesByAShorterOrAGuessedDefault() throws IOException {
+        Map<String, String> old = Map.of("log.retention.ms", "63072000000", "log.cleanup.policy", "compact,delete");
+        publish(index(20, 2).putAllRetentionDefaults(old), BackupKey.COMPLETE);
+        assertRefused("Set log.retention.ms=63072000000 in it");
+        configure("log.retention.hours=17520\nlog.retention.bytes=5\noffsets.retention.minutes=60");
+        assertRefused("Set log.retention.bytes=-1 and offsets.retention.minutes=10080 in it");
+        configure("log.retention.hours=17520");
+        var _ = restore(0, "Backup 20 ", "--dry-run");
+
+        publish(index(30, 2).clearRetentionDefaults(), BackupKey.COMPLETE);
+        assertRefused("Topic t uses the brokers' default retention");
+        configure("log.cleanup.policy=delete");
+        assertRefused("Topic t uses the brokers' default retention");
+        MetadataRecord own = MetadataRecordFactory.config(MetadataRecordFactory.TOPIC, "t", "retention.ms", "5");
+        publish(index(40, 2).clearRetentionDefaults().addRecords(own), BackupKey.COMPLETE);
+        var _ = restore(0, "Backup 40 ", "--dry-run");
+    }
+
+    @Test
+    void anOldBackupLeavesTheGroupsTimeToResumeAndNoUntieredOffsetIsReused() throws IOException {
+        var offset = CoordinatorRecord.of(
+                new OffsetCommitKey("g", "t", 0), new OffsetCommitValue(1, -1, "", 0, -1, TOPIC), 4);
+        var part = BackupPart.newBuilder().setHighestEndOffset(30_000_000_000_005L);
+        part.addCoordinatorsBuilder()
+                .setTopic("__consumer_offsets")
+                .addRecordsBuilder()
+                .setKey(ByteString.copyFrom(offset.keyBytes()))
+                .setValue(ByteString.copyFrom(Objects.requireNonNull(offset.valueBytes())));
+        ByteBuffer content = BackupFormat.encode(part.build());
+        String key = BackupKey.part(OLD.backups(), 20, 1).toString();
+        put(key, content);
+        publish(
+                index(20, 2)
+                        .setTimeMs(System.currentTimeMillis() - TimeUnit.DAYS.toMillis(8))
+                        .addParts(BackupPartRef.newBuilder().setPath(key).setChecksum(BackupFormat.checksum(content))),
+                BackupKey.COMPLETE);
+        assertRefused("group offsets could expire");
+        configure("offsets.retention.minutes=40000");
+        var _ = restore(0, "New records get offsets from 40000000000000 on");
     }
 }

@@ -37,6 +37,20 @@ public final class BatchBuilder {
         return builder.build();
     }
 
+    /**
+     * Two empty batches, to be appended one by one, that leave a range of any size without records. A consumer whose
+     * position is in the range continues with the first record after it; a higher log start offset would instead trigger
+     * its {@code auto.offset.reset}. The first batch begins the leader epoch at the log's end, so that clients that
+     * check epochs rewind to it.
+     *
+     * @param to exclusive, and at least 2 above {@code from}
+     */
+    public static List<ByteBuffer> gap(long from, long to, int leaderEpoch) {
+        List<ByteBuffer> batches = List.of(empty(from, 1), empty(to - 1, 1));
+        batches.forEach(batch -> new RecordBatchView().wrap(batch, 0).setLeaderEpoch(leaderEpoch));
+        return batches;
+    }
+
     public BatchBuilder baseOffset(long offset) {
         baseOffset = offset;
         return this;

@@ -123,6 +123,10 @@ public final class TierServices implements MetadataListener {
         return context.random();
     }
 
+    public TopicConfigs configs() {
+        return context.configs();
+    }
+
     public MetadataView view() {
         return context.view();
     }

@@ -9,7 +9,6 @@ import io.odradek.wire.backup.BackupKey;
 import io.odradek.wire.control.backup.BackupIndex;
 import io.odradek.wire.control.backup.BackupPart;
 import io.odradek.wire.control.backup.BackupPartRef;
-import io.odradek.wire.control.backup.CoordinatorSnapshot;
 import io.odradek.wire.control.backup.SchemaRecords;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -125,9 +124,8 @@ record BackupCatalog(ObjectStore store) {
     }
 
     /** @param losses receives the parts that are missing or corrupt */
-    List<CoordinatorSnapshot> coordinators(BackupIndex index, List<String> losses) {
+    List<BackupPart> parts(BackupIndex index, List<String> losses) {
         return readAll(index.getPartsList(), BackupPart.parser(), "some groups' offsets", losses)
-                .flatMap(part -> part.getCoordinatorsList().stream())
                 .toList();
     }
 

@@ -83,7 +83,12 @@ public final class ClusterRestore implements AutoCloseable {
         requireAuthorizer(backup.index(), options);
         List<MetadataRecord> secrets =
                 options.withoutSecrets() ? List.of() : backup.secrets(first.get("remote.log.backup.secret"));
-        var plan = new RestorePlan(backup, cluster, options, SourceHandover.purged(catalog, backup, options));
+        var plan = new RestorePlan(
+                backup,
+                cluster,
+                options,
+                SourceHandover.purged(catalog, backup, options),
+                BucketGenerations.of(catalog));
         checkBucket(plan, unfilled(local, plan.identity()));
         var source = new SourceActivity(catalog, backup.index().getRoot());
         Duration silence = options.takeOver() && !options.force()
@@ -94,6 +99,8 @@ public final class ClusterRestore implements AutoCloseable {
                     .formatted(silence.toSeconds() + 1));
         }
         var groups = new RestoredGroups(plan);
+        var retention = new RetentionCheck(plan, groups, Instant.now());
+        unfilled(local, plan.identity()).forEach(node -> retention.check(node.node()));
         new RestoreReport(out, plan, groups, !secrets.isEmpty()).print(notes, Instant.now());
         out.flush();
         if (options.dryRun()) {
@@ -172,14 +179,15 @@ public final class ClusterRestore implements AutoCloseable {
      * the forwarded requests, and those on their own listener.
      */
     private void requireAuthorizer(BackupIndex index, RestoreOptions options) {
-        if (options.withoutAuthorizer() || index.getRecordsList().stream().noneMatch(MetadataRecord::hasAcl)) {
+        boolean hasAcls = index.getRecordsList().stream().anyMatch(MetadataRecord::hasAcl);
+        if (options.withoutAuthorizer() || !(hasAcls || index.getHadAuthorizer())) {
             return;
         }
         for (TargetNode node : nodes) {
             if (node.get("authorizer.class.name").isEmpty()) {
                 throw new CommandException(
-                        "The backup has ACLs, but %s has no authorizer.class.name, so every client could do everything: set it and super.users, or pass --without-authorizer."
-                                .formatted(node.config()));
+                        "The old cluster had %s, but %s has no authorizer.class.name, so every client could do everything: set it and super.users, or pass --without-authorizer."
+                                .formatted(hasAcls ? "ACLs" : "an authorizer", node.config()));
             }
         }
     }

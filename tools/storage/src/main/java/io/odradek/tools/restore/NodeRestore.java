@@ -2,6 +2,7 @@ package io.odradek.tools.restore;
 
 import io.odradek.common.objectstore.StoreLocation;
 import io.odradek.log.batch.BatchBuilder;
+import io.odradek.log.batch.BatchFormat;
 import io.odradek.log.dir.InitialVoters;
 import io.odradek.log.dir.MetaProperties;
 import io.odradek.log.dir.RecoveryFiles;
@@ -13,6 +14,7 @@ import io.odradek.log.partition.CleanShutdownMarker;
 import io.odradek.log.partition.LogConfig;
 import io.odradek.log.partition.OpenInfo;
 import io.odradek.log.partition.PartitionLog;
+import io.odradek.log.partition.ProducerTracker;
 import io.odradek.tools.cli.CommandException;
 import io.odradek.tools.transfer.NodeFiles;
 import io.odradek.wire.backup.BackupKey;
@@ -24,7 +26,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.UUID;
 import java.util.function.Consumer;
 
 /**
@@ -148,7 +149,7 @@ record NodeRestore(Disk disk, TargetNode node) {
     }
 
     /**
-     * Writes this node's replicas of the coordinators' topics and of {@code _schemas}, and marks the directories as shut
+     * Writes this node's replicas, with the records of the coordinators' topics and of {@code _schemas}, and marks the directories as shut
      * down cleanly. Otherwise the broker would report an empty one as a replaced disk, its replicas would stop being
      * eligible, and every partition would wait for the last node to start.
      */
@@ -158,9 +159,10 @@ record NodeRestore(Disk disk, TargetNode node) {
         for (RestorePlan.Topic topic : plan.topics().values()) {
             for (int partition = 0; partition < topic.replicas().size(); partition++) {
                 List<Consumer<BatchBuilder>> records = records(plan, groups, topic.name(), partition);
-                if (!records.isEmpty() && topic.replicas().get(partition).contains(node.id())) {
+                boolean hasContent = !topic.isInternal() || !records.isEmpty();
+                if (hasContent && topic.replicas().get(partition).contains(node.id())) {
                     Path directory = logDirs.get(written++ % logDirs.size()).resolve(topic.name() + "-" + partition);
-                    writeLog(directory, topic.id(), records, plan);
+                    writeLog(directory, topic, partition, records, plan);
                 }
             }
         }
@@ -188,22 +190,41 @@ record NodeRestore(Disk disk, TargetNode node) {
     }
 
     /** All replicas get the same bytes. */
-    private void writeLog(Path directory, UUID topicId, List<Consumer<BatchBuilder>> records, RestorePlan plan)
+    private void writeLog(
+            Path directory,
+            RestorePlan.Topic topic,
+            int partition,
+            List<Consumer<BatchBuilder>> records,
+            RestorePlan plan)
             throws IOException {
         long timeMs = plan.backup().index().getTimeMs();
-        PartitionLog log = PartitionLog.create(disk, directory, topicId, LogConfig.DEFAULT, OpenInfo.UNKNOWN, timeMs);
+        PartitionLog log =
+                PartitionLog.create(disk, directory, topic.id(), LogConfig.DEFAULT, OpenInfo.UNKNOWN, timeMs);
         try {
+            long start = topic.localStartOffset(partition);
+            if (start > 0) {
+                log.restartAt(start, BatchFormat.NO_LEADER_EPOCH, new ProducerTracker());
+            }
+            if (!topic.isInternal()) {
+                for (ByteBuffer batch : BatchBuilder.gap(start, plan.firstNewOffset(), plan.leaderEpoch())) {
+                    append(log, batch, directory, timeMs);
+                }
+            }
             for (var remaining = records.iterator(); remaining.hasNext(); ) {
                 var batch = new BatchBuilder().baseOffset(log.logEndOffset()).leaderEpoch(plan.leaderEpoch());
                 while (remaining.hasNext() && batch.sizeInBytes() < BATCH_BYTES) {
                     remaining.next().accept(batch);
                 }
-                if (log.appendAsFollower(batch.build(), timeMs) instanceof AppendOutcome.Rejected rejected) {
-                    throw new CommandException("Failed to write %s: %s".formatted(directory, rejected.message()));
-                }
+                append(log, batch.build(), directory, timeMs);
             }
         } finally {
             log.close(true);
+        }
+    }
+
+    private static void append(PartitionLog log, ByteBuffer batch, Path directory, long timeMs) throws IOException {
+        if (log.appendAsFollower(batch, timeMs) instanceof AppendOutcome.Rejected rejected) {
+            throw new CommandException("Failed to write %s: %s".formatted(directory, rejected.message()));
         }
     }
 

@@ -1,12 +1,16 @@
 package io.odradek.tools.restore;
 
 import io.odradek.common.id.KafkaUuid;
-import io.odradek.tools.cli.CommandException;
+import io.odradek.common.id.ReservedTopics;
+import io.odradek.common.id.UnusedRange;
+import io.odradek.tools.recovery.plan.RecoveryCounters;
 import io.odradek.tools.transfer.plan.MetadataRecordFactory;
+import io.odradek.wire.control.metadata.ConfigRecord;
 import io.odradek.wire.control.metadata.MetadataRecord;
 import io.odradek.wire.control.metadata.PartitionRecord;
 import io.odradek.wire.offline.RecoveryGeneration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -15,17 +19,18 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The identity and the topics of the new cluster. They follow from the backup and the options alone, so every node
+ * The identity and the topics of the new cluster. They follow from the bucket and the options alone, so every node
  * arrives at the same plan.
  */
 final class RestorePlan {
 
-    /** The source may have gone on after its last backup, and clients remember its epochs. */
-    private static final int EPOCH_MARGIN = 1_000_000;
+    /** A partition that takes 1,000,000 records a second needs 115 days for so many. */
+    private static final long OFFSETS_PER_GENERATION = 10_000_000_000_000L;
 
     /**
      * A topic of the new cluster.
@@ -40,6 +45,17 @@ final class RestorePlan {
             VerifiedBackup.@Nullable Log log = logs.get(partition);
             return log == null ? 0 : log.partition().getEndOffset();
         }
+
+        /** Where its local log starts: after the markers that abort the open transactions. */
+        long localStartOffset(int partition) {
+            VerifiedBackup.@Nullable Log log = logs.get(partition);
+            return log == null ? 0 : endOffset(partition) + log.survey().abortedTransactions();
+        }
+
+        /** The coordinators' topics are written anew from offset 0. */
+        boolean isInternal() {
+            return ReservedTopics.INTERNAL.contains(name);
+        }
     }
 
     private final VerifiedBackup backup;
@@ -47,11 +63,21 @@ final class RestorePlan {
     private final RestoreOptions options;
     private final Set<String> purged;
     private final RestoredIdentity identity;
-    private final int leaderEpoch;
+    private final RecoveryCounters counters;
+    private final long firstNewOffset;
+    private final Map<List<Object>, Map<String, String>> configs = new HashMap<>();
     private final Map<UUID, Topic> topics = new LinkedHashMap<>();
 
-    /** @param purged the source's directories that the new cluster is to delete, sorted */
-    RestorePlan(VerifiedBackup backup, TargetCluster cluster, RestoreOptions options, Set<String> purged) {
+    /**
+     * @param purged the source's directories that the new cluster is to delete, sorted
+     * @param bucket the clusters whose values the new one must not give out again
+     */
+    RestorePlan(
+            VerifiedBackup backup,
+            TargetCluster cluster,
+            RestoreOptions options,
+            Set<String> purged,
+            BucketGenerations bucket) {
         this.backup = backup;
         this.cluster = cluster;
         this.options = options;
@@ -68,18 +94,19 @@ final class RestorePlan {
                         .toList(),
                 List.of(options.withoutSecrets(), options.copy(), options.takeOver()),
                 purged);
-        long hash = MetadataRecordFactory.derived(inputs.toString()).getLeastSignificantBits();
-        this.identity = new RestoredIdentity(options.clusterId(), HexFormat.of().toHexDigits(hash));
-        long epoch = EPOCH_MARGIN
-                + backup.index().getRecordsList().stream()
-                        .mapToLong(record -> record.getPartition().getLeaderEpoch())
-                        .max()
-                        .orElse(0);
-        if (epoch > Integer.MAX_VALUE - EPOCH_MARGIN || generation() > RecoveryGeneration.MAX) {
-            throw new CommandException(
-                    "The cluster has been restored or recovered too often: its epochs are exhausted.");
-        }
-        this.leaderEpoch = (int) epoch;
+        String text = inputs.toString();
+        IntFunction<RestoredIdentity> identities = generation -> new RestoredIdentity(
+                options.clusterId(),
+                HexFormat.of()
+                        .toHexDigits(
+                                MetadataRecordFactory.derived(text + generation).getLeastSignificantBits()));
+        int surviving = RecoveryGeneration.ofOffset(backup.index().getMetadataOffset());
+        int generation = bucket.choose(
+                surviving, candidate -> identities.apply(candidate).root());
+        this.identity = identities.apply(generation);
+        this.counters = RecoveryCounters.above(backup.index().getRecordsList(), surviving, generation);
+        this.firstNewOffset =
+                UnusedRange.start(backup.highestEndOffset(), OFFSETS_PER_GENERATION, surviving, generation);
         planTopics();
     }
 
@@ -88,6 +115,11 @@ final class RestorePlan {
             if (record.hasTopic()) {
                 UUID id = MetadataRecordFactory.id(record.getTopic().getTopicId());
                 topics.put(id, new Topic(id, record.getTopic().getName(), new ArrayList<>(), new TreeMap<>()));
+            } else if (record.hasConfig()) {
+                ConfigRecord config = record.getConfig();
+                configs.computeIfAbsent(
+                                List.of(config.getResourceType(), config.getResourceName()), _ -> new HashMap<>())
+                        .put(config.getKey(), config.getValue());
             }
         }
         int placed = 0;
@@ -164,12 +196,26 @@ final class RestorePlan {
 
     /** Above all epochs of the source. */
     int leaderEpoch() {
-        return leaderEpoch;
+        return counters.leaderEpoch();
+    }
+
+    long nextProducerId() {
+        return counters.nextProducerId();
+    }
+
+    /** The offset of every partition's first new record. The source may have given out those below after its backup. */
+    long firstNewOffset() {
+        return firstNewOffset;
+    }
+
+    /** The dynamic configs of a topic or broker in the backup. */
+    Map<String, String> configs(int resourceType, String name) {
+        return configs.getOrDefault(List.of(resourceType, name), Map.of());
     }
 
     /** A restore counts as a quorum recovery, so that the new cluster's metadata offsets are above the source's. */
     int generation() {
-        return RecoveryGeneration.ofOffset(backup.index().getMetadataOffset()) + 1;
+        return counters.generation();
     }
 
     String root() {
@@ -178,6 +224,6 @@ final class RestorePlan {
 
     String directory(VerifiedBackup.Log log) {
         return root() + "topics/" + KafkaUuid.print(log.topicId()) + "/"
-                + log.partition().getPartition() + "-" + leaderEpoch + "/";
+                + log.partition().getPartition() + "-" + leaderEpoch() + "/";
     }
 }

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 /** Prints the point in time of a restore, what it brings back, and what it cannot. */
 record RestoreReport(PrintWriter out, RestorePlan plan, RestoredGroups groups, boolean hasSecrets) {
 
-    private static final Duration OFFSETS_AT_RISK = Duration.ofDays(1);
+    private static final Duration NOTABLE_AGE = Duration.ofDays(1);
 
     static void list(PrintWriter out, BackupCatalog catalog) {
         List<List<String>> rows = new ArrayList<>();
@@ -67,6 +67,7 @@ record RestoreReport(PrintWriter out, RestorePlan plan, RestoredGroups groups, b
                 "New cluster %s, brokers %s, fingerprint %s (must be the same on every node)%n",
                 plan.options().clusterId(), plan.cluster().brokers(), plan.fingerprint());
         printPartitions();
+        out.printf("New records get offsets from %d on, so that none is used twice.%n", plan.firstNewOffset());
         section("Restored", restored(index));
         section("Not restored", notRestored(index));
         section(
@@ -113,7 +114,7 @@ record RestoreReport(PrintWriter out, RestorePlan plan, RestoredGroups groups, b
                                 surveys.stream()
                                         .mapToLong(RemoteLogRestore.Survey::bytes)
                                         .sum()),
-                "groups: %d, offsets: %d, of which %d are lowered to their partition's end"
+                "groups: %d, offsets: %d, of which %d were beyond their partition's restored end"
                         .formatted(groups.groupCount(), groups.offsetCount(), groups.loweredCount()),
                 "ACLs: %d, quotas: %d, secrets: %d"
                         .formatted(
@@ -131,7 +132,7 @@ record RestoreReport(PrintWriter out, RestorePlan plan, RestoredGroups groups, b
     }
 
     private Stream<RestorePlan.Topic> userTopics() {
-        return plan.topics().values().stream().filter(topic -> !ReservedTopics.INTERNAL.contains(topic.name()));
+        return plan.topics().values().stream().filter(topic -> !topic.isInternal());
     }
 
     private List<String> notRestored(BackupIndex index) {
@@ -185,8 +186,8 @@ record RestoreReport(PrintWriter out, RestorePlan plan, RestoredGroups groups, b
                 .anyMatch(topic -> topic.name().equals(ReservedTopics.SCHEMAS)
                         && topic.logs().isEmpty()
                         && !plan.backup().hasCopyOf(topic.name()))) {
-            notes.add("_schemas comes back empty: import the schemas with their ids before any client registers one,"
-                    + " or the ids in the restored records will name other schemas");
+            notes.add(
+                    "_schemas comes back empty: import the schemas with their ids, or the restored records cannot be decoded");
         }
         if (plan.options().takeOver()) {
             notes.add("the new cluster deletes the objects and backups of %s: that cluster must never run again"
@@ -196,9 +197,8 @@ record RestoreReport(PrintWriter out, RestorePlan plan, RestoredGroups groups, b
                 .forEach(name -> notes.add(
                         "the new cluster reads objects of %s and never deletes them. If that cluster still runs, it may: use --copy"
                                 .formatted(name)));
-        if (age.compareTo(OFFSETS_AT_RISK) > 0) {
-            notes.add("the backup is %d days old, and retention counts that time, for records and for group offsets"
-                    .formatted(age.toDays()));
+        if (age.compareTo(NOTABLE_AGE) > 0) {
+            notes.add("the backup is %d days old, and retention counts that time".formatted(age.toDays()));
         }
         return notes.stream();
     }

@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The records with which the new cluster's {@code __consumer_offsets} and {@code __share_group_state} begin. Every replica
- * gets them before it starts, so no group can read or commit an offset earlier. No offset is beyond its restored partition.
+ * gets them before it starts, so no group can read or commit an offset earlier. A group that had read all restored records of a partition
+ * continues at its first new one.
  */
 final class RestoredGroups {
 
@@ -84,7 +85,7 @@ final class RestoredGroups {
         if (!newKey.equals(key) && restored.containsKey(newKey)) {
             return;
         }
-        long offset = limit(key.group(), value.offset(), topic.endOffset(key.partition()));
+        long offset = resumeAt(key.group(), value.offset(), topic, key.partition());
         long committedMs =
                 Math.max(value.commitTimestamp(), plan.backup().index().getTimeMs());
         var newValue = new OffsetCommitValue(offset, -1, value.metadata(), committedMs, -1, topic.id());
@@ -110,7 +111,7 @@ final class RestoredGroups {
                 0,
                 state.stateEpoch(),
                 0,
-                limit(key.groupId(), state.startOffset(), end),
+                resumeAt(key.groupId(), state.startOffset(), topic, key.partition()),
                 -1,
                 state.createTimestamp(),
                 state.writeTimestamp(),
@@ -118,11 +119,12 @@ final class RestoredGroups {
         restored.put(key, CoordinatorRecord.of(key, value, 0));
     }
 
-    private long limit(String group, long offset, long end) {
+    private long resumeAt(String group, long offset, RestorePlan.Topic topic, int partition) {
+        long end = topic.endOffset(partition);
         groups.add(group);
         offsets++;
         lowered += offset > end ? 1 : 0;
-        return Math.min(offset, end);
+        return offset < end || topic.isInternal() ? Math.min(offset, end) : plan.firstNewOffset();
     }
 
     /** Empty for a partition of any other topic. */

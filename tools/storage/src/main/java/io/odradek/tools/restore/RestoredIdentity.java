@@ -19,6 +19,11 @@ record RestoredIdentity(String clusterId, String fingerprint) {
         return new RestoredIdentity(clusterId, BackupCatalog.name(root).substring(root.lastIndexOf('-') + 1));
     }
 
+    /** Whether a directory in the bucket has the name of a restored cluster's. */
+    static boolean isRoot(String directory) {
+        return directory.matches(".+-\\p{XDigit}{16}/");
+    }
+
     /** The cluster's directory in the bucket, as its brokers derive it. */
     String root() {
         return BackupCatalog.directoryPrefix(clusterId) + fingerprint + "/";

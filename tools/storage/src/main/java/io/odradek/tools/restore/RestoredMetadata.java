@@ -35,7 +35,6 @@ final class RestoredMetadata {
     private static final String KRAFT_VERSION = "kraft.version";
     private static final long UNKNOWN_END = -1;
     private static final int FIRST_TERM = 1;
-    private static final long PRODUCER_ID_MARGIN = 1L << 40;
 
     private final RestorePlan plan;
     private final OfflineController.Replay metadata;
@@ -79,11 +78,7 @@ final class RestoredMetadata {
                         .setName(KRAFT_VERSION)
                         .setLevel(plan.cluster().voters().isEmpty() ? 0 : 1))
                 .build());
-        long nextProducerId = old.stream()
-                .mapToLong(record -> record.getProducerIds().getNextProducerId())
-                .max()
-                .orElse(0);
-        metadata.accept(MetadataRecordFactory.nextProducerId(nextProducerId + PRODUCER_ID_MARGIN));
+        metadata.accept(MetadataRecordFactory.nextProducerId(plan.nextProducerId()));
     }
 
     /** Without listeners, like an imported broker's, so that the controller rejects a broker that was not restored alike. */

@@ -11,6 +11,7 @@ import io.odradek.tools.transfer.plan.MetadataRecordFactory;
 import io.odradek.wire.backup.BackupCipher;
 import io.odradek.wire.backup.BackupKey;
 import io.odradek.wire.control.backup.BackupIndex;
+import io.odradek.wire.control.backup.BackupPart;
 import io.odradek.wire.control.backup.BackupPartition;
 import io.odradek.wire.control.backup.CoordinatorSnapshot;
 import io.odradek.wire.control.backup.SchemaRecords;
@@ -29,6 +30,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Function;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -41,7 +43,7 @@ import org.jspecify.annotations.Nullable;
  */
 record VerifiedBackup(
         BackupIndex index,
-        List<CoordinatorSnapshot> coordinators,
+        List<BackupPart> parts,
         List<SchemaRecords.Record> schemas,
         List<Log> logs,
         List<String> losses) {
@@ -100,7 +102,7 @@ record VerifiedBackup(
     /** @param readsAll whether to read every object, instead of checking its size */
     static VerifiedBackup verify(BackupCatalog catalog, BackupIndex index, boolean readsAll) {
         List<String> losses = new ArrayList<>();
-        List<CoordinatorSnapshot> coordinators = catalog.coordinators(index, losses);
+        List<BackupPart> parts = catalog.parts(index, losses);
         List<SchemaRecords.Record> schemas = catalog.schemas(index, losses);
         List<Log> logs = inParallel(index.getPartitionsList(), partition -> {
             RemoteLogHeadRecord head = partition.getHead();
@@ -123,7 +125,22 @@ record VerifiedBackup(
             String name = names.get(log.partition.getTopicId()) + "-" + log.partition.getPartition();
             log.survey.losses().forEach(loss -> losses.add(name + ", " + loss));
         }
-        return new VerifiedBackup(index, coordinators, schemas, logs, losses);
+        return new VerifiedBackup(index, parts, schemas, logs, losses);
+    }
+
+    List<CoordinatorSnapshot> coordinators() {
+        return parts.stream()
+                .flatMap(part -> part.getCoordinatorsList().stream())
+                .toList();
+    }
+
+    /** The highest end offset of any partition at the cut. */
+    long highestEndOffset() {
+        return LongStream.concat(
+                        parts.stream().mapToLong(BackupPart::getHighestEndOffset),
+                        index.getPartitionsList().stream().mapToLong(BackupPartition::getEndOffset))
+                .max()
+                .orElse(0);
     }
 
     /** Whether the backup has its own copy of that topic, which is restored to the brokers' disks. */

@@ -1,5 +1,9 @@
 package io.odradek.broker.tiering.backup;
 
+import io.odradek.config.GroupKeys;
+import io.odradek.config.TopicKeys;
+import io.odradek.config.key.ResourceKey;
+import io.odradek.config.security.AuthorizerKeys;
 import io.odradek.controller.image.BucketLayout;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.DeletedTopic;
@@ -8,6 +12,7 @@ import io.odradek.controller.image.ImageRecords;
 import io.odradek.controller.image.MetadataHistory;
 import io.odradek.controller.image.MirrorRecords;
 import io.odradek.controller.image.TieringRecords;
+import io.odradek.controller.image.config.TopicConfigs;
 import io.odradek.controller.image.secret.SecretRecords;
 import io.odradek.controller.image.table.TableImage;
 import io.odradek.controller.image.tiering.PurgeTask;
@@ -19,8 +24,10 @@ import io.odradek.wire.control.metadata.MetadataRecord;
 import io.odradek.wire.control.recovery.OmittedSecret;
 import io.odradek.wire.control.tiering.BackupAttempt;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -28,12 +35,21 @@ import org.jspecify.annotations.Nullable;
 /** Builds a backup's index, in which secrets are encrypted or left out. CPU-intensive, so use it on an I/O thread. Thread-safe. */
 final class BackupIndexBuilder {
 
+    private static final List<ResourceKey<?>> RETENTION_KEYS = List.of(
+            TopicKeys.CLEANUP_POLICY,
+            TopicKeys.RETENTION_MS,
+            TopicKeys.RETENTION_BYTES,
+            TopicKeys.COMPACTION_LAG_MIN_MS,
+            TopicKeys.DELETE_RETENTION_MS);
+
+    private final TopicConfigs configs;
     private final String secret;
     private final RandomGenerator random;
     private @Nullable BackupCipher cipher;
 
     /** @param secret blank if secrets are to be left out */
-    BackupIndexBuilder(String secret, RandomGenerator random) {
+    BackupIndexBuilder(TopicConfigs configs, String secret, RandomGenerator random) {
+        this.configs = configs;
         this.secret = secret;
         this.random = random;
     }
@@ -47,6 +63,9 @@ final class BackupIndexBuilder {
                 .setMetadataOffset(attempt.getCutOffset())
                 .setTimeMs(attempt.getCutMs())
                 .setIntervalMs(intervalMs)
+                .setHadAuthorizer(
+                        !configs.ofThisBroker(image, AuthorizerKeys.CLASS_NAME).isBlank())
+                .putAllRetentionDefaults(retentionDefaults(image))
                 .addAllBrokers(new TreeSet<>(image.brokers().keySet()))
                 .addAllPartitions(draft.partitions())
                 .addAllParts(draft.parts())
@@ -77,6 +96,18 @@ final class BackupIndexBuilder {
             index.setSecrets(cipher().seal(secrets.build().toByteArray(), root + attempt.getId(), random));
         }
         return index.build();
+    }
+
+    /** They may come from {@code server.properties}, which is lost with the disks. */
+    private Map<String, String> retentionDefaults(ClusterImage image) {
+        Map<String, String> defaults = new TreeMap<>();
+        // No topic has an empty name, so none overrides these values.
+        RETENTION_KEYS.forEach(key -> defaults.put(
+                key.defaultName(), configs.effectiveCandidate(image, "", key).text()));
+        defaults.put(
+                GroupKeys.RETENTION_MINUTES.name(),
+                configs.ofThisBroker(image, GroupKeys.RETENTION_MINUTES).toString());
+        return defaults;
     }
 
     private static boolean isRestorable(MetadataRecord record) {

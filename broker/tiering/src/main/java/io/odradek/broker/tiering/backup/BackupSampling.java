@@ -51,6 +51,7 @@ final class BackupSampling {
     private BackupPhase phase = BackupPhase.ENDED;
     private TieringCommitClient.@Nullable Call report;
     private boolean cancelled;
+    private long highestEndOffset;
 
     BackupSampling(TierServices services, BackupSources sources, long id) {
         this.services = services;
@@ -154,11 +155,16 @@ final class BackupSampling {
     }
 
     private CompletableFuture<String> sampleCut(ClusterImage image) {
+        record Sample(List<PartitionCut> cuts, long highestEndOffset) {}
         return sources.replicas()
-                .gather(replicas -> CutSampler.sample(replicas, image))
+                .gather(replicas ->
+                        new Sample(CutSampler.sample(replicas, image), CutSampler.highestEndOffset(replicas)))
                 .thenApplyAsync(
                         sampled -> {
-                            sampled.forEach(cuts::addAll);
+                            for (Sample sample : sampled) {
+                                cuts.addAll(sample.cuts());
+                                highestEndOffset = Math.max(highestEndOffset, sample.highestEndOffset());
+                            }
                             return OK;
                         },
                         services.control()::execute);
@@ -179,7 +185,7 @@ final class BackupSampling {
 
     /** Runs on an I/O thread, after the last sample. */
     private ByteBuffer encode() {
-        BackupPart.Builder part = BackupPart.newBuilder().addAllCuts(cuts);
+        BackupPart.Builder part = BackupPart.newBuilder().addAllCuts(cuts).setHighestEndOffset(highestEndOffset);
         for (Snapshot snapshot : snapshots) {
             CoordinatorSnapshot.Builder encoded =
                     part.addCoordinatorsBuilder().setTopic(snapshot.topic).setPartition(snapshot.partition);

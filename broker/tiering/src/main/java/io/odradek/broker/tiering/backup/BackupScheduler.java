@@ -53,7 +53,7 @@ final class BackupScheduler {
     BackupScheduler(TierServices services, BackupSources sources, String secret) {
         this.services = services;
         this.sources = sources;
-        this.indexes = new BackupIndexBuilder(secret, services.random());
+        this.indexes = new BackupIndexBuilder(services.configs(), secret, services.random());
     }
 
     void onMetadata(ClusterImage image, ImageDelta delta) {

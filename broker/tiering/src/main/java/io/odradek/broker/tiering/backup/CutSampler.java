@@ -63,6 +63,14 @@ final class CutSampler {
         return cuts;
     }
 
+    /** Of all replicas, because a restore must also leave the offsets of untiered topics unused. */
+    static long highestEndOffset(ShardReplicas replicas) {
+        return replicas.all().stream()
+                .mapToLong(replica -> replica.log().logEndOffset())
+                .max()
+                .orElse(0);
+    }
+
     /** A leader whose log is shorter than the remote log is about to restart there. */
     private static long nextUploadOffset(PartitionTier tier) {
         @Nullable RemoteLogHead head = tier.head();

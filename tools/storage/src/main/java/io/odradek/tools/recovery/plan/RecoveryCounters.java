@@ -9,11 +9,11 @@ import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 
 /**
- * Where the counters of a recovered cluster start. The old quorum may have issued values that no disk recorded, but that
+ * Where the counters of a recovered or restored cluster start. The old quorum may have issued values that no disk recorded, but that
  * clients remember. Each counter therefore leaves a wide margin above what was found, and also starts in a range of its
  * own generation, in case nothing was found.
  */
-record RecoveryCounters(int generation, int term, int leaderEpoch, long nextProducerId) {
+public record RecoveryCounters(int generation, int term, int leaderEpoch, long nextProducerId) {
     private static final long EPOCH_MARGIN = 1_000_000;
     private static final long EPOCHS_PER_GENERATION = 2 * EPOCH_MARGIN;
 
@@ -38,26 +38,45 @@ record RecoveryCounters(int generation, int term, int leaderEpoch, long nextProd
                         .orElse(0);
         long term = sources.stream().mapToLong(MetadataSource::getTerm).max().orElse(0);
         long leaderEpoch = Math.max(
-                highest(base, record -> record.getPartition().getLeaderEpoch()),
+                highest(base.records(), record -> record.getPartition().getLeaderEpoch()),
                 cluster.replicas().stream()
                         .mapToLong(FoundReplica::lastEpoch)
                         .max()
                         .orElse(0));
-        long producerId = highest(base, record -> record.getProducerIds().getNextProducerId());
         return new RecoveryCounters(
                 generation,
                 epochAbove(term, generation),
                 epochAbove(leaderEpoch, generation),
-                Math.max(
-                        producerId + PRODUCER_ID_MARGIN, FIRST_PRODUCER_ID + generation * PRODUCER_IDS_PER_GENERATION));
+                producerIdAbove(base.records(), 1, generation));
+    }
+
+    /**
+     * For a restore, which may skip generations that other restores of the same backup have used.
+     *
+     * @param surviving the generation of {@code records}
+     */
+    public static RecoveryCounters above(List<MetadataRecord> records, int surviving, int generation) {
+        int steps = generation - surviving;
+        long leaderEpoch = highest(records, record -> record.getPartition().getLeaderEpoch());
+        return new RecoveryCounters(
+                generation,
+                1,
+                epochAbove(leaderEpoch + (steps - 1) * EPOCH_MARGIN, generation),
+                producerIdAbove(records, steps, generation));
+    }
+
+    private static long producerIdAbove(List<MetadataRecord> records, int margins, int generation) {
+        long found = highest(records, record -> record.getProducerIds().getNextProducerId());
+        return Math.max(
+                found + margins * PRODUCER_ID_MARGIN, FIRST_PRODUCER_ID + generation * PRODUCER_IDS_PER_GENERATION);
     }
 
     long offset() {
         return RecoveryGeneration.firstOffset(generation);
     }
 
-    private static long highest(BaseMetadata base, ToLongFunction<MetadataRecord> value) {
-        return base.records().stream().mapToLong(value).max().orElse(0);
+    private static long highest(List<MetadataRecord> records, ToLongFunction<MetadataRecord> value) {
+        return records.stream().mapToLong(value).max().orElse(0);
     }
 
     private static int epochAbove(long found, int generation) {
