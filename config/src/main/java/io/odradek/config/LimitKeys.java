@@ -24,7 +24,7 @@ public final class LimitKeys {
     public static final Limit MEMBERS = bytes("group.coordinator.members.max.bytes", 12, "group members");
     public static final Limit TRANSACTIONS = bytes("transaction.coordinator.state.max.bytes", 24, "transactional ids");
     public static final Limit SHARES = bytes("share.coordinator.state.max.bytes", 32, "share partitions");
-    public static final Limit PRODUCERS = bytes("producer.state.max.bytes", 12, "the producer ids of all replicas");
+    public static final Limit PRODUCERS = bytes("producer.state.max.bytes", 8, "the producer ids of all replicas");
     public static final Limit SCHEMAS = bytes("schema.registry.state.max.bytes", 8, "the schema registry's contents");
     public static final Limit PARTITIONS = limit(
             "max.broker.partitions",

@@ -3,7 +3,6 @@ package io.odradek.it;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -103,16 +102,17 @@ final class HeapLimitsIT {
     }
 
     @Test
-    void producersAreEvictedAndOtherClientsGetAnErrorAtTheirLimits() throws Exception {
+    void newProducersWaitAndOtherClientsGetAnErrorAtTheirLimits() throws Exception {
         var spec = ClusterSpec.combined("heap-producers", 1)
                 .withoutJvmReuse()
-                .with("producer.state.max.bytes", "1000")
+                .with("producer.state.max.bytes", "100")
                 .with("transaction.coordinator.state.max.bytes", "1")
                 .with("share.coordinator.state.max.bytes", "1")
                 .with("log.initial.task.delay.ms", "200")
                 .with("log.retention.check.interval.ms", "200");
         try (var cluster = ProcessCluster.start(spec);
                 var existing = producer(cluster, Map.of());
+                var redeployed = producer(cluster, Map.of());
                 var transactional = producer(cluster, Map.of("transactional.id", "job"));
                 var worker = new KafkaShareConsumer<>(
                         cluster.client(Map.of("group.id", "workers")),
@@ -121,20 +121,22 @@ final class HeapLimitsIT {
             cluster.createTopic("t", 1, 1, Map.of());
             var record = new ProducerRecord<String, String>("t", "value");
             existing.send(record).get();
-            for (int deployment = 0; deployment < 3; deployment++) {
-                try (var redeployed = producer(cluster, Map.of())) {
-                    redeployed.send(record).get();
-                }
+            // Leaves the broker time to find that it may forget nobody.
+            for (int i = 0; i < 10; i++) {
+                existing.send(record).get();
             }
-            cluster.node(1).awaitLog("producer.state.max.bytes");
-            existing.send(record).get();
-            assertNotEquals(0, producerCount(cluster));
+            var waiting = redeployed.send(record);
+            cluster.node(1).awaitLog("Refused a new producer id");
+            long last = existing.send(record).get().offset();
+            assertFalse(waiting.isDone());
+            assertEquals(1, producerCount(cluster));
             var expiry = new AlterConfigOp(new ConfigEntry("producer.id.expiration.ms", "1"), AlterConfigOp.OpType.SET);
             cluster.admin()
                     .incrementalAlterConfigs(
                             Map.of(new ConfigResource(ConfigResource.Type.BROKER, ""), List.of(expiry)))
                     .all()
                     .get();
+            assertEquals(last + 1, waiting.get().offset());
             Await.until("expiry frees memory", TIMEOUT, () -> producerCount(cluster) == 0);
 
             assertThrows(RuntimeException.class, transactional::initTransactions);

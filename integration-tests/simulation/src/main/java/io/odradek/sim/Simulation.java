@@ -28,6 +28,7 @@ import io.odradek.sim.client.GroupEvent;
 import io.odradek.sim.client.GroupMember;
 import io.odradek.sim.client.IdempotentProducer;
 import io.odradek.sim.client.LogReader;
+import io.odradek.sim.client.ProducerCrowd;
 import io.odradek.sim.client.RecordId;
 import io.odradek.sim.client.RecordSizes;
 import io.odradek.sim.client.ShareEvent;
@@ -110,6 +111,7 @@ public final class Simulation implements SimEnvironment {
     private final ImportedTopic imported;
     private final SimStore store;
     private final @Nullable TierWorkload tiering;
+    private @Nullable ProducerCrowd crowd;
     private int clients;
     private @Nullable ClusterFailure failure;
 
@@ -246,6 +248,9 @@ public final class Simulation implements SimEnvironment {
         if (layout.hasRacks()) {
             properties.putAll(ZoneRules.draw(Stress.ZONES.random(~seed)).properties());
         }
+        if (plan.has(Stress.LEAKED_PRODUCERS)) {
+            properties.putAll(ProducerCrowd.BROKER_CONFIGS);
+        }
         properties.putAll(SwarmSettings.of(seed, swarm, id, random));
         return properties;
     }
@@ -286,6 +291,9 @@ public final class Simulation implements SimEnvironment {
             if (hasBitRot()) {
                 createRottingTopic();
             }
+            if (plan.has(Stress.LEAKED_PRODUCERS)) {
+                startCrowd();
+            }
             if (plan.has(Stress.LARGE_RECORDS)) {
                 enlargeRecords();
             }
@@ -311,6 +319,9 @@ public final class Simulation implements SimEnvironment {
             hosts.forEach(host -> host.pauseIo(null));
             raftNetwork.quality(SimNetwork.Quality.PERFECT);
             producers.forEach(IdempotentProducer::end);
+            if (crowd != null) {
+                crowd.end();
+            }
             consumerGroupWorkload.settle();
             adminWorkload.settle();
             imported.settle();
@@ -381,6 +392,7 @@ public final class Simulation implements SimEnvironment {
         done.putAll(transactions.counts());
         done.putAll(shareGroupWorkload.counts());
         done.putAll(tiering == null ? Map.of() : tiering.counts());
+        done.putAll(crowd == null ? Map.of() : crowd.counts());
         return new Result(
                 seed,
                 scheduler.nowNanos(),
@@ -420,6 +432,20 @@ public final class Simulation implements SimEnvironment {
                         () -> created[0] = true);
         await("the rotting topic is created", SETUP_NANOS, () -> created[0]);
         produceTo(List.of(BitRot.PARTITION), 100);
+    }
+
+    private void startCrowd() {
+        boolean[] created = {false};
+        new TopicAdmin(client(), history())
+                .create(
+                        ProducerCrowd.PARTITION.topic(),
+                        1,
+                        swarm.load().replicas(),
+                        ProducerCrowd.TOPIC_CONFIGS,
+                        () -> created[0] = true);
+        await("the crowd's topic is created", SETUP_NANOS, () -> created[0]);
+        crowd = new ProducerCrowd(client(), history());
+        crowd.begin();
     }
 
     private void produceTo(List<SimPartition> partitions, long pauseMsMax) {

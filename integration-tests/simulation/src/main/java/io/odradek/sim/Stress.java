@@ -30,6 +30,9 @@ enum Stress {
     /** Connections carry 20 MB/s, so that large records queue on them. */
     SLOW_LINKS(3),
 
+    /** See {@link io.odradek.sim.client.ProducerCrowd}. */
+    LEAKED_PRODUCERS(6),
+
     /** A cluster of several brokers gets a {@link ZoneLayout} of up to 12 instead, and {@link ZoneFault}s. */
     ZONES(8),
     /** An untiered cluster of several brokers runs a {@link DeletionWorkload}, and {@link Blackouts} replace half of its other faults. */

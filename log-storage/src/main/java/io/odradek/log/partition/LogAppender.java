@@ -15,6 +15,7 @@ import io.odradek.log.segment.HeaderScan;
 import io.odradek.log.segment.Segment;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -152,13 +153,14 @@ final class LogAppender {
             maxTimestamp = Math.max(maxTimestamp, view.maxTimestamp());
         }
         admit(records);
-        append(records, maxTimestamp, nowMs, marker);
+        append(records, maxTimestamp, nowMs, marker, null);
         return new AppendOutcome.Appended(
                 first, next - 1, maxTimestamp, marker == null ? logAppendTime(maxTimestamp) : -1);
     }
 
     /** See {@link PartitionLog#appendAsFollower}. */
-    AppendOutcome appendAsFollower(ByteBuffer batches, long nowMs) throws LogException {
+    AppendOutcome appendAsFollower(ByteBuffer batches, long nowMs, @Nullable ToLongFunction<RecordBatchView> writtenMs)
+            throws LogException {
         parts.health.requireUsable();
         long next = segments.end();
         long first = -1;
@@ -199,7 +201,7 @@ final class LogAppender {
             if (first < segments.end()) {
                 trim.prepareAppendBelowStart(first);
             }
-            append(batches, maxTimestamp, nowMs, null);
+            append(batches, maxTimestamp, nowMs, null, writtenMs);
             if (first < parts.offsets.logStart()) {
                 parts.epochs.startAt(parts.offsets.logStart());
             }
@@ -239,7 +241,12 @@ final class LogAppender {
     }
 
     /** Appends valid batches. It rolls at each one whose offsets the active segment cannot hold. */
-    private void append(ByteBuffer batches, long maxTimestamp, long nowMs, @Nullable TransactionMarker marker)
+    private void append(
+            ByteBuffer batches,
+            long maxTimestamp,
+            long nowMs,
+            @Nullable TransactionMarker marker,
+            @Nullable ToLongFunction<RecordBatchView> writtenMs)
             throws LogException {
         int position = batches.position();
         int limit = batches.limit();
@@ -252,7 +259,7 @@ final class LogAppender {
                 } while (end < limit
                         && segments.active().canHold(view.wrap(batches, end).lastOffset()));
                 write(batches.limit(end));
-                indexAppended(batches, nowMs, marker);
+                indexAppended(batches, nowMs, marker, writtenMs);
                 batches.limit(limit).position(end);
             }
         } catch (LogException e) {
@@ -295,7 +302,11 @@ final class LogAppender {
     }
 
     /** Adds the batches just written to the indexes, epochs and producer state. Performs no I/O. */
-    private void indexAppended(ByteBuffer bytes, long nowMs, @Nullable TransactionMarker known) {
+    private void indexAppended(
+            ByteBuffer bytes,
+            long nowMs,
+            @Nullable TransactionMarker known,
+            @Nullable ToLongFunction<RecordBatchView> writtenMs) {
         Segment active = segments.active();
         parts.offsets.appended(bytes.remaining());
         segments.appended(nowMs);
@@ -309,9 +320,10 @@ final class LogAppender {
                 resetFreeOffset = Math.max(resetFreeOffset, view.nextOffset());
             }
             parts.epochs.assign(view.leaderEpoch(), view.baseOffset());
+            long activeMs = writtenMs == null ? nowMs : writtenMs.applyAsLong(view);
             AbortedTransaction aborted = known == null
-                    ? ProducerReplay.apply(parts.producers, view, nowMs)
-                    : ProducerReplay.apply(parts.producers, view, known, nowMs);
+                    ? ProducerReplay.apply(parts.producers, view, activeMs)
+                    : ProducerReplay.apply(parts.producers, view, known, activeMs);
             if (aborted != null) {
                 active.aborted(aborted);
             }

@@ -151,7 +151,9 @@ final class LogTrimmer {
         // Roll back in memory if possible: after a leader change, followers truncate a few batches while producers
         // wait.
         if (!parts.producers.rollBack(end)) {
+            ProducerStateTable before = parts.producers.takeProducers();
             ProducerReplay.restore(parts, end, roll.activeSinceMs());
+            parts.producers.keepActivityOf(before);
         }
     }
 

@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -204,7 +205,7 @@ public final class PartitionLog {
 
     /** Returns the state of all known idempotent producers. */
     public List<ProducerState> producers() {
-        return parts.producers.entries().stream().map(ProducerState::of).toList();
+        return parts.producers.states();
     }
 
     /**
@@ -243,6 +244,19 @@ public final class PartitionLog {
 
     public int producerCount() {
         return parts.producers.size();
+    }
+
+    /** The heap that the producer state takes. */
+    public long producerHeapBytes() {
+        return parts.producers.heapBytes();
+    }
+
+    /**
+     * Returns the first offset that is remembered of the producers that wrote after {@code timeMs}; {@code Long.MAX_VALUE} if
+     * there are none. A copy of this log recognizes their retries without the batches below it. Visits every producer.
+     */
+    public long firstOffsetOfProducersSince(long timeMs) {
+        return parts.producers.firstOffsetSince(timeMs);
     }
 
     public int segmentCount() {
@@ -325,7 +339,13 @@ public final class PartitionLog {
      * because DeleteRecords can move the leader's start into a batch.
      */
     public AppendOutcome appendAsFollower(ByteBuffer batches, long nowMs) throws LogException {
-        return helpers().appender.appendAsFollower(batches, nowMs);
+        return helpers().appender.appendAsFollower(batches, nowMs, null);
+    }
+
+    /** Like the other overload, but {@code writtenMs} tells when each batch's producer counts as having been active. */
+    public AppendOutcome appendAsFollower(ByteBuffer batches, long nowMs, ToLongFunction<RecordBatchView> writtenMs)
+            throws LogException {
+        return helpers().appender.appendAsFollower(batches, nowMs, writtenMs);
     }
 
     // ------------------------------------------------------------------ read
@@ -756,29 +776,32 @@ public final class PartitionLog {
 
     /** Expires producers that have been inactive for {@code producer.id.expiration.ms}. */
     public void expireProducers(long nowMs) {
-        parts.producers.expire(nowMs, parts.config.producerIdExpirationMs(), ProducerEntry::lastSeenMs);
+        parts.producers.expire(nowMs, parts.config.producerIdExpirationMs(), PackedProducer::lastSeenMs);
     }
 
     /** Like {@link #expireProducers}, but by the timestamp of each producer's last batch, as Apache Kafka does. */
     public void expireProducersByTimestamp(long nowMs) {
-        parts.producers.expire(nowMs, parts.config.producerIdExpirationMs(), ProducerEntry::lastTimestamp);
+        parts.producers.expire(
+                nowMs,
+                parts.config.producerIdExpirationMs(),
+                producer -> producer.entry().lastTimestamp());
     }
 
     /**
      * Passes on when each settled producer was last active. A settled producer has no open transaction, and no records
-     * from {@code highWatermark} on.
+     * from {@code highWatermark} on. One that has only markers in the log was never active: {@code Long.MIN_VALUE}.
      */
     public void forEachSettledProducer(long highWatermark, LongConsumer lastSeenMs) {
-        for (ProducerEntry entry : parts.producers.entries()) {
-            if (entry.isSettled(highWatermark)) {
-                lastSeenMs.accept(entry.lastSeenMs());
+        parts.producers.forEach(producer -> {
+            if (producer.isSettled(highWatermark)) {
+                lastSeenMs.accept(producer.lastWriteMs());
             }
-        }
+        });
     }
 
     /** Expires the {@linkplain #forEachSettledProducer settled} producers that were not active after that time. */
     public void evictSettledProducers(long highWatermark, long seenUpToMs) {
-        parts.producers.removeIf(entry -> entry.isSettled(highWatermark) && entry.lastSeenMs() <= seenUpToMs);
+        parts.producers.removeIf(producer -> producer.isSettled(highWatermark) && producer.lastWriteMs() <= seenUpToMs);
     }
 
     /** Like {@link #releaseHandles}, but keeps the loaded segments, without which a read that waits for the disk would start over. */
@@ -797,6 +820,7 @@ public final class PartitionLog {
             return;
         }
         helpers = null;
+        parts.producers.pack();
         parts.epochs.dropCachedCopy();
         parts.state.dropCachedCopy();
         try {

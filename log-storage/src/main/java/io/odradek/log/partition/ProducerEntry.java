@@ -4,8 +4,6 @@ import io.odradek.log.batch.BatchFormat;
 import io.odradek.log.batch.RecordBatchView;
 import io.odradek.log.batch.Sequences;
 import io.odradek.log.batch.TimestampType;
-import java.util.Arrays;
-import java.util.List;
 
 /** The state of one producer in a log: its epoch and its last five batches. Not thread-safe. */
 final class ProducerEntry {
@@ -65,6 +63,7 @@ final class ProducerEntry {
     private long transactionStart = -1;
     private long lastSeenMs;
     private long lastMarker = -1;
+    private boolean hasOnlyMarkers;
 
     /** For a producer that may have written earlier batches that are not tracked. */
     ProducerEntry(long producerId, short epoch) {
@@ -100,9 +99,21 @@ final class ProducerEntry {
         return transactionStart;
     }
 
-    /** See {@link PartitionLog#forEachSettledProducer}. */
-    boolean isSettled(long highWatermark) {
-        return transactionStart() < 0 && lastOffset() < highWatermark;
+    /** Whether the producer is known never to have written records to this log. */
+    boolean hasOnlyMarkers() {
+        return hasOnlyMarkers;
+    }
+
+    void hasOnlyMarkers(boolean only) {
+        hasOnlyMarkers = only;
+    }
+
+    int runStart() {
+        return runStart;
+    }
+
+    void runStart(int sequence) {
+        runStart = sequence;
     }
 
     long lastSeenMs() {
@@ -126,14 +137,19 @@ final class ProducerEntry {
         return count == 0 ? 0 : batches[count - 1].offsetDelta;
     }
 
-    /** How many there are in {@link #earlier}. */
-    int earlierCount() {
-        return Math.max(0, count - 1);
+    int batchCount() {
+        return count;
     }
 
-    /** The tracked batches except the last, oldest first. */
-    List<Batch> earlier() {
-        return List.of(Arrays.copyOf(batches, earlierCount()));
+    /** A tracked batch; 0 is the oldest. */
+    Batch batch(int index) {
+        return batches[index];
+    }
+
+    /** Restores a tracked batch. */
+    void batch(int index, Batch batch) {
+        batches[index] = batch;
+        count = Math.max(count, index + 1);
     }
 
     /** Returns the tracked batch with exactly these sequence numbers; null if there is none. */
@@ -163,6 +179,7 @@ final class ProducerEntry {
     }
 
     void add(Batch batch) {
+        hasOnlyMarkers = false;
         if (count > 0 && Sequences.isUpTo(lastSequence(), batch.firstSequence())) {
             // A leader that had expired the producer let it restart its sequence, so earlier sequence numbers will be
             // reused.

@@ -83,31 +83,38 @@ public final class ProducerSnapshot {
     }
 
     static ByteBuffer encode(ProducerStateTable table) {
-        int earlier =
-                table.entries().stream().mapToInt(ProducerEntry::earlierCount).sum();
-        int appendix = earlier == 0 ? 0 : APPENDIX_HEAD + earlier * EARLIER;
-        ByteBuffer out = ByteBuffer.allocate(HEADER + 4 + table.size() * ENTRY + appendix);
+        int[] earlier = {0};
+        table.forEach(producer -> earlier[0] += Math.max(0, producer.batchCount() - 1));
+        int appendixAt = HEADER + 4 + table.size() * ENTRY;
+        ByteBuffer out = ByteBuffer.allocate(appendixAt + (earlier[0] == 0 ? 0 : APPENDIX_HEAD + earlier[0] * EARLIER));
+        ByteBuffer appendix = out.duplicate().position(appendixAt);
         out.putShort(VERSION).putInt(0).putInt(table.size());
-        for (ProducerEntry entry : table.entries()) {
-            out.putLong(entry.producerId());
-            out.putShort(entry.epoch());
-            out.putInt(entry.lastSequence());
-            out.putLong(entry.lastOffset());
-            out.putInt(entry.lastOffsetDelta());
-            out.putLong(entry.lastSeenMs());
-            out.putInt(entry.coordinatorEpoch());
-            out.putLong(entry.transactionStart());
+        if (earlier[0] > 0) {
+            appendix.putInt(APPENDIX_MARK).putInt(earlier[0]);
         }
-        if (earlier > 0) {
-            out.putInt(APPENDIX_MARK).putInt(earlier);
-            table.entries().forEach(entry -> putEarlier(entry, out));
-        }
-        out.flip();
+        table.forEach(producer -> {
+            ProducerEntry entry = producer.entry();
+            putLast(entry, out);
+            putEarlier(entry, appendix);
+        });
+        out.rewind();
         return out.putInt(2, crc(out));
     }
 
+    private static void putLast(ProducerEntry entry, ByteBuffer out) {
+        out.putLong(entry.producerId());
+        out.putShort(entry.epoch());
+        out.putInt(entry.lastSequence());
+        out.putLong(entry.lastOffset());
+        out.putInt(entry.lastOffsetDelta());
+        out.putLong(entry.lastSeenMs());
+        out.putInt(entry.coordinatorEpoch());
+        out.putLong(entry.transactionStart());
+    }
+
     private static void putEarlier(ProducerEntry entry, ByteBuffer out) {
-        for (ProducerEntry.Batch batch : entry.earlier()) {
+        for (int i = 0; i < entry.batchCount() - 1; i++) {
+            ProducerEntry.Batch batch = entry.batch(i);
             out.putLong(entry.producerId());
             out.putInt(batch.lastSequence());
             out.putLong(batch.lastOffset());

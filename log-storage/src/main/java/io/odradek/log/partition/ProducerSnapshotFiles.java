@@ -16,7 +16,7 @@ import java.util.List;
  */
 final class ProducerSnapshotFiles {
 
-    /** A producer takes about ten times as much in memory, so this covers any snapshot that this heap can have written. */
+    /** Far more than the producers that a broker with this heap admits to one partition. */
     private static final int MAX_BYTES =
             Math.clamp(Runtime.getRuntime().maxMemory() / 8, 256 << 20, Integer.MAX_VALUE - 64);
 

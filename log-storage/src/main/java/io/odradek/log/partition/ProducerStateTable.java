@@ -8,10 +8,12 @@ import io.odradek.log.batch.Sequences;
 import io.odradek.log.batch.TransactionMarker;
 import io.odradek.log.clean.ProducerTail;
 import io.odradek.log.segment.AbortedTransaction;
-import java.util.Collection;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
@@ -19,25 +21,36 @@ import org.jspecify.annotations.Nullable;
 /**
  * The idempotent producers of one partition: their epochs, sequence numbers and open transactions (KIP-98). Pure: the
  * state depends only on the batches applied to it. Confined to its log.
+ *
+ * <p>A broker may have millions of producers, so they are kept packed. Only the one in use is an object.
  */
 final class ProducerStateTable {
 
-    /** Shared and immutable while it is empty; {@link #put} replaces it. */
-    private Map<Long, ProducerEntry> entries = Collections.emptyMap();
+    /** Null while it is empty. Its record of the {@link #current} producer may be outdated. */
+    private @Nullable ProducerPages pages;
 
     /** Null while there are none, as in most logs. */
     private @Nullable UndecidedTransactions transactions;
 
-    private @Nullable ProducerEntry latest;
+    private @Nullable ProducerEntry current;
 
     /** No marker came after this offset. */
     private long lastMarker = -1;
 
     private void put(ProducerEntry entry) {
-        if (entries.isEmpty()) {
-            entries = new HashMap<>(2);
+        pack();
+        if (pages == null) {
+            pages = new ProducerPages();
         }
-        entries.put(entry.producerId(), entry);
+        pages.put(entry);
+    }
+
+    /** Packs the producer in use too. */
+    void pack() {
+        if (current != null && pages != null) {
+            pages.put(current);
+        }
+        current = null;
     }
 
     private UndecidedTransactions transactions() {
@@ -48,13 +61,13 @@ final class ProducerStateTable {
     }
 
     private @Nullable ProducerEntry find(long producerId) {
-        ProducerEntry cached = latest;
-        if (cached != null && cached.producerId() == producerId) {
-            return cached;
+        if (current != null && current.producerId() == producerId) {
+            return current;
         }
-        ProducerEntry found = entries.get(producerId);
+        ProducerEntry found = pages == null ? null : pages.get(producerId);
         if (found != null) {
-            latest = found;
+            pack();
+            current = found;
         }
         return found;
     }
@@ -156,7 +169,7 @@ final class ProducerStateTable {
         if (entry == null) {
             entry = new ProducerEntry(id, batch.producerEpoch(), batch.baseOffset());
             put(entry);
-            latest = entry;
+            current = entry;
         }
         entry.epoch(batch.producerEpoch());
         entry.noteActivity(nowMs);
@@ -175,10 +188,12 @@ final class ProducerStateTable {
     AbortedTransaction updateMarker(RecordBatchView batch, TransactionMarker marker, long nowMs) {
         long id = batch.producerId();
         lastMarker = batch.baseOffset();
-        ProducerEntry entry = entries.get(id);
+        ProducerEntry entry = find(id);
         if (entry == null) {
             entry = new ProducerEntry(id, batch.producerEpoch());
+            entry.hasOnlyMarkers(true);
             put(entry);
+            current = entry;
         }
         entry.epoch(batch.producerEpoch());
         entry.coordinatorEpoch(marker.coordinatorEpoch());
@@ -202,17 +217,43 @@ final class ProducerStateTable {
         if (!canRollBack(end)) {
             return false;
         }
-        entries.values().removeIf(e -> e.knownSince() >= end);
-        entries.values().forEach(e -> e.rollBack(end));
+        List<ProducerEntry> affected = select(producer -> producer.lastOffset() >= end);
+        removeIf(producer -> producer.lastOffset() >= end);
+        for (ProducerEntry entry : affected) {
+            if (entry.knownSince() < end) {
+                entry.rollBack(end);
+                put(entry);
+            }
+        }
         if (transactions != null) {
             transactions.removeOpenFrom(end);
         }
-        latest = null;
         return true;
     }
 
     boolean canRollBack(long end) {
-        return lastMarker < end && entries.values().stream().allMatch(e -> e.knownSince() >= end || e.canRollBack(end));
+        return lastMarker < end
+                && select(producer -> producer.lastOffset() >= end).stream()
+                        .allMatch(entry -> entry.knownSince() >= end || entry.canRollBack(end));
+    }
+
+    /** Empties this table, and returns one with the producers that it had. */
+    ProducerStateTable takeProducers() {
+        pack();
+        var taken = new ProducerStateTable();
+        taken.pages = pages;
+        clear();
+        return taken;
+    }
+
+    /** A replay cannot tell when a batch was written. This takes the times from the state that it has replaced. */
+    void keepActivityOf(ProducerStateTable replaced) {
+        replaced.forEach(known -> {
+            ProducerEntry entry = find(known.producerId());
+            if (entry != null) {
+                entry.noteActivity(known.lastSeenMs());
+            }
+        });
     }
 
     /** Restores an entry from a snapshot. */
@@ -226,25 +267,40 @@ final class ProducerStateTable {
     /** Completes a restore as of {@code offset}. The offsets of earlier markers are unknown. */
     void restoredAt(long offset) {
         lastMarker = offset - 1;
-        for (ProducerEntry entry : entries.values()) {
-            if (entry.lastOffset() < 0) {
-                entry.lastMarker(lastMarker);
-            }
+        for (ProducerEntry entry : select(producer -> producer.lastOffset() < 0)) {
+            entry.lastMarker(lastMarker);
+            put(entry);
         }
     }
 
     /** Expires producers that have been inactive for {@code expirationMs}, unless they have an open transaction. */
-    void expire(long nowMs, long expirationMs, ToLongFunction<ProducerEntry> lastActiveMs) {
-        removeIf(e -> e.transactionStart() < 0 && nowMs - lastActiveMs.applyAsLong(e) >= expirationMs);
+    void expire(long nowMs, long expirationMs, ToLongFunction<PackedProducer> lastActiveMs) {
+        removeIf(producer -> !producer.isInTransaction() && nowMs - lastActiveMs.applyAsLong(producer) >= expirationMs);
     }
 
     /** Leaves the open transactions of the removed producers to the caller. */
-    void removeIf(Predicate<ProducerEntry> expired) {
-        entries.values().removeIf(expired);
-        if (entries.isEmpty()) {
-            entries = Collections.emptyMap();
+    void removeIf(Predicate<PackedProducer> expired) {
+        pack();
+        if (pages != null) {
+            pages.removeIf(expired);
+            pages = pages.size() == 0 ? null : pages;
         }
-        latest = null;
+    }
+
+    /** See {@link PartitionLog#firstOffsetOfProducersSince}. */
+    long firstOffsetSince(long timeMs) {
+        long[] first = {Long.MAX_VALUE};
+        forEach(producer -> {
+            if (producer.lastWriteMs() > timeMs) {
+                ProducerEntry entry = producer.entry();
+                first[0] = Math.min(
+                        first[0],
+                        entry.batchCount() == 0
+                                ? entry.lastMarker()
+                                : entry.batch(0).firstOffset());
+            }
+        });
+        return first[0];
     }
 
     /** Applies a {@link ProducerReset}. A transaction that has ended stays undecided until its marker is committed. */
@@ -294,23 +350,52 @@ final class ProducerStateTable {
     /** Returns the producers' last batches, which compaction must retain. */
     ProducerTail tail() {
         Map<Long, ProducerTail.Last> last = new HashMap<>();
-        entries.forEach((id, entry) ->
-                last.put(id, new ProducerTail.Last(entry.epoch(), entry.lastOffset(), entry.lastMarker())));
+        forEach(producer -> {
+            ProducerEntry entry = producer.entry();
+            last.put(entry.producerId(), new ProducerTail.Last(entry.epoch(), entry.lastOffset(), entry.lastMarker()));
+        });
         return new ProducerTail(last);
     }
 
-    Collection<ProducerEntry> entries() {
-        return Collections.unmodifiableCollection(entries.values());
+    /** In the order of the producer ids. */
+    List<ProducerState> states() {
+        List<ProducerState> states = new ArrayList<>(size());
+        forEach(producer -> states.add(ProducerState.of(producer.entry())));
+        return Collections.unmodifiableList(states);
+    }
+
+    /** In the order of the producer ids. The action must not use this table. */
+    void forEach(Consumer<PackedProducer> action) {
+        pack();
+        if (pages != null) {
+            pages.forEach(action);
+        }
+    }
+
+    /** Returns copies. */
+    List<ProducerEntry> select(Predicate<PackedProducer> wanted) {
+        List<ProducerEntry> selected = new ArrayList<>();
+        forEach(producer -> {
+            if (wanted.test(producer)) {
+                selected.add(producer.entry());
+            }
+        });
+        return selected;
     }
 
     int size() {
-        return entries.size();
+        return pages == null ? 0 : pages.size();
+    }
+
+    /** Without the producer in use. */
+    long heapBytes() {
+        return pages == null ? 0 : pages.heapBytes();
     }
 
     void clear() {
-        entries = Collections.emptyMap();
+        pages = null;
         transactions = null;
-        latest = null;
+        current = null;
         lastMarker = -1;
     }
 }

@@ -42,20 +42,21 @@ public final class ProducerTracker {
 
     /** Forgets producers without an open transaction that have been inactive for {@code expirationMs}. */
     public void expire(long nowMs, long expirationMs) {
-        table.expire(nowMs, expirationMs, ProducerEntry::lastSeenMs);
+        table.expire(nowMs, expirationMs, PackedProducer::lastSeenMs);
     }
 
     /** Forgets the least recently active producers beyond {@code count}, unless they have an open transaction. */
     public void limitTo(int count) {
         if (table.size() > count) {
-            replaceEntries(table.entries().stream()
+            List<ProducerEntry> entries = table.select(_ -> true);
+            replaceEntries(entries.stream()
                     .sorted(Comparator.comparing((ProducerEntry entry) -> entry.transactionStart() >= 0)
                             .thenComparingLong(ProducerEntry::lastSeenMs)
                             .thenComparingLong(ProducerEntry::lastOffset)
                             .reversed())
                     .limit(Math.max(
                             count,
-                            table.entries().stream()
+                            entries.stream()
                                     .filter(entry -> entry.transactionStart() >= 0)
                                     .count()))
                     .toList());
@@ -69,9 +70,6 @@ public final class ProducerTracker {
 
     /** The producers, in the order of their ids. */
     public List<ProducerState> producers() {
-        return table.entries().stream()
-                .map(ProducerState::of)
-                .sorted(Comparator.comparingLong(ProducerState::producerId))
-                .toList();
+        return table.states();
     }
 }

@@ -98,7 +98,7 @@ final class ProducerRollBackTest {
 
     private static String describe(ProducerStateTable table) {
         var all = new TreeMap<Long, String>();
-        for (ProducerEntry e : table.entries()) {
+        for (ProducerEntry e : table.select(_ -> true)) {
             all.put(
                     e.producerId(),
                     "epoch %d, coordinator %d, transaction %d, sequence %d at %d"

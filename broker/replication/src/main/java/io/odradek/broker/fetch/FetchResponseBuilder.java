@@ -67,7 +67,9 @@ final class FetchResponseBuilder {
         if (read.cold() || call.request().probe()) {
             coldRecords.add(new ColdRecords(partition, records));
         }
-        PartitionData.Builder data = offsets(partition, ErrorCode.NONE).records(records);
+        PartitionData.Builder data = offsets(partition, ErrorCode.NONE)
+                .records(records)
+                .producerHistoryEndOffset(read.forFollower().producerHistoryEndOffset());
         if (!read.forConsumer().aborted().isEmpty()) {
             data.abortedTransactions(read.forConsumer().aborted().stream()
                     .map(t -> new FetchResponse.AbortedTransaction(t.producerId(), t.firstOffset()))

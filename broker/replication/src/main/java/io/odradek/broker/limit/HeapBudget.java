@@ -35,6 +35,10 @@ public final class HeapBudget {
         return new HeapBudget(limit.key().name(), limit.in(given, heapBytes));
     }
 
+    public long limitBytes() {
+        return limitBytes;
+    }
+
     public long usedBytes() {
         return used.get();
     }

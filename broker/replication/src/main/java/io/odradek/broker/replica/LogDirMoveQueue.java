@@ -97,7 +97,6 @@ final class LogDirMoveQueue implements LogDirMove.Owner {
                                 move.future(),
                                 hosted.log(),
                                 state,
-                                hosted.access().tier() != null,
                                 () -> context.loop().execute(changed))));
     }
 

@@ -315,7 +315,7 @@ final class ReplicaFetcher implements ReplicaFetchSession.Fetcher, FollowerFetch
                 awaitBudget(key, state);
                 return;
             }
-            if (!partition.asFollower().appendFromLeader(bytes)) {
+            if (!partition.asFollower().appendFromLeader(bytes, data.producerHistoryEndOffset())) {
                 pause(key, state, ErrorCode.CORRUPT_MESSAGE);
                 return;
             }

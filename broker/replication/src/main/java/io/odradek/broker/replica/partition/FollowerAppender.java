@@ -3,6 +3,7 @@ package io.odradek.broker.replica.partition;
 import io.odradek.broker.remote.PartitionTier;
 import io.odradek.broker.remote.RecallProgress;
 import io.odradek.broker.remote.rebuild.FollowerRestart;
+import io.odradek.broker.replica.producer.ProducerHistory;
 import io.odradek.broker.replica.producer.ProducerLimit;
 import io.odradek.broker.replica.rules.Durability;
 import io.odradek.broker.replica.rules.EpochEnd;
@@ -107,18 +108,21 @@ public final class FollowerAppender implements IdleReplicaSweeper.Part {
     /**
      * Appends batches fetched from the leader. Returns false if the log rejects them; the follower must then restart
      * its fetch.
+     *
+     * @param historyEndOffset see {@link ProducerHistory}
      */
-    public boolean appendFromLeader(ByteBuffer batches) throws LogException {
+    public boolean appendFromLeader(ByteBuffer batches, long historyEndOffset) throws LogException {
         long endBefore = log.logEndOffset();
-        AppendOutcome outcome = log.appendAsFollower(batches, context.wallClockMs());
+        long nowMs = context.wallClockMs();
+        boolean mirrored = context.brokers().image().mirrors().readOnly(key.topicId()) != null;
+        AppendOutcome outcome =
+                log.appendAsFollower(batches, nowMs, ProducerHistory.writtenMs(historyEndOffset, mirrored, nowMs));
         if (outcome instanceof AppendOutcome.Rejected(var reason, String message, var _)) {
             ReplicaEventLogger.rejectedFromLeader(access, reason, message);
             return false;
         }
         maintenance.files().touch(host);
-        if (!host.inSync) {
-            producers.catchingUp(context.wallClockMs());
-        }
+        producers.update();
         traffic.replicatedIn(batches.remaining());
         long now = context.now();
         tail.onAppend(endBefore, batches.remaining(), now);

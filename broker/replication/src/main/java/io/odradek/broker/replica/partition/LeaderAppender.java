@@ -1,6 +1,7 @@
 package io.odradek.broker.replica.partition;
 
 import io.odradek.broker.replica.producer.DeferredMarkers;
+import io.odradek.broker.replica.producer.ProducerHistory;
 import io.odradek.broker.replica.producer.ProducerLimit;
 import io.odradek.broker.replica.producer.TxnMarkerRequest;
 import io.odradek.broker.replica.request.PartitionAppendResult;
@@ -168,12 +169,14 @@ public final class LeaderAppender implements IdleReplicaSweeper.Part {
         if (!producers.admits(item.records())) {
             String message = shared.producers()
                     .budget()
-                    .refuse("a new producer id in " + access.topic() + "-" + key.partition());
+                    .refuse("a new producer id in %s-%d, which has %d"
+                            .formatted(access.topic(), key.partition(), log.producerCount()));
+            // Clients retry this error, and know that the batch was not written.
             reject(
                     batch,
                     item,
                     PartitionAppendResult.failed(
-                            ErrorCode.POLICY_VIOLATION, message, replica.leader(), replica.leaderEpoch()));
+                            ErrorCode.NOT_ENOUGH_REPLICAS, message, replica.leader(), replica.leaderEpoch()));
         } else if (shared.unknownProducers()
                 .mustRetry(key, item.records(), log::lastSequence, replica.leaderSince(context.now()))) {
             batch.complete(item.index(), errorResult(ErrorCode.NOT_LEADER_OR_FOLLOWER));
@@ -358,7 +361,8 @@ public final class LeaderAppender implements IdleReplicaSweeper.Part {
         for (var cursor = new BatchCursor(batches); cursor.next(); ) {
             cursor.view().setLeaderEpoch(replica.leaderEpoch());
         }
-        AppendOutcome outcome = log.appendAsFollower(batches, context.wallClockMs());
+        long nowMs = context.wallClockMs();
+        AppendOutcome outcome = log.appendAsFollower(batches, nowMs, ProducerHistory.writtenMs(-1, true, nowMs));
         if (outcome instanceof AppendOutcome.Appended appended) {
             traffic.written(appended.lastOffset() - appended.firstOffset() + 1, batches.remaining());
             onLeaderAppend(appended.firstOffset(), batches.remaining());

@@ -7,6 +7,7 @@ import io.odradek.broker.remote.read.RemoteFetch;
 import io.odradek.broker.remote.read.RemoteReader;
 import io.odradek.broker.remote.read.RemoteWaiter;
 import io.odradek.broker.remote.read.TieredFetchValidator;
+import io.odradek.broker.replica.producer.ProducerHistory;
 import io.odradek.broker.replica.request.FetchWatch;
 import io.odradek.broker.replica.request.PartitionReadResult;
 import io.odradek.broker.replica.rules.EpochEnd;
@@ -49,6 +50,7 @@ final class PartitionReader implements IdleReplicaSweeper.Part {
     private final PartitionFetchWatchers watches;
     private final CachedTailEstimator tail;
     private final DeliveryDelay delay;
+    private @Nullable ProducerHistory history;
     private boolean throttled;
 
     /**
@@ -532,7 +534,8 @@ final class PartitionReader implements IdleReplicaSweeper.Part {
                 replica.leader(),
                 replica.leaderEpoch(),
                 request.watch().isFollower()
-                        ? new PartitionReadResult.ForFollower(cleanedByAll(replica, log), traffic)
+                        ? new PartitionReadResult.ForFollower(
+                                cleanedByAll(replica, log), producerHistoryEnd(request.watch(), slice), traffic)
                         : new PartitionReadResult.ForConsumer(
                                 lastStable(),
                                 logRead.aborted,
@@ -540,6 +543,18 @@ final class PartitionReader implements IdleReplicaSweeper.Part {
                                 more && isSegmentsBehind(request),
                                 traffic),
                 0);
+    }
+
+    /** -1 unless the follower is catching up, and the slice has batches of the log's history. */
+    private long producerHistoryEnd(FetchWatch follower, @Nullable LogSlice slice) {
+        if (slice == null || replica.waitsFor(follower.follower())) {
+            return -1;
+        }
+        if (history == null) {
+            history = new ProducerHistory();
+        }
+        long end = history.endOffset(replica, log, context.wallClockMs());
+        return slice.firstOffset() < end ? end : -1;
     }
 
     /** Whether no quota is configured. */

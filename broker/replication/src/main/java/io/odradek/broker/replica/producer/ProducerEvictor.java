@@ -15,23 +15,27 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Keeps a broker within {@code producer.state.max.bytes}: its replicas forget the producers that have been idle longest,
- * on whichever event loop they are. A round first samples the idle times, and then evicts up to one common time.
+ * on whichever event loop they are, but none that may still retry a batch. If that is not enough, {@link ProducerLimit}
+ * refuses new ones. A round first samples the idle times, and then evicts up to one common time.
  * Thread-safe; one round runs at a time, from the control event loop.
  */
 public final class ProducerEvictor {
-    /** One producer id in one replica, with five remembered batches. */
-    static final long PRODUCER_BYTES = 320;
+    /** No producer is evicted for this long after its last write. Clients retry for 2 to 5 minutes by default. */
+    static final long PROTECTED_MS = 15 * 60_000;
+
+    /** The least charge for a producer id in one replica: what it usually grows to, with five remembered batches. */
+    static final long PRODUCER_BYTES = 80;
 
     private static final int SAMPLES = 4096;
 
     /** A round visits every producer, so it frees this fraction (1/n) of them beyond the excess. */
     private static final int SLACK_DIVISOR = 8;
 
-    private static final long RETRY_NANOS = 1_000_000_000;
+    private static final long RETRY_NANOS = 2_000_000_000;
 
     /** The producers of one replica. Confined to its event loop. */
     public interface Producers {
-        /** Passes on when each producer that may be evicted was last active. */
+        /** Passes on when each producer without undecided writes was last active. */
         void forEachEvictable(LongConsumer lastSeenMs);
 
         /** Evicts those that were not active after that time, and returns their number. */
@@ -61,9 +65,13 @@ public final class ProducerEvictor {
         return budget;
     }
 
-    /** Whether memory is short, and the last round failed or found no producer that it may evict. */
+    /** Whether memory is short, and the last round could not change that. */
     boolean isStuck() {
         return stuck;
+    }
+
+    long nowMs() {
+        return control.wallClockMs();
     }
 
     void onGrowth() {
@@ -91,11 +99,12 @@ public final class ProducerEvictor {
                 .whenCompleteAsync(this::onRoundEnded, control::execute);
     }
 
-    private void onRoundEnded(@Nullable Boolean evicted, @Nullable Throwable failure) {
+    private void onRoundEnded(@Nullable Long evicted, @Nullable Throwable failure) {
         if (failure != null) {
             warnings.log("Failed to evict idle producers", failure);
         }
-        stuck = !Boolean.TRUE.equals(evicted);
+        logEviction(evicted == null ? 0 : evicted);
+        stuck = excessBytes() > 0;
         if (stuck) {
             Shard.Timer _ = control.schedule(this::round, RETRY_NANOS);
         } else {
@@ -118,29 +127,24 @@ public final class ProducerEvictor {
 
     /**
      * @param rank of the most recently active producer to evict, among the samples
-     * @return whether there was a producer to evict
+     * @return how many were evicted
      */
-    private CompletableFuture<Boolean> evict(List<List<Long>> samples, long rank) {
+    private CompletableFuture<Long> evict(List<List<Long>> samples, long rank) {
         List<Long> times = samples.stream().flatMap(List::stream).sorted().toList();
-        if (times.isEmpty()) {
-            return CompletableFuture.completedFuture(false);
-        }
-        long seenUpToMs = times.get((int) Math.min(rank, times.size() - 1));
+        long wantedMs = rank < times.size() ? times.get((int) rank) : Long.MAX_VALUE;
+        long seenUpToMs = Math.min(wantedMs, nowMs() - PROTECTED_MS);
         return replicas.gather(all -> all.stream()
                         .mapToLong(producers -> producers.evict(seenUpToMs))
                         .sum())
-                .thenApplyAsync(
-                        counts -> {
-                            logEviction(counts, seenUpToMs);
-                            return true;
-                        },
-                        control::execute);
+                .thenApply(counts -> counts.stream().reduce(0L, Long::sum));
     }
 
-    private void logEviction(List<Long> counts, long seenUpToMs) {
-        warnings.log(
-                "Forgot {} producer ids that were idle for {} ms or longer, to stay within producer.state.max.bytes.",
-                counts.stream().reduce(0L, Long::sum),
-                Math.max(0, control.wallClockMs() - seenUpToMs));
+    void logEviction(long count) {
+        if (count > 0) {
+            warnings.log(
+                    "Forgot {} producer ids that had not written for {} minutes or longer, to stay within producer.state.max.bytes.",
+                    count,
+                    PROTECTED_MS / 60_000);
+        }
     }
 }

@@ -1,6 +1,7 @@
 package io.odradek.broker.replica.producer;
 
 import static io.odradek.broker.replica.producer.ProducerEvictor.PRODUCER_BYTES;
+import static io.odradek.broker.replica.producer.ProducerEvictor.PROTECTED_MS;
 
 import io.odradek.broker.limit.AllocationKind;
 import io.odradek.broker.limit.HeapBudget;
@@ -11,21 +12,33 @@ import java.nio.ByteBuffer;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 
-/** Charges one replica's producer state to {@code producer.state.max.bytes}. Confined to the replica's event loop. */
+/**
+ * Charges one replica's producer state to {@code producer.state.max.bytes}, and decides whether it may gain a producer id. The
+ * largest holders are refused first, so that a leak in one topic does not block the others. Confined to the replica's event loop.
+ */
 public final class ProducerLimit implements ProducerEvictor.Producers {
-    /** A partition with fewer producers may use the reserve, so that a leak in one topic does not block the others. */
-    static final int FEW_PRODUCERS = 100;
+    /** A partition with fewer producers may use the whole reserve. */
+    private static final int FEW_PRODUCERS = 100;
 
-    private final HeapBudget budget;
+    /** A partition with more than this fraction (1/n) of the broker's state may use none of the reserve, and any other half. */
+    private static final int LARGE_DIVISOR = 16;
+
+    /** Snapshots, compaction and uploads unpack all producers of a partition. Its copies of one take up to this much. */
+    private static final int UNPACKED_BYTES = 640;
+
+    /** However low the limit is, that many do no harm. */
+    private static final int PER_PARTITION_MIN = 10_000;
+
+    private static final long SWEEP_INTERVAL_MS = 1_000;
+
     private final ProducerEvictor evictor;
     private final PartitionLog log;
     private final LongSupplier highWatermark;
-    private int charged;
-    private int sweepAt;
+    private long chargedBytes;
+    private long sweptMs;
     private boolean closed;
 
     public ProducerLimit(ProducerEvictor evictor, PartitionLog log, LongSupplier highWatermark) {
-        this.budget = evictor.budget();
         this.evictor = evictor;
         this.highWatermark = highWatermark;
         this.log = log;
@@ -34,13 +47,15 @@ public final class ProducerLimit implements ProducerEvictor.Producers {
 
     /** Call when the log may have gained or lost producers. */
     public void update() {
-        int count = closed ? 0 : log.producerCount();
-        if (count != charged) {
-            budget.charge(PRODUCER_BYTES * (count - charged));
-            if (count > charged) {
+        long bytes = closed ? 0 : Math.max(log.producerHeapBytes(), PRODUCER_BYTES * log.producerCount());
+        long growth = bytes - chargedBytes;
+        if (growth != 0) {
+            chargedBytes = bytes;
+            evictor.budget().charge(growth);
+            if (growth > 0) {
                 evictor.onGrowth();
+                sweepIfCrowded();
             }
-            charged = count;
         }
     }
 
@@ -59,9 +74,8 @@ public final class ProducerLimit implements ProducerEvictor.Producers {
 
     /** Whether the leader may append {@code records}. Only a new producer id is rejected, and only if none can be evicted. */
     public boolean admits(ByteBuffer records) {
-        if (!evictor.isStuck()
-                || budget.allows(charged < FEW_PRODUCERS ? AllocationKind.GROWTH : AllocationKind.NEW, PRODUCER_BYTES)
-                || records.remaining() < BatchFormat.RECORDS) {
+        sweepIfCrowded();
+        if ((!isCrowded() && (!evictor.isStuck() || hasRoom())) || records.remaining() < BatchFormat.RECORDS) {
             return true;
         }
         RecordBatchView batch = new RecordBatchView().wrap(records, records.position());
@@ -70,16 +84,29 @@ public final class ProducerLimit implements ProducerEvictor.Producers {
                 || log.producer(batch.producerId()) != null;
     }
 
-    /**
-     * Call after an append to a replica that is catching up. It meets every producer in the log's history as if that were
-     * active now, including those that the leader expired long ago. If memory is short, record timestamps decide instead.
-     */
-    public void catchingUp(long nowMs) {
-        update();
-        if (charged >= sweepAt && !budget.allows(AllocationKind.NEW, PRODUCER_BYTES)) {
-            log.expireProducersByTimestamp(nowMs);
-            update();
-            sweepAt = charged + charged / 8 + 1;
+    private boolean hasRoom() {
+        HeapBudget budget = evictor.budget();
+        if (log.producerCount() < FEW_PRODUCERS) {
+            return budget.allows(AllocationKind.GROWTH, PRODUCER_BYTES);
+        }
+        return chargedBytes > budget.usedBytes() / LARGE_DIVISOR
+                ? budget.allows(AllocationKind.NEW, PRODUCER_BYTES)
+                : budget.freeBytes(AllocationKind.GROWTH) > -budget.freeBytes(AllocationKind.NEW);
+    }
+
+    /** Whether the log has as many producers as one partition may. */
+    private boolean isCrowded() {
+        return log.producerCount()
+                >= Math.max(PER_PARTITION_MIN, evictor.budget().limitBytes() / UNPACKED_BYTES);
+    }
+
+    private void sweepIfCrowded() {
+        if (isCrowded()) {
+            long nowMs = evictor.nowMs();
+            if (Math.abs(nowMs - sweptMs) >= SWEEP_INTERVAL_MS) {
+                sweptMs = nowMs;
+                evictor.logEviction(evict(nowMs - PROTECTED_MS));
+            }
         }
     }
 

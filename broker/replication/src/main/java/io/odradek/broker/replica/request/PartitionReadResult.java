@@ -53,11 +53,14 @@ public record PartitionReadResult(
 
     /**
      * @param compactedOffset all replicas have compacted up to it; -1 if unknown
+     * @param producerHistoryEndOffset see {@code ProducerHistory}; -1 unless the slice begins below it
      * @param traffic the topic's counters, for {@link #countAsSent}
      */
     public record ForFollower(
-            long compactedOffset, @Nullable TopicTraffic traffic) implements Details {
-        public static final ForFollower UNKNOWN = new ForFollower(-1, null);
+            long compactedOffset,
+            long producerHistoryEndOffset,
+            @Nullable TopicTraffic traffic) implements Details {
+        public static final ForFollower UNKNOWN = new ForFollower(-1, -1, null);
     }
 
     public ForConsumer forConsumer() {

@@ -149,15 +149,13 @@ public final class FutureLogManager {
     /**
      * Copies the rest of a suspended log and swaps in the copy. {@code callback} runs on the control event loop
      * whatever the outcome, and must reopen the replica in whichever directory it is then.
-     *
-     * @param tiered whether the source knows producers whose records are only in the bucket
      */
-    public void replaceCurrent(
-            FutureLog copy, PartitionLog source, LogCheckpoint state, boolean tiered, Runnable callback) {
+    public void replaceCurrent(FutureLog copy, PartitionLog source, LogCheckpoint state, Runnable callback) {
         String name = state.topic() + "-" + state.partition();
         try {
             long copied = copy.log().logEndOffset();
-            if (tiered) {
+            // The copy has missed the producers of deleted and offloaded records, and takes all others for active.
+            if (source.producerCount() > 0 || copy.log().producerCount() > 0) {
                 long now = control.wallClockMs();
                 copy.log().adoptProducers(source.producersAt(copied, now), now);
             }
