@@ -10,10 +10,12 @@ import io.odradek.wire.message.ProduceRequest.PartitionProduceData;
 import io.odradek.wire.message.ProduceRequest.TopicProduceData;
 import io.odradek.wire.message.ProduceResponse;
 import io.odradek.wire.message.ProduceResponse.PartitionProduceResponse;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
+import java.util.Queue;
 
 /**
  * An application that leaks idempotent producers, until they fill {@code producer.state.max.bytes}. Each writes one batch,
@@ -35,6 +37,7 @@ public final class ProducerCrowd {
     private final SimClient client;
     private final ClientHistory history;
     private final List<Batch> acknowledged = new ArrayList<>();
+    private final Queue<Batch> failed = new ArrayDeque<>();
     private long retries;
     private long refusals;
     private boolean ended;
@@ -70,6 +73,10 @@ public final class ProducerCrowd {
             send(acknowledged.get(client.random().nextInt(acknowledged.size())));
             return;
         }
+        if (!failed.isEmpty()) {
+            send(failed.remove());
+            return;
+        }
         var request = InitProducerIdRequest.builder().transactionalId(null).transactionTimeoutMs(60_000);
         client.call(
                 client.anyBroker(),
@@ -88,7 +95,7 @@ public final class ProducerCrowd {
     private void send(Batch batch) {
         OptionalInt leader = client.leader(PARTITION);
         if (leader.isEmpty()) {
-            backOff();
+            backOff(batch);
             return;
         }
         var records =
@@ -114,7 +121,7 @@ public final class ProducerCrowd {
                                 .getFirst()
                                 .partitionResponses()
                                 .getFirst()),
-                _ -> backOff());
+                _ -> backOff(batch));
     }
 
     private void onResponse(Batch batch, PartitionProduceResponse response) {
@@ -125,7 +132,7 @@ public final class ProducerCrowd {
                 history.unexpected(name, error + " for partition " + PARTITION);
             }
             refusals += String.valueOf(response.errorMessage()).contains("producer.state.max.bytes") ? 1 : 0;
-            backOff();
+            backOff(batch);
             return;
         }
         if (batch.offset < 0) {
@@ -141,7 +148,10 @@ public final class ProducerCrowd {
         pause();
     }
 
-    private void backOff() {
+    private void backOff(Batch batch) {
+        if (batch.offset < 0) {
+            failed.add(batch);
+        }
         client.refresh(List.of(PARTITION.topic()));
         client.after(50 * MS, this::pause);
     }
