@@ -38,6 +38,11 @@ public final class Journal {
     private final JournalFile file;
     private final ClosedLogs closedLogs;
     private volatile boolean fileIsDurable;
+    private volatile boolean begun;
+
+    /** Whether an erasure waits for a moment without writes in flight. */
+    private volatile boolean erasureWanted;
+
     private final AtomicLong tickets = new AtomicLong();
     private volatile @Nullable JournalBacklog backlog;
     private volatile @Nullable JournalMaintenance upkeep;
@@ -93,6 +98,46 @@ public final class Journal {
         tickets.set(config.firstTicket());
         if (JournalRing.partBytes(config.bytesMax()) > 0) {
             upkeep = new JournalMaintenance(disk, directory, file, closedLogs, config.bytesMax(), io, this::onFailure);
+        }
+        begun = true;
+    }
+
+    /**
+     * Asks for all entries so far to be overwritten with zeros, each once its segment is fsynced. Writes continue meanwhile.
+     * Call {@link #continueErasure} until it is complete.
+     */
+    public void requestErasure() {
+        erasureWanted = true;
+    }
+
+    /** Starts or retries the work of {@link #requestErasure} in the background, and returns whether it is complete. Never blocks. */
+    public boolean continueErasure() {
+        JournalMaintenance activeUpkeep = upkeep;
+        if (activeUpkeep == null) {
+            return begun && !givesTickets();
+        }
+        if (erasureWanted && lock.tryLock()) {
+            try {
+                if (appenders.areIdle()) {
+                    beginWantedErasure(activeUpkeep);
+                }
+            } finally {
+                lock.unlock();
+            }
+        }
+        if (erasureWanted || activeUpkeep.isErasing()) {
+            activeUpkeep.wake();
+            return false;
+        }
+        return true;
+    }
+
+    /** Call it with the lock held. Waits for the writes in flight. */
+    private void beginWantedErasure(JournalMaintenance activeUpkeep) {
+        if (erasureWanted) {
+            appenders.leavePart();
+            activeUpkeep.beginErasure();
+            erasureWanted = false;
         }
     }
 
@@ -224,6 +269,7 @@ public final class Journal {
                 if (upkeep == null) {
                     return 0; // Closed meanwhile.
                 }
+                beginWantedErasure(activeUpkeep);
                 to = appenders.acquire(activeUpkeep.partBytes());
                 requireHealthy();
                 place(pieces, to, activeUpkeep);
@@ -268,7 +314,7 @@ public final class Journal {
 
     /** Returns the appender that has taken all pieces, still acquired. No other write is in flight, so none waits for the lock. */
     private @Nullable JournalAppender tryAdd(List<Piece> pieces, JournalMaintenance activeUpkeep) {
-        if (pieces.isEmpty() || failure != null || !lock.tryLock()) {
+        if (pieces.isEmpty() || failure != null || erasureWanted || !lock.tryLock()) {
             return null;
         }
         JournalAppender to = appenders.tryAcquire();
@@ -368,6 +414,7 @@ public final class Journal {
      */
     public void close(boolean clean) throws IOException {
         JournalMaintenance activeUpkeep = upkeep;
+        begun = false;
         upkeep = null;
         if (activeUpkeep != null) {
             activeUpkeep.stop();

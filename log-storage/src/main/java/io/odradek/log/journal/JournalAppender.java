@@ -82,6 +82,15 @@ final class JournalAppender {
         resume();
     }
 
+    /** Makes the next entry begin a new part, so that no block of this one is written again. */
+    void leavePart() {
+        moveTo(0, 0);
+    }
+
+    boolean isIdle() {
+        return available.availablePermits() > 0;
+    }
+
     private void moveTo(long at, long newPartEnd) {
         start = at;
         entriesEnd = at;

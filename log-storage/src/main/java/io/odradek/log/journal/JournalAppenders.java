@@ -71,6 +71,18 @@ final class JournalAppenders {
         }
     }
 
+    boolean areIdle() {
+        return all.stream().allMatch(JournalAppender::isIdle);
+    }
+
+    /** Waits for all writes. The next one begins a new part. */
+    void leavePart() {
+        awaitOthers(null);
+        if (last != null) {
+            last.leavePart();
+        }
+    }
+
     /** Waits for all writes and closes the files. The next write begins a new part. */
     void close() throws IOException {
         awaitOthers(null);

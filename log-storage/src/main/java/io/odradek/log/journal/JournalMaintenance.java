@@ -19,8 +19,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps space available in the journal in the background: preallocates the file, and fsyncs the segments whose entries
- * will be overwritten next. Runs one step at a time on I/O threads. Thread-safe: one lock guards the ring, and is never
+ * Keeps space available in the journal in the background: preallocates the file, fsyncs the segments whose entries
+ * will be overwritten next, and erases parts on request. Runs one step at a time on I/O threads. Thread-safe: one lock guards the ring, and is never
  * held during disk I/O.
  */
 final class JournalMaintenance {
@@ -96,10 +96,23 @@ final class JournalMaintenance {
         return ring == null ? List.of() : ring.unsynced();
     }
 
+    /** See {@link JournalRing#beginErasure}. */
+    synchronized void beginErasure() {
+        if (ring != null) {
+            ring.beginErasure();
+        }
+    }
+
+    synchronized boolean isErasing() {
+        return ring != null && ring.isErasing();
+    }
+
     /** Schedules any pending work, including a retry of what failed on a full disk. */
     void wake() {
         synchronized (this) {
-            if (running || stopped || (ring != null && ring.toPrepare() < 0 && !ring.needsSync())) {
+            if (running
+                    || stopped
+                    || (ring != null && ring.toPrepare() < 0 && !ring.needsSync() && !ring.isErasing())) {
                 return;
             }
             running = true;
@@ -133,6 +146,7 @@ final class JournalMaintenance {
     private boolean step() throws IOException {
         JournalRing currentRing;
         long growAt;
+        long eraseAt;
         Piece segment;
         synchronized (this) {
             if (stopped) {
@@ -140,7 +154,8 @@ final class JournalMaintenance {
             }
             currentRing = ring;
             growAt = currentRing == null ? 0 : currentRing.toPrepare();
-            segment = currentRing == null || growAt >= 0 ? null : currentRing.toSync();
+            eraseAt = currentRing == null ? -1 : currentRing.toErase();
+            segment = currentRing == null || growAt >= 0 || eraseAt >= 0 ? null : currentRing.toSync();
         }
         if (currentRing == null) {
             return begin();
@@ -154,8 +169,28 @@ final class JournalMaintenance {
             }
         } else if (growAt >= 0) {
             grow(currentRing, growAt);
+        } else if (eraseAt >= 0) {
+            erase(currentRing, eraseAt);
         }
         return true;
+    }
+
+    private void erase(JournalRing currentRing, long at) throws IOException {
+        try {
+            fill(at, currentRing.partBytes());
+            synchronized (this) {
+                currentRing.erased();
+            }
+        } catch (NoSuchFileException deleted) {
+            throwUnlessStopped(deleted);
+        }
+    }
+
+    /** Closing the journal deletes its file, and does not wait for the running step. */
+    private synchronized void throwUnlessStopped(NoSuchFileException deleted) throws NoSuchFileException {
+        if (!stopped) {
+            throw deleted;
+        }
     }
 
     /** Makes a piece durable in its segment. Returns false if its log must be recovered first. */
@@ -212,12 +247,7 @@ final class JournalMaintenance {
         } catch (DiskFullException full) {
             // The ring stays smaller.
         } catch (NoSuchFileException deleted) {
-            synchronized (this) {
-                // Closing the journal deletes its file, and does not wait for this step.
-                if (!stopped) {
-                    throw deleted;
-                }
-            }
+            throwUnlessStopped(deleted);
         }
         synchronized (this) {
             if (grown) {

@@ -48,6 +48,11 @@ final class JournalRing {
     private @Nullable Piece syncing;
     private long syncingSince = Long.MAX_VALUE;
 
+    /** The parts from {@code eraseNext} up to, but excluding, {@code eraseEnd} are to be overwritten with zeros. */
+    private long eraseNext;
+
+    private long eraseEnd;
+
     JournalRing(int partBytes) {
         this.partBytes = partBytes;
     }
@@ -64,16 +69,41 @@ final class JournalRing {
     /** Moves to the next part and returns its position; -1 if it is not allocated yet or still needed. */
     long advance() {
         long next = current + 1;
-        long oldestNeeded = Math.min(
-                syncingSince,
-                unsyncedSegments.isEmpty()
-                        ? Long.MAX_VALUE
-                        : unsyncedSegments.firstEntry().getValue().sincePart);
-        if (next % parts >= prepared || next - parts >= oldestNeeded) {
+        // New entries may not cover all of a part's old ones, so it is erased first.
+        if (next % parts >= prepared || next - parts >= oldestNeeded() || (isErasing() && next - parts >= eraseNext)) {
             return -1;
         }
         current = next;
         return current % parts * partBytes;
+    }
+
+    private long oldestNeeded() {
+        return Math.min(syncingSince, oldestUnsynced());
+    }
+
+    private long oldestUnsynced() {
+        return unsyncedSegments.isEmpty()
+                ? Long.MAX_VALUE
+                : unsyncedSegments.firstEntry().getValue().sincePart;
+    }
+
+    /** Marks all parts that have entries for erasure. No write may be in flight, or continue the current part. */
+    void beginErasure() {
+        eraseNext = Math.max(eraseNext, current + 1 - parts);
+        eraseEnd = current + 1;
+    }
+
+    boolean isErasing() {
+        return eraseNext < eraseEnd;
+    }
+
+    /** Returns the position of the part to erase now, the same until {@link #erased}; -1 if there is none, or it is still needed. */
+    long toErase() {
+        return isErasing() && eraseNext < oldestNeeded() ? eraseNext % parts * partBytes : -1;
+    }
+
+    void erased() {
+        eraseNext++;
     }
 
     /** Records that the current part holds this piece. */
@@ -92,8 +122,7 @@ final class JournalRing {
     }
 
     private boolean isOldestDue() {
-        return !unsyncedSegments.isEmpty()
-                && current - unsyncedSegments.firstEntry().getValue().sincePart >= parts / 2;
+        return !unsyncedSegments.isEmpty() && (current - oldestUnsynced() >= parts / 2 || oldestUnsynced() < eraseEnd);
     }
 
     /** Returns the latest piece of the segment to fsync now, if any; the same one until {@link #synced} is called. */

@@ -22,11 +22,13 @@ import io.odradek.testing.Effort;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentLinkedDeque;
@@ -129,6 +131,47 @@ final class JournalTest {
         try (DiskFile open = disk.open(file, Disk.Mode.READ_WRITE)) {
             open.truncate(size);
         }
+    }
+
+    private boolean journalHas(String text) {
+        return StandardCharsets.ISO_8859_1
+                .decode(sim.peek(root.resolve(Journal.NAME)).duplicate())
+                .toString()
+                .contains(text);
+    }
+
+    /** The ring is in its first lap or a later one, and writes go on between the steps of the erasure. */
+    @Test
+    void anErasureRemovesAllEarlierEntriesAndLosesNoRecordAtAnyStep() throws IOException {
+        String marker = "x".repeat(100);
+        for (int rounds : new int[] {1, 20, 150}) {
+            boolean complete = false;
+            for (int steps = 0; !complete; steps++) {
+                assertTrue(steps < 100, "the erasure does not end");
+                sim = new SimDisk(new SplittableRandom(steps));
+                disk = sim;
+                startWritten(3, SMALL);
+                for (int i = 0; i < rounds; i++) {
+                    assertEquals(3, appendToAll(200));
+                    runMaintenance();
+                }
+                assertTrue(journalHas(marker));
+                journal.requestErasure();
+                for (int i = 0; i < steps; i++) {
+                    if (steps % 2 == 0) {
+                        appendToAll(10);
+                    }
+                    complete = journal.continueErasure();
+                    Optional.ofNullable(maintenanceTasks.poll()).ifPresent(Runnable::run);
+                }
+                if (complete) {
+                    assertEquals(3, appendToAll(10));
+                    assertFalse(journalHas(marker));
+                }
+                assertAllSurvivesAPowerCut();
+            }
+        }
+        assertEquals(List.of(), failures);
     }
 
     @Test
