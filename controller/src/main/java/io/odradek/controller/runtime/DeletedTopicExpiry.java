@@ -41,7 +41,7 @@ public final class DeletedTopicExpiry implements ControllerLoop.LeadershipListen
     private void check() {
         next = shard.schedule(this::check, CHECK_NANOS);
         loop.submit(ControllerState.Command.of(DeletedTopicRetention::publishRetention), _ -> {});
-        if (!loop.committed().deletedTopics().byId().isEmpty()) {
+        if (DeletedTopicRetention.needsExpiry(loop.committed().deletedTopics())) {
             purge();
         }
         mayHaveOrphans = mayHaveOrphans && OrphanedUntieredStarts.existIn(loop.committed());

@@ -19,7 +19,7 @@ import java.util.UUID;
  */
 public final class PartitionMetadata {
 
-    private static final String NAME = "partition.metadata";
+    static final String NAME = "partition.metadata";
 
     private PartitionMetadata() {}
 

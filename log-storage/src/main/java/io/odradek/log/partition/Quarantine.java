@@ -7,8 +7,12 @@ import io.odradek.log.segment.SegmentFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.UUID;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,12 +27,27 @@ public final class Quarantine {
 
     private Quarantine() {}
 
-    /** A new, empty directory for records of {@code log}. */
+    /** A new directory for records of {@code log}. It names their topic, so that a purge finds them. */
     public static Path createFor(Disk disk, Path log, long nowMs) throws IOException {
         Path target = unusedPath(disk, log, nowMs);
         disk.createDirectories(target);
         disk.syncDirectory(parent(target));
+        Optional<UUID> topicId = SetAsideCopies.topicOf(disk, log);
+        if (topicId.isPresent()) {
+            OptionalWrites.unlessFull(() -> PartitionMetadata.write(disk, target, topicId.get()));
+        }
         return target;
+    }
+
+    /** The directories with quarantined records. */
+    static List<Path> list(Disk disk, Path logDirectory) throws IOException {
+        List<Path> all = new ArrayList<>();
+        for (Path time : disk.list(logDirectory.resolve(NAME))) {
+            if (disk.isDirectory(time)) {
+                all.addAll(disk.list(time));
+            }
+        }
+        return all;
     }
 
     /** Copies a slice into a directory of {@link #createFor}, as a segment file. */

@@ -518,6 +518,7 @@ public final class ReplicaManager implements MetadataListener {
                     }
                 });
         purger.onMetadata(delta);
+        store.eraseDeletedTopics(delta, incremental);
         boolean brokers = PartitionUpdateCollector.changesBrokers(delta);
         Map<Integer, List<PartitionKey>> heads = PartitionUpdateCollector.changedHeads(delta, self)
                 .collect(Collectors.groupingBy(key -> shards.indexOf(key.topicId(), key.partition())));

@@ -32,6 +32,7 @@ public final class DeletedTopicRecords {
     static final String CONTROLLER_RETENTION = "controller.retention.ms";
     static final String TOPIC = "deleted";
     static final String RESTORED = "restored.ms";
+    static final String PURGED = "purged.ms";
     static final String REPLICAS = "replicas/";
     static final String MARKERS = "markers/";
 
@@ -93,6 +94,15 @@ public final class DeletedTopicRecords {
         return record(id, RESTORED, Long.toString(wallMs));
     }
 
+    /** Tells brokers, including those that return later, to erase every copy of the topic. */
+    public static MetadataRecord purged(UUID id, long wallMs) {
+        return record(id, PURGED, Long.toString(wallMs));
+    }
+
+    public static MetadataRecord forgetPurge(UUID id) {
+        return record(id, PURGED, null);
+    }
+
     public static MetadataRecord replicas(UUID id, int brokerId, DeletedTopic.RetainedReplicas replicas) {
         return record(id, REPLICAS + brokerId, base64(toProto(replicas)));
     }
@@ -145,6 +155,7 @@ public final class DeletedTopicRecords {
         if (deleted.defaults().controllerMs().isPresent()) {
             records.add(controllerRetention(deleted.defaults().controllerMs()));
         }
+        sorted(deleted.purgedMs()).forEach((id, wallMs) -> records.add(purged(id, wallMs)));
         sorted(deleted.byId()).forEach((id, topic) -> {
             records.add(topic(topic));
             if (topic.isRestored()) {

@@ -50,6 +50,9 @@ final class DeletedTopicReplay {
 
     private static DeletedTopics topic(DeletedTopics deleted, UUID id, ConfigRecord record)
             throws InvalidProtocolBufferException {
+        if (record.getKey().equals(DeletedTopicRecords.PURGED)) {
+            return deleted.withPurge(id, number(record));
+        }
         @Nullable DeletedTopic old = deleted.byId().get(id);
         if (record.getKey().equals(DeletedTopicRecords.TOPIC)) {
             return record.hasValue() ? deleted.with(deletion(id, old, record)) : deleted.without(id);

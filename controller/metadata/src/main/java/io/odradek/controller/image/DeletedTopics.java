@@ -18,11 +18,16 @@ import org.pcollections.PSet;
  * The part of the metadata image that holds deleted and recently restored topics. Immutable.
  *
  * @param idsByName by every name under which a topic was deleted
+ * @param purgedMs when each of the latest topics that were deleted for good was purged, in epoch milliseconds
  */
-public record DeletedTopics(PMap<UUID, DeletedTopic> byId, PMap<String, PSet<UUID>> idsByName, Defaults defaults) {
+public record DeletedTopics(
+        PMap<UUID, DeletedTopic> byId,
+        PMap<String, PSet<UUID>> idsByName,
+        PMap<UUID, Long> purgedMs,
+        Defaults defaults) {
 
-    public static final DeletedTopics EMPTY =
-            new DeletedTopics(HashTreePMap.empty(), HashTreePMap.empty(), new Defaults(0, OptionalLong.empty()));
+    public static final DeletedTopics EMPTY = new DeletedTopics(
+            HashTreePMap.empty(), HashTreePMap.empty(), HashTreePMap.empty(), new Defaults(0, OptionalLong.empty()));
 
     /** The oldest deletion first. */
     public static final Comparator<DeletedTopic> BY_AGE = Comparator.comparingLong(DeletedTopic::deletedMs)
@@ -79,7 +84,7 @@ public record DeletedTopics(PMap<UUID, DeletedTopic> byId, PMap<String, PSet<UUI
             names = names.plus(
                     name, names.getOrDefault(name, HashTreePSet.empty()).plus(topic.id()));
         }
-        return new DeletedTopics(others.byId.plus(topic.id(), topic), names, defaults);
+        return new DeletedTopics(others.byId.plus(topic.id(), topic), names, purgedMs, defaults);
     }
 
     DeletedTopics without(UUID id) {
@@ -92,11 +97,31 @@ public record DeletedTopics(PMap<UUID, DeletedTopic> byId, PMap<String, PSet<UUI
             PSet<UUID> ids = names.getOrDefault(name, HashTreePSet.empty()).minus(id);
             names = ids.isEmpty() ? names.minus(name) : names.plus(name, ids);
         }
-        return new DeletedTopics(byId.minus(id), names, defaults);
+        return new DeletedTopics(byId.minus(id), names, purgedMs, defaults);
     }
 
     DeletedTopics with(Defaults newDefaults) {
-        return new DeletedTopics(byId, idsByName, newDefaults);
+        return new DeletedTopics(byId, idsByName, purgedMs, newDefaults);
+    }
+
+    /** @param wallMs empty to forget the purge */
+    DeletedTopics withPurge(UUID id, OptionalLong wallMs) {
+        return new DeletedTopics(
+                byId,
+                idsByName,
+                wallMs.isPresent() ? purgedMs.plus(id, wallMs.getAsLong()) : purgedMs.minus(id),
+                defaults);
+    }
+
+    /**
+     * Whether the metadata says that this topic was deleted for good, so that every copy must be erased. A mirror or a quorum
+     * recovery may have brought its id back since.
+     */
+    public static boolean isPurged(ClusterImage image, UUID id) {
+        DeletedTopics deleted = image.deletedTopics();
+        return deleted.purgedMs.containsKey(id)
+                && !deleted.byId.containsKey(id)
+                && image.topic(id).isEmpty();
     }
 
     /** The effective {@link DeletedTopicKeys#RETENTION_MS}, as every node can tell it from the metadata. */

@@ -91,6 +91,8 @@ final class ImageChangeTracker {
         configs.addAll(differing(before.configs(), after.configs()));
         deletedTopics.addAll(
                 differing(before.deletedTopics().byId(), after.deletedTopics().byId()));
+        deletedTopics.addAll(differing(
+                before.deletedTopics().purgedMs(), after.deletedTopics().purgedMs()));
         features |= !before.features().equals(after.features());
         access |= !before.access().equals(after.access());
         compare(before.tiering(), after.tiering());

@@ -19,7 +19,9 @@ import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.control.metadata.MetadataRecord;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
+import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +32,9 @@ public final class DeletedTopicRetention {
 
     /** How long a restored topic's markers and former names are kept: far longer than any transaction. */
     private static final long RESTORED_MS = TimeUnit.DAYS.toMillis(1);
+
+    /** How many purges the metadata remembers for brokers and disks that return later. */
+    static final int PURGES_MAX = 10_000;
 
     private DeletedTopicRetention() {}
 
@@ -44,7 +49,7 @@ public final class DeletedTopicRetention {
             @Nullable DeletedTopic restored = image.deletedTopics().byId().get(topic.id());
             List<MetadataRecord> records =
                     new ArrayList<>(restored == null ? List.of() : DeletedTopicRecords.remove(restored));
-            records.addAll(RemoteLogRules.onFinalDeletion(image, topic.id(), wallMs, context.nextOffset()));
+            records.addAll(onFinalDeletion(context, image, topic.id(), wallMs));
             return records;
         }
         long expiresMs = wallMs + Math.min(retentionMs, Long.MAX_VALUE - wallMs);
@@ -69,9 +74,33 @@ public final class DeletedTopicRetention {
             CommandContext context, ClusterImage image, DeletedTopic topic, long wallMs) {
         List<MetadataRecord> records = new ArrayList<>(DeletedTopicRecords.remove(topic));
         if (!topic.isRestored()) {
-            records.addAll(RemoteLogRules.onFinalDeletion(image, topic.id(), wallMs, context.nextOffset()));
+            records.addAll(onFinalDeletion(context, image, topic.id(), wallMs));
         }
         return records;
+    }
+
+    private static List<MetadataRecord> onFinalDeletion(
+            CommandContext context, ClusterImage image, UUID id, long wallMs) {
+        List<MetadataRecord> records =
+                new ArrayList<>(RemoteLogRules.onFinalDeletion(image, id, wallMs, context.nextOffset()));
+        records.add(DeletedTopicRecords.purged(id, wallMs));
+        return records;
+    }
+
+    /** Whether {@link #purgeExpired} may have something to do. */
+    public static boolean needsExpiry(DeletedTopics deleted) {
+        return !deleted.byId().isEmpty() || deleted.purgedMs().size() > PURGES_MAX;
+    }
+
+    private static void forgetOldestPurges(DeletedTopics deleted, MetadataBatchBuilder batch) {
+        int excess = deleted.purgedMs().size() - PURGES_MAX;
+        if (excess > 0) {
+            deleted.purgedMs().entrySet().stream()
+                    .sorted(Map.Entry.<UUID, Long>comparingByValue().thenComparing(Map.Entry.comparingByKey()))
+                    .limit(excess)
+                    .takeWhile(_ -> !batch.full())
+                    .forEachOrdered(purge -> batch.add(DeletedTopicRecords.forgetPurge(purge.getKey())));
+        }
     }
 
     /** The record that stores a new cluster's default. An imported cluster counts as an existing one. */
@@ -114,6 +143,7 @@ public final class DeletedTopicRetention {
                 overLimit |= !expired;
             }
         }
+        forgetOldestPurges(context.image().deletedTopics(), batch);
         return Decision.of(batch.records(), batch.full())
                 .because(CauseCode.EXPIRED.because(
                         overLimit

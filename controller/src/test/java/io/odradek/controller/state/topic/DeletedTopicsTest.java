@@ -16,6 +16,7 @@ import io.odradek.controller.image.DeletedTopics;
 import io.odradek.controller.image.ImageRecords;
 import io.odradek.controller.image.PartitionImage;
 import io.odradek.controller.image.Uuids;
+import io.odradek.controller.image.event.CauseCode;
 import io.odradek.controller.state.ControllerHarness;
 import io.odradek.controller.state.ControllerState;
 import io.odradek.controller.state.context.ApiError;
@@ -283,6 +284,24 @@ final class DeletedTopicsTest {
         harness.run(ControllerState.Command.of(
                 context -> DeletedTopicRetention.purgeExpired(context, 1_000 + RETENTION_MS)));
         assertEquals(List.of(), retained());
+    }
+
+    @Test
+    void theLatestPurgesAreRemembered() {
+        DeletedTopicAddress topic = createAndDelete("a");
+        assertFalse(DeletedTopics.isPurged(harness.image(), topic.id()));
+        assertEquals(List.of(ErrorCode.NONE), delete(topic.toString()));
+        assertTrue(DeletedTopics.isPurged(harness.image(), topic.id()));
+
+        var later = IntStream.rangeClosed(1, DeletedTopicRetention.PURGES_MAX)
+                .mapToObj(i -> DeletedTopicRecords.purged(new UUID(7, i), 2_000))
+                .toList();
+        harness.run(
+                ControllerState.Command.of(_ -> Decision.of(later, true).because(CauseCode.EXPIRED.because("a test"))));
+        assertTrue(DeletedTopicRetention.needsExpiry(harness.image().deletedTopics()));
+        harness.run(ControllerState.Command.of(context -> DeletedTopicRetention.purgeExpired(context, 3_000)));
+        assertFalse(DeletedTopics.isPurged(harness.image(), topic.id()));
+        assertEquals(later.size(), harness.image().deletedTopics().purgedMs().size());
     }
 
     @Test

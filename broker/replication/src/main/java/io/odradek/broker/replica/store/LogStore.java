@@ -3,6 +3,7 @@ package io.odradek.broker.replica.store;
 import io.odradek.broker.replica.disk.LogDirThreads;
 import io.odradek.broker.replica.rules.PartitionKey;
 import io.odradek.controller.image.ClusterImage;
+import io.odradek.controller.image.ImageDelta;
 import io.odradek.log.io.Disk;
 import io.odradek.log.partition.CheckpointFile.Partition;
 import io.odradek.log.partition.LogConfig;
@@ -11,6 +12,7 @@ import io.odradek.log.partition.OpenInfo;
 import io.odradek.log.partition.PartitionLog;
 import io.odradek.log.shard.Shard;
 import java.io.IOException;
+import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.function.Consumer;
@@ -89,6 +91,7 @@ public final class LogStore {
     private final DataFormatUpdater formats;
     private final RetainedLogs retained;
     private final StrayPartitionHandler strays;
+    private final List<PurgedTopicEraser> erasers;
     private final LogOpenProgressLogger progress;
     private final PartitionTaskSerializer serializer = new PartitionTaskSerializer();
     private boolean opensStopped;
@@ -127,6 +130,9 @@ public final class LogStore {
                 serializer,
                 control,
                 io);
+        this.erasers = directories.all().stream()
+                .map(directory -> new PurgedTopicEraser(disk, directories, directory, control, io))
+                .toList();
         this.formats = new DataFormatUpdater(directories, partitions, io);
         this.progress = new LogOpenProgressLogger(control);
     }
@@ -193,7 +199,12 @@ public final class LogStore {
                         .execute(() -> partitions.purgeQuarantine(directory, retentionMs)));
     }
 
-    /** Renames the partition directories that the metadata does not assign to this broker; none is deleted. */
+    /** See {@link PurgedTopicEraser#onMetadata}. */
+    public void eraseDeletedTopics(ImageDelta delta, boolean incremental) {
+        erasers.forEach(eraser -> eraser.onMetadata(delta, incremental));
+    }
+
+    /** Renames the partition directories that the metadata does not assign to this broker, and deletes those of purged topics. */
     public void renameStrays(ClusterImage image, int brokerId) {
         strays.renameStrays(image, brokerId);
     }
@@ -207,6 +218,7 @@ public final class LogStore {
     public void stopOpening() {
         opensStopped = true;
         partitions.stopRepeating();
+        erasers.forEach(PurgedTopicEraser::stop);
     }
 
     /** A method that opens a log. */

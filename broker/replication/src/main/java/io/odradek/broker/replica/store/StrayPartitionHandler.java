@@ -3,11 +3,13 @@ package io.odradek.broker.replica.store;
 import io.odradek.broker.replica.disk.LogDirThreads;
 import io.odradek.broker.replica.rules.PartitionKey;
 import io.odradek.controller.image.ClusterImage;
+import io.odradek.controller.image.DeletedTopics;
 import io.odradek.controller.image.PartitionImage;
 import io.odradek.controller.image.Uuids;
 import io.odradek.log.partition.CheckpointFile.Partition;
 import io.odradek.log.partition.PartitionLog;
 import io.odradek.log.shard.Shard;
+import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Optional;
 import java.util.UUID;
@@ -17,7 +19,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Renames the partition directories found at startup that the metadata does not assign to this broker to
- * {@code ...-stray}, or retains them if their topic was deleted and can be restored. Confined to the control event loop; directories are renamed on I/O threads.
+ * {@code ...-stray}, retains them if their topic was deleted and can be restored, or deletes them if it was purged.
+ * Confined to the control event loop; directories are renamed on I/O threads.
  */
 final class StrayPartitionHandler {
     private static final Logger LOG = LoggerFactory.getLogger(StrayPartitionHandler.class);
@@ -56,7 +59,7 @@ final class StrayPartitionHandler {
         this.io = io;
     }
 
-    /** Renames every stray directory; nothing is deleted. */
+    /** Renames every stray directory. Only the record of a purge deletes one, never the absence of its topic. */
     void renameStrays(ClusterImage image, int brokerId) {
         assignments.resolveDuplicates(
                 (partition, directory) -> Optional.ofNullable(
@@ -79,7 +82,8 @@ final class StrayPartitionHandler {
                 if (deleted.isPresent()) {
                     retain(deleted.get(), directory, partition);
                 } else if (found.readable()) {
-                    renameStrays(directory, partition, found);
+                    UUID topicId = found.topicId().orElse(Uuids.ZERO);
+                    remove(directory, partition, topicId, DeletedTopics.isPurged(image, topicId));
                 } else {
                     LOG.warn(
                             "Ignoring the unreadable directory {}, because its topic" + " cannot be determined.",
@@ -120,24 +124,23 @@ final class StrayPartitionHandler {
                 }));
     }
 
-    private void renameStrays(LogDirectory directory, Partition partition, PartitionDirScan.PartitionDir partitionDir) {
+    private void remove(LogDirectory directory, Partition partition, UUID topicId, boolean purged) {
+        Path path = directory.pathOf(partition);
+        Runnable done = () -> control.execute(() -> serializer.finished(partition));
+        Runnable removal = purged
+                ? () -> partitions.delete(directory, path, topicId, done)
+                : () -> partitions.change(
+                        directory,
+                        "rename " + path,
+                        _ -> done.run(),
+                        _ -> partitions.renameAsStray(directory, path, topicId));
         serializer.submit(partition, () -> {
             boolean chosen = assignments.remove(partition, directory);
             if (chosen) {
                 recovered.close(partition);
             }
             checkpoints.beforeRemoval(
-                    directory,
-                    partition,
-                    () -> io.of(directory.path())
-                            .execute(() -> partitions.change(
-                                    directory,
-                                    "rename " + directory.pathOf(partition),
-                                    _ -> control.execute(() -> serializer.finished(partition)),
-                                    _ -> partitions.renameAsStray(
-                                            directory,
-                                            directory.pathOf(partition),
-                                            partitionDir.topicId().orElse(Uuids.ZERO)))));
+                    directory, partition, () -> io.of(directory.path()).execute(removal));
         });
     }
 }
