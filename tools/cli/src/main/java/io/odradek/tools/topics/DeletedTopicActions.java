@@ -6,10 +6,13 @@ import io.odradek.tools.cli.CommandException;
 import io.odradek.tools.cli.Launcher;
 import io.odradek.tools.cli.TablePrinter;
 import io.odradek.tools.cli.TopicPattern;
+import io.odradek.tools.state.ClusterReader;
 import io.odradek.tools.state.DeletedTopicsClient;
 import java.io.PrintWriter;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,6 +22,7 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.common.Node;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.TopicExistsException;
 import org.jspecify.annotations.Nullable;
@@ -29,11 +33,13 @@ final class DeletedTopicActions {
             List.of("TOPIC", "TOPIC-ID", "PARTITIONS", "BYTES", "DELETED", "EXPIRES", "STATUS");
 
     private final DeletedTopicsClient client;
+    private final ClusterReader cluster;
     private final PrintWriter out;
     private final PrintWriter err;
 
     DeletedTopicActions(Admin admin, PrintWriter out, PrintWriter err) {
         this.client = new DeletedTopicsClient(admin);
+        this.cluster = new ClusterReader(admin);
         this.out = out;
         this.err = err;
     }
@@ -163,11 +169,26 @@ final class DeletedTopicActions {
 
     void purge(Selection selection, boolean ifExists) throws Exception {
         List<DeletedTopicSummary> found = find(selection, ifExists);
-        if (!found.isEmpty()) {
-            client.purge(found.stream().map(DeletedTopicSummary::address).toList())
-                    .get();
+        if (found.isEmpty()) {
+            return;
         }
+        Collection<Node> brokers = cluster.registeredBrokers();
+        client.purge(found.stream().map(DeletedTopicSummary::address).toList()).get();
         found.forEach(topic -> out.printf("Purged topic %s with id %s.%n", topic.name(), KafkaUuid.print(topic.id())));
+        pendingErasures(brokers).forEach(err::println);
+    }
+
+    /** Where copies remain immediately after a purge, and until when. */
+    static List<String> pendingErasures(Collection<Node> brokers) {
+        List<String> lines = new ArrayList<>(List.of("Running brokers erase their copies within a minute."));
+        brokers.stream()
+                .filter(Node::isFenced)
+                .map(Node::id)
+                .sorted()
+                .forEach(id -> lines.add("Broker %d is down, and keeps its copies until it returns.".formatted(id)));
+        lines.add(
+                "Copies in a bucket remain until the backups that need them have expired and remote.log.delete.grace.ms has passed.");
+        return lines;
     }
 
     private List<DeletedTopicSummary> find(Selection selection, boolean mayBeEmpty) throws Exception {
