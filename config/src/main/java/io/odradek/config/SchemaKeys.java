@@ -155,7 +155,7 @@ public final class SchemaKeys {
                         "",
                         ValueRule.list(),
                         "the host names, besides localhost, under which clients call the " + service
-                                + ". They are checked only on a loopback address without authentication."),
+                                + ". They are checked only without authentication."),
                 key(
                         prefix + ".trusted.origins",
                         ConfigType.LIST,

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param address a resolved address; port 0 picks a free one
  * @param tls null for plain HTTP
- * @param hostNames the names, besides localhost and IP addresses, under which an unsecured loopback listener may be called
+ * @param hostNames the names, besides localhost and IP addresses, under which an unsecured listener may be called
  * @param trustedOrigins the origins of web pages that may call the listener
  */
 public record HttpListenerSettings(

@@ -19,6 +19,7 @@ import io.odradek.config.SchemaKeys;
 import io.odradek.config.SchemaKeys.HttpListenerKeys;
 import io.odradek.config.key.ConfigException;
 import io.odradek.config.node.BrokerConfig;
+import io.odradek.config.node.NodeTopology;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -123,6 +124,15 @@ final class SchemaListeners {
         @Nullable HttpsContext tls = security.tls();
         List<String> hostNames = new ArrayList<>(config.get(keys.hostNames()));
         hostNames.add(address.getHostString());
+        NodeTopology.of(config)
+                .advertised()
+                .forEach(listener -> hostNames.add(listener.address().host()));
+        if (kind == HttpService.PROXY) {
+            // The proxy itself sends its consumers there.
+            Optional.ofNullable(config.originals().get("rest.proxy.advertised.url"))
+                    .map(url -> url.strip().replaceAll("^\\w+://|/.*", ""))
+                    .ifPresent(hostNames::add);
+        }
         return new HttpListenerSettings(
                 address,
                 tls == null ? null : tls.settings(),

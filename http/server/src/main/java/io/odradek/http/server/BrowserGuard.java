@@ -1,8 +1,8 @@
 package io.odradek.http.server;
 
+import io.odradek.common.http.HostNames;
 import java.util.Locale;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.eclipse.jetty.http.HttpFields;
 
@@ -10,12 +10,6 @@ import org.eclipse.jetty.http.HttpFields;
  * Keeps web pages from using a visitor's network position, cached password or client certificate. Immutable.
  */
 final class BrowserGuard {
-    /** Names that a DNS server cannot rebind. */
-    private static final Pattern FIXED_HOST =
-            Pattern.compile("([a-z0-9.-]*\\.)?localhost|\\d{1,3}(\\.\\d{1,3}){3}|\\[[0-9a-f:.]+]");
-
-    private static final Pattern PORT = Pattern.compile("\\.?(:\\d*)?$");
-
     /** A browser sends this across origins only after a preflight, which is never granted. */
     private static final String OWN_PAGE = "X-Odradek-Console";
 
@@ -25,31 +19,29 @@ final class BrowserGuard {
 
     BrowserGuard(ListenerConfig config) {
         loopback = config.address().getAddress().isLoopbackAddress();
-        hostNames = config.hostNames().stream().map(BrowserGuard::hostName).collect(Collectors.toUnmodifiableSet());
+        hostNames = config.hostNames().stream().map(HostNames::normalize).collect(Collectors.toUnmodifiableSet());
         trustedOrigins =
                 config.trustedOrigins().stream().map(BrowserGuard::origin).collect(Collectors.toUnmodifiableSet());
     }
 
-    /** For an API without authentication, which other hosts may call by any name unless it is bound to loopback. */
-    void requireFixedHostOnLoopback(HttpFields headers) {
-        if (loopback) {
-            requireFixedHost(headers);
-        }
-    }
-
-    /** For a server without authentication. An attacker's name that resolves to loopback still appears in {@code Host}. */
+    /**
+     * For a server without authentication, on any address, because a container's port may be published on loopback. An
+     * attacker's name that resolves to the server still appears in {@code Host}.
+     */
     void requireFixedHost(HttpFields headers) {
         String host = headers.get("Host");
-        if (host != null) {
-            String name = hostName(host);
-            if (!hostNames.contains(name) && !FIXED_HOST.matcher(name).matches()) {
-                throw new HttpError(
-                        403,
-                        "Host " + HttpError.quote(host) + " is refused, to prevent DNS rebinding: a server"
-                                + " without authentication must be called as localhost or by its IP address, unless the"
-                                + " name is in console.host.names, schema.registry.host.names or rest.proxy.host.names.");
-            }
+        if (host == null
+                || HostNames.isFixed(host)
+                || hostNames.contains(HostNames.normalize(host))
+                || (!loopback && HostNames.isPrivate(host))) {
+            return;
         }
+        throw new HttpError(
+                403,
+                "Host " + HttpError.quote(host) + " is refused, to prevent DNS rebinding: a server"
+                        + " without authentication must be called as localhost or by its IP address, unless the"
+                        + " name is in console.host.names, schema.registry.host.names, rest.proxy.host.names or"
+                        + " iceberg.catalog.host.names.");
     }
 
     static void requireOwnPage(HttpFields headers) {
@@ -84,10 +76,6 @@ final class BrowserGuard {
                 && !site.equals("none")
                 && !site.equals("same-origin")
                 && !"document".equals(headers.get("Sec-Fetch-Dest"));
-    }
-
-    private static String hostName(String host) {
-        return PORT.matcher(host.strip().toLowerCase(Locale.ROOT)).replaceFirst("");
     }
 
     private static String origin(String origin) {

@@ -116,7 +116,7 @@ final class RequestCall implements Runnable {
 
     private Caller authenticate(Authenticator authenticator) {
         if (authenticator.acceptsAnonymous()) {
-            server.browserGuard().requireFixedHostOnLoopback(request.getHeaders());
+            server.browserGuard().requireFixedHost(request.getHeaders());
         }
         server.browserGuard().refusePages(request.getHeaders());
         EndPoint.SslSessionData tls = connection.getEndPoint().getSslSessionData();

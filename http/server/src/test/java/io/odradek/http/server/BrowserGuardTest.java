@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.AutoClose;
@@ -73,6 +74,29 @@ class BrowserGuardTest {
                 "[::1]",
                 "registry.test:80")) {
             http.raw("GET /whoami HTTP/1.1", "Host: " + host).assertOk();
+        }
+    }
+
+    @Test
+    void aServerOnAllAddressesAlsoAcceptsTheNamesOfContainersAndServicesButNoPublicOne() throws IOException {
+        var config = new ListenerConfig(
+                "test-http", new InetSocketAddress(0), null, HttpLimits.DEFAULT, Set.of("registry.test"), Set.of());
+        try (var open = new TestServer(api.router(), TestSecurity.open(), config)) {
+            for (String host : List.of("page.test:8081", "kafka.dev", "a.svc.page.test", "a.xn--p1ai", "page.test.")) {
+                open.raw("GET /whoami HTTP/1.1", "Host: " + host).assertError(403, "DNS rebinding");
+            }
+            for (String host : List.of(
+                    "registry.test",
+                    "10.0.0.1:8081",
+                    "schema-registry:8081",
+                    "kafka.shop_default",
+                    "kafka.team-a",
+                    "kafka.default",
+                    "kafka.dev.svc",
+                    "kafka-0.kafka-nodes.dev.svc.cluster.local.:8081",
+                    "host.docker.internal")) {
+                open.raw("GET /whoami HTTP/1.1", "Host: " + host).assertOk();
+            }
         }
     }
 
