@@ -3,7 +3,7 @@
 #   docker compose up
 #
 # Connect from the host to localhost:9092, :9094 and :9096, and from other containers to broker-1:19092 and so on.
-# The web console is at http://localhost:8080, for this host only; ODRADEK_CONSOLE_PORT selects another port.
+# All ports are published for this host only. The web console is at http://localhost:8080; ODRADEK_CONSOLE_PORT selects another port.
 #
 # The same cluster with TLS, users and ACLs (docs/operate/security.md):
 #
@@ -20,7 +20,7 @@
 #
 #   docker compose --profile schemas up schemas-1 schemas-2 schemas-3
 #
-# The same cluster with the schema registry, an Iceberg worker, the catalog on localhost:8181 and its S3 server on :9000, all for this host only
+# The same cluster with the schema registry, an Iceberg worker, the catalog on localhost:8181 and its S3 server on :9000
 # (docs/operate/containers.md):
 #
 #   docker compose --profile iceberg up iceberg-1 iceberg-2 iceberg-3 iceberg-worker
@@ -94,7 +94,9 @@ x-tiered-node: &tiered-node
   image: odradek:tiered
   profiles: ["tiered"]
   # A node starts whether or not its object store is reachable.
-  depends_on: [s3]
+  depends_on:
+    s3: {condition: service_started}
+    s3-key: {condition: service_completed_successfully}
 
 x-tiered-environment: &tiered-environment
   <<: *environment
@@ -104,7 +106,7 @@ x-tiered-environment: &tiered-environment
   KAFKA_REMOTE_LOG_STORAGE_S3_ENDPOINT: http://s3:9000
   KAFKA_REMOTE_LOG_STORAGE_S3_REGION: us-east-1
   KAFKA_REMOTE_LOG_STORAGE_S3_ACCESS_KEY_ID: &s3-access-key ${S3_ACCESS_KEY:-odradek}
-  KAFKA_REMOTE_LOG_STORAGE_S3_SECRET_ACCESS_KEY: &s3-secret-key ${S3_SECRET_KEY:-odradek-example}
+  KAFKA_CFG_REMOTE_LOG_STORAGE_S3_SECRET_ACCESS_KEY_FILE: /run/s3/secret-key
 
 x-schemas-node: &schemas-node
   <<: *odradek
@@ -121,7 +123,9 @@ x-iceberg-node: &iceberg-node
   <<: *odradek
   image: odradek:iceberg
   profiles: ["iceberg"]
-  depends_on: [iceberg-s3]
+  depends_on:
+    iceberg-s3: {condition: service_started}
+    s3-key: {condition: service_completed_successfully}
 
 x-iceberg-environment: &iceberg-environment
   <<: *tiered-environment
@@ -136,7 +140,7 @@ services:
     <<: *odradek
     build: *build
     hostname: broker-1
-    ports: ["9092:9092", "127.0.0.1:${ODRADEK_CONSOLE_PORT:-8080}:8080"]
+    ports: ["127.0.0.1:9092:9092", "127.0.0.1:${ODRADEK_CONSOLE_PORT:-8080}:8080"]
     volumes: ["broker-1:/var/lib/kafka/data"]
     environment:
       <<: [*environment, *console]
@@ -145,7 +149,7 @@ services:
   broker-2:
     <<: *odradek
     hostname: broker-2
-    ports: ["9094:9092"]
+    ports: ["127.0.0.1:9094:9092"]
     volumes: ["broker-2:/var/lib/kafka/data"]
     environment:
       <<: *environment
@@ -154,7 +158,7 @@ services:
   broker-3:
     <<: *odradek
     hostname: broker-3
-    ports: ["9096:9092"]
+    ports: ["127.0.0.1:9096:9092"]
     volumes: ["broker-3:/var/lib/kafka/data"]
     environment:
       <<: *environment
@@ -178,7 +182,7 @@ services:
   secure-1:
     <<: *secure-node
     hostname: secure-1
-    ports: ["9092:9092", "127.0.0.1:${ODRADEK_CONSOLE_PORT:-8080}:8080"]
+    ports: ["127.0.0.1:9092:9092", "127.0.0.1:${ODRADEK_CONSOLE_PORT:-8080}:8080"]
     volumes: ["secure-1:/var/lib/kafka/data", "secure-keys:/etc/kafka/secrets:ro"]
     environment:
       <<: *secure-environment
@@ -188,7 +192,7 @@ services:
   secure-2:
     <<: *secure-node
     hostname: secure-2
-    ports: ["9094:9092"]
+    ports: ["127.0.0.1:9094:9092"]
     volumes: ["secure-2:/var/lib/kafka/data", "secure-keys:/etc/kafka/secrets:ro"]
     environment:
       <<: *secure-environment
@@ -197,32 +201,47 @@ services:
   secure-3:
     <<: *secure-node
     hostname: secure-3
-    ports: ["9096:9092"]
+    ports: ["127.0.0.1:9096:9092"]
     volumes: ["secure-3:/var/lib/kafka/data", "secure-keys:/etc/kafka/secrets:ro"]
     environment:
       <<: *secure-environment
       KAFKA_NODE_ID: "3"
       KAFKA_ADVERTISED_LISTENERS: EXTERNAL://localhost:9096,SASL_SSL://secure-3:19092
 
+  # Writes the S3 servers' secret key: S3_SECRET_KEY, or a random one.
+  s3-key:
+    image: ${S3_IMAGE:-quay.io/minio/minio:RELEASE.2025-01-20T14-49-07Z}
+    profiles: ["tiered", "iceberg"]
+    user: "0"
+    volumes: ["s3-key:/run/s3"]
+    environment:
+      KEY: ${S3_SECRET_KEY:-}
+    entrypoint:
+      - sh
+      - -c
+      - >-
+        if [ -n "$$KEY" ]; then printf '%s\n' "$$KEY" > /run/s3/secret-key;
+        elif ! [ -s /run/s3/secret-key ]; then cat /proc/sys/kernel/random/uuid > /run/s3/secret-key; fi
   # For trying tiered storage out. It publishes no port, so only these containers reach it.
   s3: &s3
     image: ${S3_IMAGE:-quay.io/minio/minio:RELEASE.2025-01-20T14-49-07Z}
     profiles: ["tiered"]
     restart: unless-stopped
+    depends_on:
+      s3-key: {condition: service_completed_successfully}
     # With one drive, a directory is a bucket.
-    entrypoint: ["sh", "-c", "mkdir -p /data/odradek && exec minio server --address :9000 /data"]
-    volumes: ["s3:/data"]
+    entrypoint: ["sh", "-c", "mkdir -p /data/odradek && read -r MINIO_ROOT_PASSWORD < /run/s3/secret-key && export MINIO_ROOT_PASSWORD && exec minio server --address :9000 /data"]
+    volumes: ["s3:/data", "s3-key:/run/s3:ro"]
     environment:
       MINIO_ROOT_USER: *s3-access-key
-      MINIO_ROOT_PASSWORD: *s3-secret-key
       MINIO_BROWSER: "off"
       MINIO_UPDATE: "off"
   tiered-1:
     <<: *tiered-node
     build: *build
     hostname: tiered-1
-    ports: ["9092:9092", "127.0.0.1:${ODRADEK_CONSOLE_PORT:-8080}:8080"]
-    volumes: ["tiered-1:/var/lib/kafka/data"]
+    ports: ["127.0.0.1:9092:9092", "127.0.0.1:${ODRADEK_CONSOLE_PORT:-8080}:8080"]
+    volumes: ["tiered-1:/var/lib/kafka/data", "s3-key:/run/s3:ro"]
     environment:
       <<: [*tiered-environment, *console]
       KAFKA_NODE_ID: "1"
@@ -230,8 +249,8 @@ services:
   tiered-2:
     <<: *tiered-node
     hostname: tiered-2
-    ports: ["9094:9092"]
-    volumes: ["tiered-2:/var/lib/kafka/data"]
+    ports: ["127.0.0.1:9094:9092"]
+    volumes: ["tiered-2:/var/lib/kafka/data", "s3-key:/run/s3:ro"]
     environment:
       <<: *tiered-environment
       KAFKA_NODE_ID: "2"
@@ -239,8 +258,8 @@ services:
   tiered-3:
     <<: *tiered-node
     hostname: tiered-3
-    ports: ["9096:9092"]
-    volumes: ["tiered-3:/var/lib/kafka/data"]
+    ports: ["127.0.0.1:9096:9092"]
+    volumes: ["tiered-3:/var/lib/kafka/data", "s3-key:/run/s3:ro"]
     environment:
       <<: *tiered-environment
       KAFKA_NODE_ID: "3"
@@ -250,7 +269,7 @@ services:
     <<: *schemas-node
     build: *build
     hostname: schemas-1
-    ports: ["9092:9092", "8081:8081", "8082:8082", "127.0.0.1:${ODRADEK_CONSOLE_PORT:-8080}:8080"]
+    ports: ["127.0.0.1:9092:9092", "127.0.0.1:8081:8081", "127.0.0.1:8082:8082", "127.0.0.1:${ODRADEK_CONSOLE_PORT:-8080}:8080"]
     volumes: ["schemas-1:/var/lib/kafka/data"]
     environment:
       <<: [*schemas-environment, *console]
@@ -259,7 +278,7 @@ services:
   schemas-2:
     <<: *schemas-node
     hostname: schemas-2
-    ports: ["9094:9092", "8085:8081", "8086:8082"]
+    ports: ["127.0.0.1:9094:9092", "127.0.0.1:8085:8081", "127.0.0.1:8086:8082"]
     volumes: ["schemas-2:/var/lib/kafka/data"]
     environment:
       <<: *schemas-environment
@@ -268,7 +287,7 @@ services:
   schemas-3:
     <<: *schemas-node
     hostname: schemas-3
-    ports: ["9096:9092", "8089:8081", "8090:8082"]
+    ports: ["127.0.0.1:9096:9092", "127.0.0.1:8089:8081", "127.0.0.1:8090:8082"]
     volumes: ["schemas-3:/var/lib/kafka/data"]
     environment:
       <<: *schemas-environment
@@ -280,13 +299,13 @@ services:
     <<: *s3
     profiles: ["iceberg"]
     ports: ["127.0.0.1:9000:9000"]
-    volumes: ["iceberg-s3:/data"]
+    volumes: ["iceberg-s3:/data", "s3-key:/run/s3:ro"]
   iceberg-1:
     <<: *iceberg-node
     build: *build
     hostname: iceberg-1
     ports: ["127.0.0.1:9092:9092", "127.0.0.1:8081:8081", "127.0.0.1:8181:8181", "127.0.0.1:${ODRADEK_CONSOLE_PORT:-8080}:8080"]
-    volumes: ["iceberg-1:/var/lib/kafka/data"]
+    volumes: ["iceberg-1:/var/lib/kafka/data", "s3-key:/run/s3:ro"]
     environment:
       <<: [*iceberg-environment, *console]
       KAFKA_NODE_ID: "1"
@@ -295,7 +314,7 @@ services:
     <<: *iceberg-node
     hostname: iceberg-2
     ports: ["127.0.0.1:9094:9092"]
-    volumes: ["iceberg-2:/var/lib/kafka/data"]
+    volumes: ["iceberg-2:/var/lib/kafka/data", "s3-key:/run/s3:ro"]
     environment:
       <<: *iceberg-environment
       KAFKA_NODE_ID: "2"
@@ -304,7 +323,7 @@ services:
     <<: *iceberg-node
     hostname: iceberg-3
     ports: ["127.0.0.1:9096:9092"]
-    volumes: ["iceberg-3:/var/lib/kafka/data"]
+    volumes: ["iceberg-3:/var/lib/kafka/data", "s3-key:/run/s3:ro"]
     environment:
       <<: *iceberg-environment
       KAFKA_NODE_ID: "3"
@@ -324,7 +343,13 @@ services:
         - -c
         - exec 3<> /dev/tcp/127.0.0.1/9404 && printf 'GET /health/live HTTP/1.0\r\n\r\n' >&3 && head -n 1 <&3 | grep ' 200 '
     # The other actions of kafka-iceberg.sh need this file too.
-    command: ["bash", "-c", "printenv WORKER_PROPERTIES > /tmp/worker.properties && exec kafka-iceberg.sh --run --command-config /tmp/worker.properties"]
+    command:
+      - bash
+      - -c
+      - >-
+        { printenv WORKER_PROPERTIES && sed 's/^/remote.log.storage.s3.secret.access.key=/' /run/s3/secret-key; } > /tmp/worker.properties &&
+        exec kafka-iceberg.sh --run --command-config /tmp/worker.properties
+    volumes: ["s3-key:/run/s3:ro"]
     environment:
       WORKER_PROPERTIES: |
         bootstrap.servers=iceberg-1:19092,iceberg-2:19092,iceberg-3:19092
@@ -332,7 +357,6 @@ services:
         remote.log.storage.s3.endpoint=http://iceberg-s3:9000
         remote.log.storage.s3.region=us-east-1
         remote.log.storage.s3.access.key.id=${S3_ACCESS_KEY:-odradek}
-        remote.log.storage.s3.secret.access.key=${S3_SECRET_KEY:-odradek-example}
         metrics.listener=127.0.0.1:9404
 
 volumes:
@@ -343,6 +367,7 @@ volumes:
   secure-1:
   secure-2:
   secure-3:
+  s3-key:
   s3:
   tiered-1:
   tiered-2:

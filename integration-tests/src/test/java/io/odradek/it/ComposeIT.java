@@ -48,7 +48,7 @@ final class ComposeIT {
                 Files.readString(ROOT.resolve("docker-compose.yml"))
                         .replace("context: .", "context: " + ROOT)
                         .replace("image: odradek", "image: " + project)
-                        .replaceAll("\"909\\d:9092\"", "\"127.0.0.1::9092\""));
+                        .replaceAll(":909\\d:9092\"", "::9092\""));
         try {
             compose("up", "-d");
             for (String broker : List.of("broker-1", "broker-2", "broker-3")) {
@@ -94,6 +94,7 @@ final class ComposeIT {
                 .matcher(resolved)
                 .results()
                 .forEach(variable -> environment.put(variable.group(1), variable.group(2)));
+        environment.put("KAFKA_REMOTE_LOG_STORAGE_S3_SECRET_ACCESS_KEY", "generated");
 
         Map<String, String> properties = Command.of(ROOT + "/deploy/docker/settings.sh")
                 .environment(environment)
@@ -107,7 +108,6 @@ final class ComposeIT {
         assertTrue(resolved.contains(store.location().toString().replace("s3://", "mkdir -p /data/")), resolved);
         assertEquals("http://s3:9000", store.get(StoreSetting.ENDPOINT));
         assertEquals(environment.get("MINIO_ROOT_USER"), store.get(StoreSetting.ACCESS_KEY_ID));
-        assertEquals(environment.get("MINIO_ROOT_PASSWORD"), store.get(StoreSetting.SECRET_ACCESS_KEY));
     }
 
     @Test
@@ -129,22 +129,18 @@ final class ComposeIT {
                 .toList();
         assertTrue(properties.contains(SchemaKeys.REGISTRY.listener().name() + "=0.0.0.0:8081"), properties::toString);
         assertTrue(properties.contains(SchemaKeys.PROXY.listener().name() + "=0.0.0.0:8082"), properties::toString);
-        assertTrue(file.contains("\"8081:8081\", \"8082:8082\""));
+        assertTrue(file.contains("\"127.0.0.1:8081:8081\", \"127.0.0.1:8082:8082\""));
     }
 
     @Test
-    void theIcebergProfileGivesTheWorkerTheBrokersStoreAndPublishesOnlyOnLoopback() throws IOException {
+    void theIcebergProfileGivesTheWorkerTheBrokersStore() throws IOException {
         requireCompose();
         String file = Files.readString(ROOT.resolve("docker-compose.yml"));
         Files.writeString(directory.resolve("docker-compose.yml"), file.replace("context: .", "context: " + ROOT));
         // Compose 1 prints a text's line breaks as blank lines or as escapes, and may fold it anywhere.
         String resolved = compose("--profile", "iceberg", "config").replaceAll("\\\\\n +", "");
         assertTrue(resolved.contains("KAFKA_ICEBERG_CATALOG_LISTENER: 0.0.0.0:8181"), resolved);
-        for (StoreSetting setting : List.of(
-                StoreSetting.ENDPOINT,
-                StoreSetting.REGION,
-                StoreSetting.ACCESS_KEY_ID,
-                StoreSetting.SECRET_ACCESS_KEY)) {
+        for (StoreSetting setting : List.of(StoreSetting.ENDPOINT, StoreSetting.REGION, StoreSetting.ACCESS_KEY_ID)) {
             String variable = "KAFKA_" + setting.key().toUpperCase(Locale.ROOT).replace('.', '_');
             var brokers = Pattern.compile("(?ms)^  iceberg-1:$.*?" + variable + ": (\\S+)")
                     .matcher(resolved);
@@ -155,11 +151,44 @@ final class ComposeIT {
 
         String services = file.substring(file.indexOf("\n  iceberg-s3:"));
         assertTrue(services.contains("\"127.0.0.1:8181:8181\"") && services.contains("\"127.0.0.1:9000:9000\""));
-        assertFalse(
-                Pattern.compile("ports: .*\"(?!127\\.0\\.0\\.1:)[\\d$]")
-                        .matcher(services)
-                        .find(),
-                services);
+    }
+
+    @Test
+    void everyPortIsPublishedOnLoopbackOnly() throws IOException {
+        String file = Files.readString(ROOT.resolve("docker-compose.yml"));
+        assertEquals(
+                List.of(),
+                file.lines()
+                        .filter(line -> line.strip().startsWith("ports:"))
+                        .filter(line -> !line.matches(" *ports: \\[(\"127\\.0\\.0\\.1:[^\"]+\"(, )?)+]"))
+                        .toList());
+    }
+
+    /** A script stands in for the S3 server, whose image would have to be pulled. */
+    @Test
+    void theS3ServerAndItsClientsShareAGeneratedSecretKey() throws IOException {
+        TestImage.require();
+        Path minio = Files.writeString(
+                directory.resolve("minio"), "#!/bin/sh\necho \"key=$MINIO_ROOT_PASSWORD\"\nexec sleep 600\n");
+        assertTrue(minio.toFile().setExecutable(true, false));
+        Files.writeString(
+                directory.resolve("docker-compose.yml"),
+                Files.readString(ROOT.resolve("docker-compose.yml"))
+                        .replaceAll("(?m)^ +build: .*\n", "")
+                        .replaceAll("image: (odradek:tiered|\\$\\{S3_IMAGE.*)", "image: " + TestImage.NAME)
+                        .replace(
+                                "volumes: [\"s3:/data\"",
+                                "user: root\n    volumes: [\"" + minio + ":/usr/bin/minio\""));
+        try {
+            String settings =
+                    compose("--profile", "tiered", "run", "--rm", "-T", "tiered-1", "/opt/odradek/docker/settings.sh");
+            var key = Pattern.compile("key=(\\S{32,})")
+                    .matcher(compose("--profile", "tiered", "logs", "--no-color", "s3"));
+            assertTrue(key.find());
+            assertTrue(settings.contains(StoreSetting.SECRET_ACCESS_KEY.key() + "=" + key.group(1)), settings);
+        } finally {
+            compose("--profile", "tiered", "down", "--volumes", "--timeout", "0");
+        }
     }
 
     @Test
