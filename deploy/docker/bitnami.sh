@@ -7,13 +7,14 @@ declare -A scram_passwords=()  # By "MECHANISM USER".
 
 apply_bitnami_variables() {
   local plaintext=${ALLOW_PLAINTEXT_LISTENER:-yes}
+  [[ ${plaintext,,} =~ ^(yes|true|1|no|false|0)[[:space:]]*$ ]] || refuse 'ALLOW_PLAINTEXT_LISTENER must be yes or no.'
   if [[ ${plaintext,,} =~ ^(no|false|0)[[:space:]]*$ ]] && ! uses_protocol SSL && ! uses_protocol SASL; then
     refuse 'ALLOW_PLAINTEXT_LISTENER forbids plaintext, but no listener uses TLS or SASL. Secure the listeners, or set it to yes.'
   fi
   apply_client_auth
   if uses_protocol SSL; then apply_stores; fi
   : "${KAFKA_CLIENT_USERS:=${KAFKA_BROKER_USER:-}}" "${KAFKA_CLIENT_PASSWORDS:=${KAFKA_BROKER_PASSWORD:-}}"
-  # Without any of these the settings are not meant for Bitnami's image, and must not get its default accounts.
+  # Without any of these the settings are not meant for Bitnami's image.
   local accounts=$KAFKA_CLIENT_USERS$KAFKA_CLIENT_PASSWORDS${KAFKA_INTER_BROKER_USER:-}${KAFKA_INTER_BROKER_PASSWORD:-}
   accounts+=${KAFKA_CONTROLLER_USER:-}${KAFKA_CONTROLLER_PASSWORD:-}
   if [ -n "$accounts" ] && uses_protocol SASL; then apply_accounts; fi
@@ -118,20 +119,21 @@ apply_accounts() {
   if [[ -n ${ODRADEK_USERS_FILE:-} && $roles == *controller* ]]; then print_scram_users > "$ODRADEK_USERS_FILE"; fi
 }
 
-# REPLY is the password in variable $1, or Bitnami's default.
+# REPLY is the password in variable $1. Bitnami's default is publicly known, so there is none. It is empty if a mounted JAAS file has the logins.
 password_in() {
+  find_bitnami_file kafka_jaas.conf
+  [ -n "${!1:-}$REPLY" ] || refuse "$1 is not set, and this image has no default password. Set it, or ${1}_FILE."
   REPLY=${!1:-}
-  if [ -n "$REPLY" ]; then return; fi
-  remark "$1 is not set, so the password is Bitnami's publicly known default. Set it before others can reach this node."
-  REPLY=bitnami
 }
 
 read_client_accounts() {
-  local users passwords i
+  local users=() passwords=() i
   # A controller needs them too: it stores the SCRAM credentials.
-  IFS=$',; \t\r\n' read -rd '' -a users <<< "${KAFKA_CLIENT_USERS:-user}" || true
-  password_in KAFKA_CLIENT_PASSWORDS
-  IFS=$',; \t\r\n' read -rd '' -a passwords <<< "$REPLY" || true
+  if [ -n "$KAFKA_CLIENT_USERS" ]; then password_in KAFKA_CLIENT_PASSWORDS; fi
+  if [ -n "$KAFKA_CLIENT_PASSWORDS" ]; then
+    IFS=$',; \t\r\n' read -rd '' -a users <<< "${KAFKA_CLIENT_USERS:-user}" || true
+    IFS=$',; \t\r\n' read -rd '' -a passwords <<< "$KAFKA_CLIENT_PASSWORDS" || true
+  fi
   if [ ${#users[@]} != ${#passwords[@]} ]; then
     refuse "KAFKA_CLIENT_USERS has ${#users[@]} entries and KAFKA_CLIENT_PASSWORDS has ${#passwords[@]}. Give each user one password, without commas, semicolons or spaces."
   fi
@@ -146,7 +148,7 @@ read_client_accounts() {
   if [[ ${REPLY^^} == SCRAM-* ]]; then
     i=${REPLY^^}
     read_inter_broker_account
-    scram_passwords[$i $inter_broker_user]=$inter_broker_password
+    if [ -n "$inter_broker_password" ]; then scram_passwords[$i $inter_broker_user]=$inter_broker_password; fi
   fi
 }
 
@@ -171,7 +173,7 @@ secure_controller_listener() {
   [ -n "$mechanism" ] || refuse "The controller listener ${1^^} uses SASL, but has no mechanism. Set KAFKA_CFG_SASL_MECHANISM_CONTROLLER_PROTOCOL=PLAIN."
   set_default "listener.name.$1.sasl.enabled.mechanisms" "$mechanism"
   password_in KAFKA_CONTROLLER_PASSWORD; password=$REPLY
-  if [[ $mechanism == SCRAM-* ]]; then scram_passwords[$mechanism $user]=$password; fi
+  if [[ $mechanism == SCRAM-* && -n $password ]]; then scram_passwords[$mechanism $user]=$password; fi
   set_jaas "$1" "$mechanism" "$user" "$password"
 }
 

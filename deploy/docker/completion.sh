@@ -9,6 +9,8 @@ complete() {
   get_list listeners; listeners=$REPLY
   get_list advertised.listeners; advertised=$REPLY
   complete_identity
+  if [[ $roles == *broker* ]]; then complete_topics; fi
+  if [[ $lone = yes && $roles == *controller* ]]; then refuse_unintended_cluster; fi
   if [[ $roles == *broker* ]]; then complete_client_listeners "$zookeeper"; fi
   complete_controller
   given[listeners]=$listeners
@@ -65,27 +67,43 @@ complete_client_listeners() {
     if [[ $outside != *:* ]]; then outside+=:$port; fi
     advertised=${listeners%%://*}://$outside
   fi
-  if [ -n "${KAFKA_CREATE_TOPICS:-}" ]; then
-    # For create-topics.sh: what is advertised to others may not be reached from here.
-    if is_secured && ! allows_plaintext_clients; then
-      refuse 'KAFKA_CREATE_TOPICS needs a PLAINTEXT listener on 127.0.0.1, but all client listeners use TLS or SASL. Create the topics with kafka-topics.sh, or add TOPICS:PLAINTEXT to KAFKA_LISTENER_SECURITY_PROTOCOL_MAP.'
-    fi
-    open_listener TOPICS 127.0.0.1 19092
-    map_as_plaintext TOPICS
-    advertised+=${advertised:+,${listeners##*,}}
-  fi
 }
 
-# Whether a client listener, or that of KAFKA_CREATE_TOPICS, is configured as PLAINTEXT.
-allows_plaintext_clients() {
-  local controllers listener
-  get_list controller.listener.names; controllers=${REPLY:-CONTROLLER}
-  for listener in TOPICS ${listeners//,/ }; do
-    listener=${listener%%://*}
-    protocol_of "$listener"
-    if [[ $REPLY == PLAINTEXT && ,${controllers^^}, != *,"${listener^^}",* ]]; then return 0; fi
+# KAFKA_CREATE_TOPICS becomes initial.topics. Any of the separator's letters may separate topics, and so may a new line.
+complete_topics() {
+  local entry list=${KAFKA_CREATE_TOPICS:-} topics=''
+  local form='^[A-Za-z0-9._-]+(:([1-9][0-9]*)?(:([1-9][0-9]*)?(:(compact|delete|compact,delete|delete,compact)?)?)?)?$'
+  list=${list//["${KAFKA_CREATE_TOPICS_SEPARATOR:-,}"]/$'\n'}
+  while read -r entry; do
+    if [ -z "$entry" ]; then continue; fi
+    if [[ $topics,$entry =~ :(compact,delete|delete,compact)$ && $entry != *:* ]]; then
+      refuse "KAFKA_CREATE_TOPICS has a comma in a cleanup policy, which would create the topic $entry. Set KAFKA_CREATE_TOPICS_SEPARATOR=';'."
+    fi
+    [[ $entry =~ $form ]] || refuse "KAFKA_CREATE_TOPICS has '$entry', which is not name:partitions:replicas or name:partitions:replicas:cleanup.policy."
+    topics+=,${entry//,/+}
+  done <<< "${list//[ $'\t\r']/}"
+  if [ -n "$topics" ]; then given[initial.topics]=${topics#,}; fi
+}
+
+# REPLY is a setting that makes sense only with other brokers, or empty.
+find_need_for_brokers() {
+  local key
+  for key in {default,offsets.topic,transaction.state.log}.replication.factor min.insync.replicas; do
+    get_list "$key"
+    if [[ $REPLY =~ ^([2-9]|[1-9][0-9]+)$ ]]; then REPLY=$key=$REPLY; return; fi
   done
-  return 1
+  get_list initial.topics
+  if [[ ,$REPLY, =~ ,([^,:]+:[0-9]*:([2-9]|[1-9][0-9]+))[,:] ]]; then REPLY="the topic ${BASH_REMATCH[1]}"; else REPLY=''; fi
+}
+
+# Each broker of a file from ZooKeeper's days would otherwise accept writes as a cluster of its own.
+refuse_unintended_cluster() {
+  find_need_for_brokers
+  if [[ ${KAFKA_INITIAL_CONTROLLERS:-} == *,* ]]; then REPLY=KAFKA_INITIAL_CONTROLLERS; fi
+  if [[ $id =~ ^([2-9]|[1-9][0-9]+)$ ]]; then REPLY="its id $id"; fi
+  if [ -n "$REPLY" ]; then
+    refuse "This node knows no controllers, and would form a cluster of its own, although $REPLY implies other nodes. Set KAFKA_CONTROLLER_QUORUM_VOTERS=1@HOST1:9093,2@HOST2:9093,3@HOST3:9093 on every node, or KAFKA_CONTROLLER_QUORUM_VOTERS=$id@localhost:9093 if this one is meant to be alone."
+  fi
 }
 
 complete_controller() {
@@ -155,8 +173,9 @@ complete_storage() {
     given[log.dirs]=$data
   fi
   # Groups need no more brokers than there are.
-  get offsets.topic.replication.factor
   others=${voters//[^,]/}
+  get offsets.topic.replication.factor
+  if [[ -z $REPLY && -z $others ]]; then find_need_for_brokers; fi
   if [[ -z $REPLY && -n $voters && $roles == *broker* && $roles == *controller* && ${#others} -lt 2 ]]; then
     given[offsets.topic.replication.factor]=$((${#others} + 1))
   fi

@@ -16,7 +16,6 @@ done
 port=${KAFKA_JMX_PORT:-${JMX_PORT:-}}
 unset JMX_PORT
 "$here/format.sh" "$config"
-if [ -n "${KAFKA_CREATE_TOPICS:-}" ]; then "$here/create-topics.sh" "$config" & fi
 
 if [[ $port =~ ^[0-9]+$ ]]; then export JMX_PORT=$port; fi
 if [ -n "${KAFKA_JMX_HOSTNAME:-}" ]; then export KAFKA_JMX_OPTS="${KAFKA_JMX_OPTS:-} -Djava.rmi.server.hostname=$KAFKA_JMX_HOSTNAME"; fi

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # settings.sh [FILE [alone]]: the configuration that the environment asks for, as properties to be read after those of FILE. Remarks go to
-# stderr. With "alone" the environment does not count, and only what FILE lacks is written. Exits with 1 if a security variable cannot be
+# stderr. With "alone" the environment does not count, and only what FILE lacks is written. Exits with 1 if a variable cannot be
 # honoured. Changes nothing, except that the SCRAM users for formatting go to the file ODRADEK_USERS_FILE, if that is set.
 set -euo pipefail
 LC_ALL=C.UTF-8 # Letters are code points.

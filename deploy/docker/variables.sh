@@ -43,6 +43,10 @@ key_of() {
 adopt() {
   if is_no_key "$1"; then return; fi
   key_of "$1"
+  # Often the trace of a variable that Compose could not expand. These defaults delete records, or start another cluster.
+  if [[ -z ${!1} && $REPLY =~ ^(log\.retention\..*|log\.cleanup\.policy|log\.dirs?|metadata\.log\.dir|controller\.quorum\.voters)$ ]]; then
+    refuse "$1 is empty. Give it a value, or remove it if you mean the default."
+  fi
   if [[ -n $REPLY && ( -n ${!1} || $REPLY == *ssl.endpoint.identification.algorithm ) ]]; then given[$REPLY]=${!1}; fi
 }
 
@@ -52,6 +56,15 @@ read_environment() {
   # Where both are set, the shorter name wins.
   for name in "${!KAFKA_@}"; do [[ $name == KAFKA_CFG_* ]] || adopt "$name"; done
   run_commands
+  require_form KAFKA_JMX_PORT '[0-9]+|.*://.*' 'a port'
+  require_form KAFKA_LOG4J_ROOT_LOGLEVEL 'all|trace|debug|info|warn|error|fatal|off' 'TRACE, DEBUG, INFO, WARN, ERROR, FATAL or OFF'
+  require_form ODRADEK_LOG_FORMAT 'text|json' 'text or json'
+}
+
+# Refuses variable $1 unless it is empty or matches $2 in lower case. $3 says that in words.
+require_form() {
+  local value=${!1:-}
+  [[ -z $value || ${value,,} =~ ^($2)$ ]] || refuse "$1 is '$value', but must be $3."
 }
 
 # Values that a command tells: KAFKA_NODE_ID_COMMAND='hostname | cut -d- -f2', and _{HOSTNAME_COMMAND} inside others.
@@ -60,10 +73,8 @@ run_commands() {
   for name in KAFKA_NODE_ID_COMMAND KAFKA_CONTROLLER_QUORUM_VOTERS_COMMAND KAFKA_BROKER_ID_COMMAND BROKER_ID_COMMAND RACK_COMMAND \
       HOSTNAME_COMMAND PORT_COMMAND; do
     if [ -z "${!name:-}" ]; then continue; fi
-    if ! output=$(timeout 10 bash -c "${!name}"); then
-      output=''
-      remark "$name failed, and is ignored."
-    fi
+    output=$(timeout 10 bash -c "${!name}") || refuse "$name failed. Correct the command, or remove the variable."
+    [ -n "$output" ] || refuse "$name printed nothing. Correct the command, or remove the variable."
     case $name in
       HOSTNAME_COMMAND|PORT_COMMAND)
         for key in "${!given[@]}"; do given[$key]=${given[$key]//"_{$name}"/"$output"}; done

@@ -12,7 +12,7 @@ import io.odradek.config.security.ConsoleOidcKeys;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The config keys of the web console, the continuous balancer and client metrics. */
+/** The config keys of the web console, the continuous balancer, initial topics and client metrics. */
 public final class OperationKeys {
     private OperationKeys() {}
 
@@ -43,6 +43,15 @@ public final class OperationKeys {
                     "",
                     ValueRule.list(),
                     "Odradek's own: the host names, besides localhost, under which users open a console that has no sign-in.")
+            .with(ConfigKey.Trait.ODRADEK_ONLY);
+
+    public static final ConfigKey<List<String>> INITIAL_TOPICS = ConfigKey.key(
+                    "initial.topics",
+                    ConfigType.LIST,
+                    "",
+                    ValueRule.list(),
+                    "Odradek's own: the topics that a broker creates at every start if they are missing, each as"
+                            + " name[:partitions[:replicas[:cleanup.policy]]]. Write compact+delete for both policies.")
             .with(ConfigKey.Trait.ODRADEK_ONLY);
 
     public static final ConfigKey<Boolean> BALANCE = ofBoolean(
@@ -85,6 +94,7 @@ public final class OperationKeys {
                     ConsoleOidcKeys.ALL,
                     ConsoleRegistryKeys.ALL,
                     List.of(
+                            INITIAL_TOPICS,
                             BALANCE,
                             BALANCE_INTERVAL_MS,
                             BALANCE_THROTTLE,

@@ -151,7 +151,7 @@ final class ContainerIT {
     void aMountedFileIsRead(String mountPath, String encoding, @TempDir Path directory) throws Exception {
         Path file = directory.resolve("server.properties");
         // With a byte order mark and CRLF, as Notepad and PowerShell save it.
-        Files.write(file, "\uFEFFbroker.id=3\r\n".getBytes(Charset.forName(encoding)));
+        Files.write(file, "\uFEFFbroker.id=0\r\n".getBytes(Charset.forName(encoding)));
         String show = "/opt/odradek/docker/configure.sh /tmp/made && cat /tmp/made";
         List<String> generated = Command.of(
                         "docker",
@@ -167,9 +167,9 @@ final class ContainerIT {
                 .ok()
                 .lines()
                 .toList();
-        assertEquals("broker.id=3", generated.getFirst());
+        assertEquals("broker.id=0", generated.getFirst());
         assertEquals(!mountPath.contains("bitnami"), generated.contains("num.partitions=8"), generated::toString);
-        assertTrue(generated.contains("node.id=3"), generated::toString);
+        assertTrue(generated.contains("node.id=0"), generated::toString);
     }
 
     private static Map<String, Object> client(int port) {

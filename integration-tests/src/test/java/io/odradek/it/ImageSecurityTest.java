@@ -51,15 +51,12 @@ final class ImageSecurityTest {
     }
 
     @Test
-    void creatingTopicsOpensNoPlaintextListenerUnlessOneIsConfigured() throws IOException {
+    void creatingTopicsOpensNoListener() throws IOException {
         String topics = "KAFKA_CREATE_TOPICS=orders:1:1";
-        assertRejected("add TOPICS:PLAINTEXT", SSL, topics);
-        expect(
-                settings(SSL, topics, "KAFKA_LISTENER_SECURITY_PROTOCOL_MAP=SSL:SSL,TOPICS:PLAINTEXT"),
-                "listeners=SSL://:9092,TOPICS://127.0.0.1:19092,CONTROLLER://localhost:9093");
+        expect(settings(SSL, topics), "listeners=SSL://:9092,CONTROLLER://localhost:9093", "initial.topics=orders:1:1");
         expect(
                 settings(SSL + ",PLAINTEXT://kafka:9094", topics),
-                "listeners=SSL://:9092,PLAINTEXT://:9094,TOPICS://127.0.0.1:19092,CONTROLLER://localhost:9093");
+                "listeners=SSL://:9092,PLAINTEXT://:9094,CONTROLLER://localhost:9093");
     }
 
     @Test
@@ -200,12 +197,22 @@ final class ImageSecurityTest {
     }
 
     @Test
-    void defaultAccountsExistOnlyBesideBitnamisVariables() throws IOException {
+    void noAccountHasADefaultPassword() throws IOException {
         assertFalse(settings(BITNAMI_SASL).toString().contains("bitnami"));
         assertFalse(Files.exists(directory.resolve("users")));
-        Command.Result result = run(BITNAMI_SASL, "KAFKA_CLIENT_PASSWORDS=secret");
-        assertTrue(result.ok().contains("user_controller_user=\"bitnami\""), result::toString);
-        assertTrue(result.err().contains("KAFKA_CONTROLLER_PASSWORD is not set"), result::toString);
+        String client = "KAFKA_CLIENT_USERS=anna\nKAFKA_CLIENT_PASSWORDS=one";
+        String broker = "KAFKA_INTER_BROKER_PASSWORD=two";
+        String controller = "KAFKA_CONTROLLER_PASSWORD=three";
+        assertRejected("KAFKA_CLIENT_PASSWORDS", BITNAMI_SASL, "KAFKA_CLIENT_USERS=anna", broker, controller);
+        assertRejected("KAFKA_INTER_BROKER_PASSWORD", BITNAMI_SASL, client, controller);
+        assertRejected("KAFKA_CONTROLLER_PASSWORD", BITNAMI_SASL, client, broker);
+
+        assertFalse(settings(BITNAMI_SASL, broker, controller).toString().contains("bitnami"));
+        assertEquals("", Files.readString(directory.resolve("users")));
+
+        write("kafka_jaas.conf", "");
+        var _ = settings(BITNAMI_SASL, client, "KAFKA_CFG_SASL_MECHANISM_INTER_BROKER_PROTOCOL=SCRAM-SHA-512");
+        assertEquals(2, Files.readAllLines(directory.resolve("users")).size());
     }
 
     @Test

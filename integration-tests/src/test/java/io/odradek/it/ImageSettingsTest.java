@@ -21,6 +21,8 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the configuration that {@code docker/settings.sh} derives from environment variables, without a container. */
 final class ImageSettingsTest {
@@ -68,6 +70,60 @@ final class ImageSettingsTest {
         notices.forEach(r -> assertTrue(result.err().contains(r.substring(2)), result::err));
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "KAFKA_BROKER_ID=2 KAFKA_ZOOKEEPER_CONNECT=zookeeper:2181",
+                "KAFKA_CFG_NODE_ID=1001",
+                "BROKER_ID_COMMAND=expr\t7",
+                "KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR=3",
+                "KAFKA_DEFAULT_REPLICATION_FACTOR=2",
+                "KAFKA_TRANSACTION_STATE_LOG_REPLICATION_FACTOR=3",
+                "KAFKA_MIN_INSYNC_REPLICAS=2",
+                "KAFKA_CREATE_TOPICS=a:1:1,b:1:3",
+                "KAFKA_INITIAL_CONTROLLERS=0@a:9093:JEXY6aqzQY-32P5TStzaFg,1@b:9093:MvDxzVmcRsaTz33bUuRU6A"
+            })
+    void aNodeWhoseSettingsImplyOthersDoesNotStartAlone(String variables) {
+        var result = run(List.of(variables.split(" ")));
+        assertEquals(1, result.status(), result::toString);
+        assertTrue(result.err().contains("would form a cluster of its own"), result::toString);
+    }
+
+    @Test
+    void groupsGetFewerReplicasOnlyIfNothingImpliesMoreBrokers() throws IOException {
+        var variables = List.of(
+                "KAFKA_NODE_ID=1",
+                "KAFKA_CONTROLLER_QUORUM_VOTERS=1@kafka-1:9093",
+                "KAFKA_DEFAULT_REPLICATION_FACTOR=3");
+        assertEquals("3", properties(run(variables).ok()).getOrDefault("offsets.topic.replication.factor", "3"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "KAFKA_NODE_ID_COMMAND=exit 3",
+                "KAFKA_CONTROLLER_QUORUM_VOTERS_COMMAND=true",
+                "HOSTNAME_COMMAND=exit 3",
+                "RACK_COMMAND=exit 3",
+                "KAFKA_LOG_RETENTION_MS=",
+                "KAFKA_CFG_LOG_CLEANUP_POLICY=",
+                "KAFKA_LOG_DIRS=",
+                "KAFKA_CREATE_TOPICS=orders:three:1",
+                "KAFKA_CREATE_TOPICS=orders:1:1:compacted",
+                "KAFKA_CREATE_TOPICS=orders:1:1:compact,delete",
+                "KAFKA_CREATE_TOPICS=a/b:1:1",
+                "KAFKA_JMX_PORT=99x",
+                "KAFKA_LOG4J_ROOT_LOGLEVEL=warning",
+                "ODRADEK_LOG_FORMAT=jsonl",
+                "ALLOW_PLAINTEXT_LISTENER=never",
+                "KAFKA_CONTROLLER_QUORUM_VOTERS="
+            })
+    void aMalformedVariableIsRefusedByName(String variable) {
+        var result = run(List.of(variable));
+        assertEquals(1, result.status(), result::toString);
+        assertTrue(result.err().contains(variable.split("=", 2)[0]), result::toString);
+    }
+
     @Test
     void valuesArriveAsTheyWereTyped() throws IOException {
         List<String> values = List.of(
@@ -93,24 +149,24 @@ final class ImageSettingsTest {
         Path file = directory.resolve("server.properties");
         String mounted = """
                 # broker.id=9
-                broker.id = 5
+                broker.id = 0
                 listeners=PLAINTEXT://:9092,\\
                     CONTROLLER://:9095
                 log.dirs:/data
                 num.partitions 3
                 """;
         Files.writeString(file, mounted);
-        var variables = List.of("KAFKA_NODE_ID=2", "KAFKA_NUM_PARTITIONS=8");
+        var variables = List.of("KAFKA_NODE_ID=1", "KAFKA_NUM_PARTITIONS=8");
 
         var both = properties(mounted + run(variables, file.toString()).ok());
-        assertEquals("2", both.get("node.id"));
-        assertEquals("2", both.get("broker.id"));
+        assertEquals("1", both.get("node.id"));
+        assertEquals("1", both.get("broker.id"));
         assertEquals("8", both.get("num.partitions"));
-        assertEquals("2@localhost:9095", both.get("controller.quorum.voters"));
+        assertEquals("1@localhost:9095", both.get("controller.quorum.voters"));
 
         var alone =
                 properties(mounted + run(variables, file.toString(), "alone").ok());
-        assertEquals("5", alone.get("node.id"));
+        assertEquals("0", alone.get("node.id"));
         assertEquals("3", alone.get("num.partitions"));
         assertEquals("/data", alone.get("log.dirs"));
     }

@@ -71,7 +71,8 @@ public final class ControllerForwarder {
      * @param timeoutMs how long to keep trying to reach the active controller
      * @param callback called on the control event loop
      */
-    void forward(RequestContext context, Request request, short version, long timeoutMs, Consumer<Outcome> callback) {
+    public void forward(
+            RequestContext context, Request request, short version, long timeoutMs, Consumer<Outcome> callback) {
         send(context, request.apiKey(), envelope(request, version), timeoutMs, callback);
     }
 

@@ -1,5 +1,6 @@
 package io.odradek.broker.app;
 
+import io.odradek.broker.api.ControllerForwarder;
 import io.odradek.broker.api.LatestImage;
 import io.odradek.broker.api.MirrorApis;
 import io.odradek.broker.api.MirrorForwarder;
@@ -99,6 +100,7 @@ import io.odradek.wire.compat.BrokerTokens;
 import io.odradek.wire.compat.IncarnationIds;
 import io.odradek.wire.coordinator.CoordinatorRecord;
 import io.odradek.wire.frame.OutFrame;
+import io.odradek.wire.message.CreateTopicsRequest;
 import io.odradek.wire.message.ProbeBrokerRequest;
 import io.odradek.wire.message.ProbeBrokerResponse;
 import java.io.IOException;
@@ -398,6 +400,13 @@ public final class BrokerCore {
         String self = "broker-" + plan.nodeId();
         return new RequestContext((short) 0, self, "", "User:" + self, plan.interBrokerListener(), env.control())
                 .asInternal();
+    }
+
+    /** Sends the request to the active controller as this broker. Any thread may call it. */
+    CompletableFuture<ControllerForwarder.Outcome> createTopics(CreateTopicsRequest request) {
+        var outcome = new CompletableFuture<ControllerForwarder.Outcome>();
+        controllers.forwarder().forward(internalContext(), request, (short) 7, request.timeoutMs(), outcome::complete);
+        return outcome;
     }
 
     /** Opens {@code _schemas} for a schema registry or a backup. Does not block; any thread may call it, also before {@link #start}. */

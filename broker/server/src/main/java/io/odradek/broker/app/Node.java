@@ -99,6 +99,7 @@ public final class Node implements AutoCloseable {
             BrokerConfig config, Path configFile, Consumer<Throwable> fatal, @Nullable Embedding embedding)
             throws StartupException {
         NodeTopology plan = NodeTopology.of(config);
+        var initialTopics = new InitialTopics(config.get(OperationKeys.INITIAL_TOPICS));
         @Nullable ObjectStore objectStore = ObjectStoreSetup.open(config, plan);
         Disk disk = embedding == null
                 ? DiskFactory.open(plan.logDirs())
@@ -144,6 +145,7 @@ public final class Node implements AutoCloseable {
             VoterStatusClient voters = new VoterStatusClient(shard -> quorum.connect(shard, config, plan, nodeTls));
             Node node = new Node(
                     plan, nodeDirectories, nodeTls, voters, stateChanges, history, controller, broker, objectStore);
+            node.startCreating(initialTopics);
             if (embedding != null) {
                 // MBeans, the HTTP server and the tools' class loader would affect the whole JVM.
                 return node;
@@ -184,6 +186,16 @@ public final class Node implements AutoCloseable {
                     task.run();
                 }));
         return log;
+    }
+
+    private void startCreating(InitialTopics topics) {
+        if (broker != null && !topics.isEmpty()) {
+            BrokerCore core = broker.core();
+            Thread creator = Thread.ofVirtual()
+                    .name("odradek-initial-topics")
+                    .start(() -> topics.create(ready(), core::createTopics));
+            stopTools.add(creator::interrupt);
+        }
     }
 
     private void startMonitoring(BrokerConfig config) throws StartupException {
