@@ -135,6 +135,11 @@ public final class NetKeys {
             "metrics.listener",
             "",
             "Odradek's own: the host:port of the HTTP endpoints /metrics and /health; empty" + " disables them.");
+    public static final ConfigKey<String> METRICS_TOKEN = ofString(
+            "metrics.token.location",
+            "",
+            "Odradek's own: a file with the bearer token that scrapers on other hosts must send. Without it, a node with"
+                    + " TLS, SASL or an authorizer serves /metrics only to its own host.");
 
     static final List<ConfigKey<?>> ALL = List.of(
             LISTENERS,
@@ -156,5 +161,6 @@ public final class NetKeys {
             IDLE_MS,
             REQUEST_TIMEOUT_MS,
             CONNECT_TIMEOUT_MS,
-            METRICS_LISTENER);
+            METRICS_LISTENER,
+            METRICS_TOKEN);
 }

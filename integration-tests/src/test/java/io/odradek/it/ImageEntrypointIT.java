@@ -1,5 +1,6 @@
 package io.odradek.it;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -11,6 +12,8 @@ import io.odradek.it.cluster.Command;
 import io.odradek.it.cluster.Distribution;
 import io.odradek.it.cluster.Ports;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -27,7 +30,7 @@ import org.apache.kafka.common.errors.SaslAuthenticationException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The image's entry point, without a container, starts a node that enforces Bitnami's accounts and a JMX password file. */
+/** The image's entry point, without a container, starts a node that enforces Bitnami's accounts, a JMX password file and a scraper's token. */
 @SideBySide
 final class ImageEntrypointIT {
     private static final String VARIABLES = """
@@ -42,6 +45,9 @@ final class ImageEntrypointIT {
             KAFKA_INTER_BROKER_USER=broker
             KAFKA_INTER_BROKER_PASSWORD=with, comma
             KAFKA_CONTROLLER_PASSWORD=third
+            KAFKA_CREATE_TOPICS=orders:3:1
+            KAFKA_METRICS_LISTENER=127.0.0.1:{ports}3
+            KAFKA_METRICS_TOKEN_LOCATION={image}/token
             KAFKA_JMX_PORT={ports}2
             KAFKA_JMX_HOSTNAME=127.0.0.1
             KAFKA_JMX_OPTS={jmx}.host=127.0.0.1 {jmx}.ssl=false {jmx}.password.file={image}/jmx.password {jmx}.access.file={image}/jmx.access
@@ -58,6 +64,7 @@ final class ImageEntrypointIT {
                 Files.writeString(image.resolve("jmx.password"), "monitor jmx-secret\n"),
                 PosixFilePermissions.fromString("rw-------"));
         Files.writeString(image.resolve("jmx.access"), "monitor readonly\n");
+        Files.writeString(image.resolve("token"), "scraper-secret\n");
         var line = new ArrayList<>(List.of("env"));
         VARIABLES
                 .replace("{ports}", Integer.toString(ports))
@@ -79,6 +86,22 @@ final class ImageEntrypointIT {
             }
             assertTrue(countBeans(Map.of(JMXConnector.CREDENTIALS, new String[] {"monitor", "jmx-secret"})) > 0);
             assertThrows(SecurityException.class, () -> countBeans(Map.of()));
+
+            Await.until(
+                    "orders",
+                    Duration.ofMinutes(1),
+                    () -> scrape("127.0.0.1", "Host: localhost").contains("topic=\"orders\""));
+            assertTrue(scrape("127.0.0.2", "Host: localhost").startsWith("HTTP/1.1 403"));
+            assertTrue(
+                    scrape("127.0.0.2", "Authorization: Bearer scraper-secret").contains("orders"));
+        }
+    }
+
+    private String scrape(String from, String header) throws IOException {
+        try (var socket =
+                new Socket(InetAddress.ofLiteral("127.0.0.1"), ports * 10 + 3, InetAddress.ofLiteral(from), 0)) {
+            socket.getOutputStream().write(("GET /metrics HTTP/1.0\r\n" + header + "\r\n\r\n").getBytes(UTF_8));
+            return new String(socket.getInputStream().readAllBytes(), UTF_8);
         }
     }
 

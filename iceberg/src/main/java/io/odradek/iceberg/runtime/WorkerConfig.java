@@ -1,5 +1,6 @@
 package io.odradek.iceberg.runtime;
 
+import io.odradek.common.http.ScraperGuard;
 import io.odradek.common.objectstore.runtime.ObjectStores;
 import io.odradek.common.text.ConfigProviders;
 import io.odradek.common.text.Spelling;
@@ -47,8 +48,15 @@ record WorkerConfig(Map<String, String> properties) {
     static final String METRICS = "metrics.listener";
 
     private static final List<ConfigKey<?>> KEYS = List.of(UPKEEP, RETENTION_MS, RETENTION_COUNT, FOREIGN_SCHEMAS);
-    private static final List<String> OTHER_PREFIXES =
-            List.of(CATALOG, "schema.registry.", "basic.auth.", "bearer.auth.", STORE, "config.providers", METRICS);
+    private static final List<String> OTHER_PREFIXES = List.of(
+            CATALOG,
+            "schema.registry.",
+            "basic.auth.",
+            "bearer.auth.",
+            STORE,
+            "config.providers",
+            METRICS,
+            ScraperGuard.TOKEN_KEY);
 
     /** Exactness depends on them. A worker's tables are those of one cluster, so it does not follow a topic to another. */
     private static final Map<String, String> FIXED = Map.of(

@@ -10,6 +10,7 @@ import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.binder.jvm.JvmMemoryMetrics;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.odradek.common.http.ScraperGuard;
 import io.odradek.config.HostPort;
 import io.odradek.iceberg.upsert.KeyIndex;
 import io.odradek.iceberg.write.CommitSummary;
@@ -18,6 +19,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -112,8 +114,14 @@ final class WorkerMetrics implements AutoCloseable {
         return registry.scrape();
     }
 
-    synchronized void listen(String address) {
+    synchronized void listen(String address, Map<String, String> settings) {
+        ScraperGuard guard;
         try {
+            guard = new ScraperGuard(
+                    !settings.getOrDefault("security.protocol", "PLAINTEXT")
+                            .strip()
+                            .equalsIgnoreCase("PLAINTEXT"),
+                    settings.getOrDefault(ScraperGuard.TOKEN_KEY, ""));
             HostPort listener = HostPort.parse(address);
             server = HttpServer.create(
                     new InetSocketAddress(listener.host().isEmpty() ? "0.0.0.0" : listener.host(), listener.port()), 0);
@@ -122,7 +130,14 @@ final class WorkerMetrics implements AutoCloseable {
                     "%s=%s cannot be opened: %s".formatted(WorkerConfig.METRICS, address, e.getMessage()), e);
         }
         server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
-        server.createContext("/metrics", exchange -> respond(exchange, 200, scrape()));
+        server.createContext("/metrics", exchange -> {
+            boolean admitted = guard.admits(
+                    exchange.getRemoteAddress().getAddress(),
+                    exchange.getLocalAddress().getAddress(),
+                    exchange.getRequestHeaders().getFirst("Host"),
+                    exchange.getRequestHeaders().getFirst("Authorization"));
+            respond(exchange, admitted ? 200 : 403, admitted ? scrape() : ScraperGuard.REFUSAL);
+        });
         server.createContext("/health/live", exchange -> {
             boolean isLive = System.nanoTime() - aliveNanos < STALLED_NANOS;
             respond(exchange, isLive ? 200 : 503, isLive ? "live\n" : "stalled\n");

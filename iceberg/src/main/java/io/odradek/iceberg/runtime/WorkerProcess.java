@@ -57,7 +57,8 @@ final class WorkerProcess {
                 var retries = new Jobs("odradek-iceberg-retry", threads, results);
                 var jobs = new Jobs("odradek-iceberg-table", threads, results);
                 var consumer = new KafkaConsumer<>(config.consumer(), consumed, pollBudget)) {
-            Optional.ofNullable(settings.get(WorkerConfig.METRICS)).ifPresent(metrics::listen);
+            Optional.ofNullable(settings.get(WorkerConfig.METRICS))
+                    .ifPresent(address -> metrics.listen(address, settings));
             var writers = new WriterContext(
                     cluster, warehouse, new Registry(registry, config::allowsForeignSchemas), keys, memory.fileBytes());
             var context = new TaskContext(consumer, config.group(), writers, jobs, retries, upkeep, memory, metrics);

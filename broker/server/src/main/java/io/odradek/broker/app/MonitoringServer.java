@@ -6,12 +6,17 @@ import io.odradek.broker.http.HttpEndpoints;
 import io.odradek.broker.http.HttpListener;
 import io.odradek.broker.jmx.JmxActivation;
 import io.odradek.broker.jmx.KafkaMBeanRegistry;
+import io.odradek.common.http.ScraperGuard;
 import io.odradek.config.HostPort;
+import io.odradek.config.Listener;
 import io.odradek.config.NetKeys;
 import io.odradek.config.node.BrokerConfig;
+import io.odradek.config.node.NodeTopology;
+import io.odradek.config.security.SecurityKeys;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,7 +38,7 @@ final class MonitoringServer implements AutoCloseable {
         String address = config.get(NetKeys.METRICS_LISTENER);
         http = address.isEmpty()
                 ? null
-                : open(address, new HttpEndpoints(metrics::prometheusRegistry, health::failures));
+                : open(address, new HttpEndpoints(metrics::prometheusRegistry, health::failures, guard(config)));
         beanRefresher = isJmxEnabled()
                 ? Thread.ofVirtual().name("odradek-mbeans").start(() -> refreshBeans(metrics.beanRegistry()))
                 : null;
@@ -41,6 +46,21 @@ final class MonitoringServer implements AutoCloseable {
 
     static boolean isJmxEnabled() {
         return JmxActivation.isEnabled();
+    }
+
+    private static ScraperGuard guard(BrokerConfig config) throws StartupException {
+        NodeTopology plan = NodeTopology.of(config);
+        boolean secured = !config.get(SecurityKeys.AUTHORIZER).isEmpty()
+                || Stream.concat(
+                                plan.listeners().stream().map(Listener::name), Stream.of(plan.controllerListenerName()))
+                        .anyMatch(name -> !plan.protocols()
+                                .getOrDefault(name, "PLAINTEXT")
+                                .equals("PLAINTEXT"));
+        try {
+            return new ScraperGuard(secured, config.get(NetKeys.METRICS_TOKEN));
+        } catch (IllegalArgumentException e) {
+            throw new StartupException(String.valueOf(e.getMessage()), e);
+        }
     }
 
     private static HttpListener open(String address, HttpEndpoints endpoints) throws StartupException {

@@ -4,6 +4,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.odradek.broker.health.HealthCheck;
+import io.odradek.common.http.ScraperGuard;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.locks.ReentrantLock;
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 public final class HttpEndpoints implements HttpHandler {
     private final Supplier<PrometheusMeterRegistry> metrics;
     private final Function<HealthCheck, List<String>> problems;
+    private final ScraperGuard guard;
 
     /** Allows one scrape at a time, which bounds the cost of scraping. */
     private final ReentrantLock scraping = new ReentrantLock();
@@ -27,8 +29,13 @@ public final class HttpEndpoints implements HttpHandler {
      * @param metrics called once, at the first scrape, so that a node that is never scraped does not pay for
      *     metrics
      * @param problems returns the reasons why a check fails; may block
+     * @param guard decides who sees the metrics and those reasons, which name partitions. Everyone sees a check's status.
      */
-    public HttpEndpoints(Supplier<PrometheusMeterRegistry> metrics, Function<HealthCheck, List<String>> problems) {
+    public HttpEndpoints(
+            Supplier<PrometheusMeterRegistry> metrics,
+            Function<HealthCheck, List<String>> problems,
+            ScraperGuard guard) {
+        this.guard = guard;
         this.metrics = metrics;
         this.problems = problems;
     }
@@ -36,8 +43,17 @@ public final class HttpEndpoints implements HttpHandler {
     @Override
     public void handle(HttpExchange exchange) throws IOException {
         String path = exchange.getRequestURI().getPath();
+        boolean admitted = guard.admits(
+                exchange.getRemoteAddress().getAddress(),
+                exchange.getLocalAddress().getAddress(),
+                exchange.getRequestHeaders().getFirst("Host"),
+                exchange.getRequestHeaders().getFirst("Authorization"));
         if (path.startsWith("/metrics")) {
-            HttpListener.respond(exchange, 200, "text/plain; version=0.0.4; charset=utf-8", scrape());
+            if (admitted) {
+                HttpListener.respond(exchange, 200, "text/plain; version=0.0.4; charset=utf-8", scrape());
+            } else {
+                HttpListener.respond(exchange, 403, ScraperGuard.REFUSAL);
+            }
             return;
         }
         for (HealthCheck check : HealthCheck.values()) {
@@ -46,8 +62,9 @@ public final class HttpEndpoints implements HttpHandler {
                 // Programs compare the whole response body of /health/ready.
                 boolean verbose = check != HealthCheck.READY
                         || "verbose".equals(exchange.getRequestURI().getQuery());
-                String details =
-                        verbose ? reasons.stream().map(reason -> reason + "\n").collect(Collectors.joining()) : "";
+                String details = verbose && admitted
+                        ? reasons.stream().map(reason -> reason + "\n").collect(Collectors.joining())
+                        : "";
                 HttpListener.respond(
                         exchange, reasons.isEmpty() ? 200 : 503, check.statusText(reasons.isEmpty()) + "\n" + details);
                 return;

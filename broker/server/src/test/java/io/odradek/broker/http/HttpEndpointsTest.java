@@ -7,6 +7,7 @@ import io.micrometer.core.instrument.Counter;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.odradek.broker.health.HealthCheck;
+import io.odradek.common.http.ScraperGuard;
 import io.odradek.config.HostPort;
 import java.io.IOException;
 import java.io.InputStream;
@@ -29,11 +30,26 @@ final class HttpEndpointsTest {
     @BeforeEach
     void open() throws IOException {
         Counter.builder("spools").register(registry).increment(7);
-        endpoints = HttpListener.open(
+        endpoints = listen(false);
+    }
+
+    private HttpListener listen(boolean secured) throws IOException {
+        return HttpListener.open(
                 new HostPort("127.0.0.1", 0),
                 Thread.ofVirtual().factory(),
                 new HttpEndpoints(
-                        () -> registry, probe -> probe == HealthCheck.LIVE ? List.of() : List.of("It sleeps.")));
+                        () -> registry,
+                        probe -> probe == HealthCheck.LIVE ? List.of() : List.of("It sleeps."),
+                        new ScraperGuard(secured, "")));
+    }
+
+    @Test
+    void aStrangerSeesOnlyTheStatusOfASecuredNode() throws IOException {
+        endpoints.close();
+        endpoints = listen(true);
+        assertTrue(get("/metrics").startsWith("HTTP/1.1 403 "));
+        assertTrue(get("/health/live").startsWith("HTTP/1.1 200 "));
+        assertTrue(get("/health/safe-to-stop").endsWith("\nnot safe to stop\n"));
     }
 
     @AfterEach

@@ -1,5 +1,6 @@
 package io.odradek.tools.explain.gather;
 
+import io.odradek.common.http.ScraperGuard;
 import io.odradek.tools.explain.facts.MetricSeries;
 import io.odradek.tools.explain.facts.NodeAddress;
 import java.io.IOException;
@@ -8,6 +9,7 @@ import java.net.HttpURLConnection;
 import java.net.Proxy;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -25,6 +27,10 @@ final class MetricsScraper {
         var http = (HttpURLConnection)
                 URI.create("http://" + address + "/metrics").toURL().openConnection(Proxy.NO_PROXY);
         http.setInstanceFollowRedirects(false);
+        String tokenFile = System.getenv("KAFKA_METRICS_TOKEN_LOCATION");
+        if (tokenFile != null) {
+            http.setRequestProperty("Authorization", "Bearer " + ScraperGuard.readToken(Path.of(tokenFile)));
+        }
         try (InputStream body = http.getInputStream()) {
             Map<MetricSeries, Double> series = read(body);
             if (series.isEmpty()) {
