@@ -12,8 +12,15 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.jar.Attributes;
+import java.util.jar.JarEntry;
+import java.util.jar.JarOutputStream;
+import java.util.jar.Manifest;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 @SideBySide
 final class ImageMaintenanceIT {
     private final int ports = Ports.freeTen();
+    private final Map<String, String> variables = new HashMap<>();
 
     @TempDir
     @SuppressWarnings("NullAway.Init") // Injected.
@@ -32,6 +40,9 @@ final class ImageMaintenanceIT {
         Command.of("cp", "-r", "../deploy/docker", image.toString()).run().ok();
         Files.createSymbolicLink(
                 image.resolve("bin"), Distribution.underTest().home().resolve("bin"));
+        variables.put("KAFKA_LISTENERS", "PLAINTEXT://127.0.0.1:%d1,CONTROLLER://127.0.0.1:%1$d0".formatted(ports));
+        variables.put("KAFKA_LOG_DIRS", image.resolve("data").toString());
+        variables.put("ODRADEK_CONFIG_DIR", image.resolve("work").toString());
     }
 
     @Test
@@ -40,6 +51,37 @@ final class ImageMaintenanceIT {
         assertTrue(Files.exists(image.resolve("data/data-format")));
         assertTrue(downgrade().contains("is in the format of release 0.3.0"));
         assertFalse(Files.exists(image.resolve("data/data-format")));
+    }
+
+    /** Exits as a plug-in would, once the file that its argument names exists. */
+    public static final class ExitingAgent {
+        private ExitingAgent() {}
+
+        public static void premain(String file) {
+            Thread.ofPlatform().daemon().start(() -> {
+                while (!Files.exists(Path.of(file))) {
+                    LockSupport.parkNanos(50_000_000);
+                }
+                System.exit(0);
+            });
+        }
+    }
+
+    @Test
+    void anExitWithoutASignalIsAFailure() throws Exception {
+        var manifest = new Manifest();
+        manifest.getMainAttributes().put(Attributes.Name.MANIFEST_VERSION, "1.0");
+        manifest.getMainAttributes().putValue("Premain-Class", ExitingAgent.class.getName());
+        String entry = ExitingAgent.class.getName().replace('.', '/') + ".class";
+        try (var jar = new JarOutputStream(Files.newOutputStream(image.resolve("agent.jar")), manifest);
+                var code = Objects.requireNonNull(ExitingAgent.class.getResourceAsStream("/" + entry))) {
+            jar.putNextEntry(new JarEntry(entry));
+            code.transferTo(jar);
+        }
+        variables.put("KAFKA_OPTS", "-javaagent:%s/agent.jar=%1$s/exit".formatted(image));
+        assertEquals(
+                1, endAfter("entrypoint.sh", "Kafka Server started", _ -> Files.createFile(image.resolve("exit"))));
+        assertTrue(Files.readString(image.resolve("console.log")).contains("ExitingAgent"));
     }
 
     /** The kernel drops a signal for a container's first process unless that process handles it. */
@@ -58,27 +100,28 @@ final class ImageMaintenanceIT {
         assertFalse(Files.exists(image.resolve("data")));
     }
 
-    private Map<String, String> variables() {
-        return Map.of(
-                "KAFKA_LISTENERS", "PLAINTEXT://127.0.0.1:%d1,CONTROLLER://127.0.0.1:%1$d0".formatted(ports),
-                "KAFKA_LOG_DIRS", image.resolve("data").toString(),
-                "ODRADEK_CONFIG_DIR", image.resolve("work").toString());
-    }
-
     private String downgrade() {
         return Command.of(image.resolve("docker/downgrade.sh").toString())
-                .environment(variables())
+                .environment(variables)
                 .run()
                 .ok();
     }
 
-    /** Runs a script until it prints {@code words}, sends SIGTERM, and returns the exit status. */
     private int stopAfter(String script, String words) throws Exception {
+        return endAfter(script, words, Process::destroy);
+    }
+
+    private interface Ending {
+        void begin(Process process) throws IOException;
+    }
+
+    /** Runs a script until it prints {@code words}, ends it, and returns the exit status. */
+    private int endAfter(String script, String words, Ending ending) throws Exception {
         Path log = image.resolve("console.log");
         var builder = new ProcessBuilder(image.resolve("docker").resolve(script).toString())
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile());
-        builder.environment().putAll(variables());
+        builder.environment().putAll(variables);
         Process process = builder.start();
         try {
             Await.until(
@@ -86,7 +129,7 @@ final class ImageMaintenanceIT {
                     Duration.ofMinutes(3),
                     () -> !process.isAlive() || Files.readString(log).contains(words));
             assertTrue(process.isAlive(), Files.readString(log));
-            process.destroy();
+            ending.begin(process);
             assertTrue(process.waitFor(1, TimeUnit.MINUTES));
             return process.exitValue();
         } finally {

@@ -34,7 +34,7 @@ public final class Main {
 
     /**
      * If true, a node that a signal has stopped cleanly exits with 0 instead of the JVM's 143, which Kubernetes shows as
-     * an error. The image sets it.
+     * an error, and one that a plug-in has stopped with {@code System.exit} exits with 1. The image sets it.
      */
     private static final String EXIT_ZERO_ON_STOP = "odradek.exit.zero.on.stop";
 
@@ -144,14 +144,19 @@ public final class Main {
     }
 
     private static void shutDown(Node node, Plugins plugins) {
+        boolean signalled = ShutdownCause.isSignal();
         try {
+            if (!signalled) {
+                DeferredLog4jProvider.await();
+                LoggerFactory.getLogger(Main.class).error("System.exit was called by {}.", ShutdownCause.exitCaller());
+            }
             stop(node, plugins, Node::close);
         } finally {
             LogManager.shutdown();
             AsyncStdout.drain();
         }
         if (Boolean.getBoolean(EXIT_ZERO_ON_STOP)) {
-            Runtime.getRuntime().halt(0);
+            Runtime.getRuntime().halt(signalled ? 0 : EXIT_FAILURE);
         }
     }
 
