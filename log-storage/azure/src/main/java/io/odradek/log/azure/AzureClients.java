@@ -9,6 +9,7 @@ import static io.odradek.common.objectstore.StoreSetting.AZURE_SAS_TOKEN;
 import com.azure.core.http.jdk.httpclient.JdkHttpClientBuilder;
 import com.azure.storage.blob.BlobContainerClient;
 import com.azure.storage.blob.BlobServiceClientBuilder;
+import com.azure.storage.blob.BlobServiceVersion;
 import com.azure.storage.common.StorageSharedKeyCredential;
 import com.azure.storage.common.policy.RequestRetryOptions;
 import com.azure.storage.common.policy.RetryPolicyType;
@@ -24,6 +25,9 @@ final class AzureClients {
     private static final RequestRetryOptions NO_RETRIES =
             new RequestRetryOptions(RetryPolicyType.FIXED, 1, (Duration) null, null, null, null);
 
+    /** The SDK's default is its newest version, which reaches some regions and emulators months later. */
+    private static final BlobServiceVersion API_VERSION = BlobServiceVersion.V2021_12_02;
+
     private AzureClients() {}
 
     /** @param executor runs the HTTP client's callbacks, which would otherwise share a small pool with the whole JVM */
@@ -36,6 +40,7 @@ final class AzureClients {
                 .responseTimeout(timeout)
                 .readTimeout(timeout);
         var builder = new BlobServiceClientBuilder()
+                .serviceVersion(API_VERSION)
                 .httpClient(http.build())
                 .addPolicy(new ResponseCheck())
                 .retryOptions(NO_RETRIES);

@@ -62,8 +62,7 @@ final class AzureConformanceTest extends ObjectStoreConformance {
                         Integer.toString(port),
                         "--inMemoryPersistence",
                         "--silent",
-                        "--disableTelemetry",
-                        "--skipApiVersionCheck")
+                        "--disableTelemetry")
                 .directory(directory.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile());

@@ -94,6 +94,18 @@ final class AzureFaultsTest {
     }
 
     @Test
+    void requestsNameThePinnedApiVersion() {
+        List<String> versions = new CopyOnWriteArrayList<>();
+        try (ObjectStore store = serve(false, exchange -> {
+            versions.add(String.valueOf(exchange.getRequestHeaders().getFirst("x-ms-version")));
+            reply(exchange, 202, "");
+        })) {
+            store.delete(List.of("a")).join();
+        }
+        assertEquals(List.of("2021-12-02"), versions);
+    }
+
+    @Test
     void aListingAsksForItsStartAndSkipsItAndEmptyPages() {
         try (ObjectStore store = serve(false, exchange -> {
             switch (queries.size()) {
