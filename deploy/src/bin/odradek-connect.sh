@@ -47,6 +47,8 @@ start_worker() {
     -Dkafka.logs.dir="$logs" ${KAFKA_LOG4J_OPTS:-"-Dlog4j2.configurationFile=$ODRADEK_HOME/config/connect-log4j2.xml"} ${KAFKA_OPTS:-} ${EXTRA_ARGS:+$(extra_properties)}
     -cp "$jars${CLASSPATH:+:$CLASSPATH}" "$class" "$@")
   if [ "$daemon" = yes ]; then
+    # Nothing rotates this file, so it does not repeat connect.log.
+    command=("$java" -Dodradek.console.level=off "${command[@]:1}")
     (trap '' HUP INT QUIT; exec "${command[@]}") > "$logs/$name.out" 2>&1 < /dev/null &
   else
     exec "${command[@]}"
