@@ -71,6 +71,8 @@ listeners:
     # The advertised name, such as kafka-{id}.example.com. Here and in the annotations, {id} is the node.id. With NodePort, {nodeIP} is the address
     # of the pod's Kubernetes node.
     host: ""
+    # The Services' externalTrafficPolicy. Empty means Local, which keeps the clients' addresses. With Cluster, ACLs and limits see those of Kubernetes nodes.
+    trafficPolicy: ""
     # With NodePort, a broker's port is this plus its node.id.
     firstNodePort: 30100
     annotations: {}
@@ -119,7 +121,10 @@ icebergWorkers:
 # Only the cluster's own pods may reach CONTROLLER and INTERNAL.
 networkPolicy:
   enabled: true
-  # Ports to open to all sources besides CLIENT, EXTERNAL, the metrics port and those that other values turn on, such as a JMX port.
+  # The scrapers that may reach the metrics port, as in a NetworkPolicy's `from`. If empty, the Prometheus Operator's pods with `serviceMonitor`, and
+  # otherwise none. A scraper also needs the token in the Secret RELEASE-metrics.
+  metricsFrom: []
+  # Ports to open to all sources besides CLIENT, EXTERNAL and those that other values turn on, such as a JMX port.
   extraPorts: []
 
 # Fixed at installation; see the manual for how to expand volumes.

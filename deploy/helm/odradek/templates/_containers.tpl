@@ -55,6 +55,7 @@ securityContext: {{- toYaml .Values.securityContext | nindent 2 }}
 volumeMounts:
   - {name: data, mountPath: /var/lib/kafka/data}
   - {name: nodes, mountPath: /mnt/nodes, readOnly: true}
+  - {{ include "odradek.tokenMount" . }}
   {{- include "odradek.settingsMounts" . | nindent 2 }}
 {{- end }}
 

@@ -67,10 +67,12 @@ app.kubernetes.io/instance: {{ .Release.Name | quote }}
   "bootstrap.servers" (print $host ":" $listener.port)
   "security.protocol" $listener.protocol
   "metrics.listener" ":9404"
+  "metrics.token.location" "/mnt/metrics/token"
   "config.providers" "env,directory,file"
   "config.providers.env.class" "org.apache.kafka.common.config.provider.EnvVarConfigProvider"
   "config.providers.directory.class" "org.apache.kafka.common.config.provider.DirectoryConfigProvider"
   "config.providers.file.class" "org.apache.kafka.common.config.provider.FileConfigProvider" }}
+{{- if regexMatch ":v?0\\.5\\.[^:/@]*(@.*)?$" (include "odradek.image" .) }}{{ $_ := unset $settings "metrics.token.location" }}{{ end }}
 {{- if not (include "odradek.hasExternalCatalog" .) }}
   {{- range $key, $value := $nodes }}{{ if include "odradek.isStoreKey" $key }}{{ $_ := set $settings $key $value }}{{ end }}{{ end }}
 {{- end }}

@@ -40,6 +40,7 @@ spec:
     - {{ include "odradek.nodeContainer" . | indent 6 | trim }}
   volumes:
     - {{ include "odradek.nodesVolume" . }}
+    - {{ include "odradek.tokenVolume" . }}
     {{- include "odradek.settingsVolumes" . | nindent 4 }}
     {{- if $asksForZone }}
     - name: api

@@ -35,6 +35,11 @@
   {{- $service := printf "%s-console.%s.svc" (include "odradek.name" .) .Release.Namespace }}
   {{- $_ := set $settings "console.host.names" (list (print (include "odradek.name" .) "-console") $service (print $service "." .Values.clusterDomain)) }}
 {{- end }}
+{{- /* A node accepts the other names of its Service by itself. These two may be public ones. */}}
+{{- $service := printf "%s.%s" (include "odradek.name" .) .Release.Namespace }}
+{{- range $prefix, $part := dict "schema.registry" .Values.schemaRegistry "rest.proxy" .Values.schemaRegistry "iceberg.catalog" .Values.icebergCatalog }}
+  {{- if ($part).enabled }}{{ $_ := set $settings (print $prefix ".host.names") (list $service (print $service ".svc." $.Values.clusterDomain)) }}{{ end }}
+{{- end }}
 {{- if (.Values.tls).secretName }}
   {{- $_ := merge $settings (dict "ssl.keystore.type" "PEM" "ssl.keystore.location" "/dev/shm/keystore.pem" "listener.name.internal.ssl.client.auth" "required") }}
   {{- if not (include "odradek.hasOwnTruststore" .) }}

@@ -3,6 +3,7 @@
 - {name: POD_NAME, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
 - {name: PODS_DOMAIN, value: {{ include "odradek.podsDomain" . | quote }}}
 - {name: CLUSTER_ID, value: {{ include "odradek.clusterId" . | quote }}}
+- {name: KAFKA_METRICS_TOKEN_LOCATION, value: /mnt/metrics/token}
 - {name: ADDRESS_WAIT_SECONDS, value: {{ include "odradek.addressWait" . | quote }}}
 {{- $heap := (include "odradek.roleValues" . | fromYaml).heap }}
 {{- range .Values.env }}{{ if eq .name "KAFKA_HEAP_OPTS" }}{{ $heap = "" }}{{ end }}{{ end }}
@@ -32,6 +33,12 @@
 
 {{- define "odradek.brokerVariables" -}}
 - {name: BROKER_LISTENERS, value: {{ include "odradek.brokerListeners" . | quote }}}
+{{- /* Without a CPU limit, the JVM counts all processors of the Kubernetes node. */}}
+{{- $cpu := ((.Values.resources).requests).cpu | default "" | toString }}
+{{- if and $cpu (not (hasKey (include "odradek.nodeSettings" . | fromJson) "num.network.threads")) }}
+{{- $cores := hasSuffix "m" $cpu | ternary 1000 1 | divf (trimSuffix "m" $cpu | float64) }}
+- {name: KAFKA_CFG_NUM_NETWORK_THREADS, value: {{ divf $cores 2 | floor | int | max 1 | quote }}}
+{{- end }}
 {{- with .Values.listeners.external.host }}
 - {name: EXTERNAL_HOST, value: {{ quote . }}}
 {{- end }}

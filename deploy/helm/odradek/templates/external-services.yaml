@@ -2,6 +2,9 @@
 {{- $external := .Values.listeners.external }}
 {{- $firstNodePort := include "odradek.firstNodePort" . }}
 {{- if $external.host }}
+{{- if and $firstNodePort (not $external.trafficPolicy) (not (regexMatch "\\{(nodeIP|id)}" $external.host)) }}
+  {{- fail "A node port keeps its clients' addresses only on the broker's own Kubernetes node, but listeners.external.host is the same for all brokers. Use {nodeIP}, or set listeners.external.trafficPolicy: Local if that host leads to each broker's node, or Cluster if no ACL or limit depends on a client's address." }}
+{{- end }}
 {{- range $id := until (int .Values.brokers) }}
 ---
 apiVersion: v1
@@ -12,6 +15,7 @@ metadata:
   annotations: {{ toJson $external.annotations | replace "{id}" (toString $id) }}
 spec:
   type: {{ $external.type | default "LoadBalancer" }}
+  externalTrafficPolicy: {{ $external.trafficPolicy | default "Local" }}
   publishNotReadyAddresses: true
   {{- if not $firstNodePort }}
   loadBalancerSourceRanges: {{ toJson $external.sourceRanges }}
@@ -32,6 +36,7 @@ metadata:
   annotations: {{ $external.bootstrap.annotations | default dict | toJson }}
 spec:
   type: {{ $external.type | default "LoadBalancer" }}
+  externalTrafficPolicy: {{ $external.trafficPolicy | default "Local" }}
   {{- if not $firstNodePort }}
   loadBalancerSourceRanges: {{ toJson $external.sourceRanges }}
   {{- end }}

@@ -49,6 +49,7 @@ spec:
           securityContext: {{- toYaml .Values.securityContext | nindent 12 }}
           volumeMounts:
             - {name: tmp, mountPath: /tmp}
+            - {{ include "odradek.tokenMount" . }}
             {{- if include "odradek.workerHasCa" . }}
             - {name: tls, mountPath: /etc/kafka/tls, readOnly: true}
             {{- end }}
@@ -57,6 +58,7 @@ spec:
             {{- end }}
       volumes:
         - {name: tmp, emptyDir: {}}
+        - {{ include "odradek.tokenVolume" . }}
         {{- if include "odradek.workerHasCa" . }}
         - {name: tls, secret: {secretName: {{ quote .Values.tls.secretName }}, items: [{key: ca.crt, path: ca.crt}]}}
         {{- end }}
@@ -75,9 +77,7 @@ spec:
   podSelector:
     matchLabels: {{- toYaml $selector | nindent 6 }}
   policyTypes: [Ingress]
-  ingress:
-    - ports:
-        - port: 9404
+  ingress: {{- include "odradek.scraperRule" . | default "[]" | nindent 4 }}
 {{- end }}
 {{- if (.Values.serviceMonitor).enabled }}
 ---
@@ -105,6 +105,7 @@ spec:
     matchLabels: {{- toYaml $selector | nindent 6 }}
   endpoints:
     - port: metrics
+      {{ include "odradek.scrapeAuthorization" . }}
       interval: {{ .Values.serviceMonitor.interval | default "15s" }}
       # Not the cluster's job, whose targets the shipped alerts and dashboards take for nodes.
       relabelings:

@@ -18,9 +18,10 @@ spec:
       ports:
         - port: 9094
         - port: 9096
+        - port: 9404
+    {{- include "odradek.scraperRule" . | nindent 4 }}
     - ports:
         - port: 9095
-        - port: 9404
         {{- range $name, $port := include "odradek.clientPorts" . | fromYaml }}
         - port: {{ $port }}
         {{- end }}

@@ -23,11 +23,13 @@ env:
 volumeMounts:
   - {name: config, mountPath: /mnt/shared/config, readOnly: true}
   - {name: nodes, mountPath: /mnt/nodes, readOnly: true}
+  - {{ include "odradek.tokenMount" . }}
   - {name: tmp, mountPath: /tmp}
 {{- end }}
 
 {{- define "odradek.check-scale-down.volumes" -}}
 - {name: config, configMap: {name: {{ include "odradek.configName" . | quote }}}}
 - {{ include "odradek.nodesVolume" . }}
+- {{ include "odradek.tokenVolume" . }}
 - {name: tmp, emptyDir: {}}
 {{- end }}

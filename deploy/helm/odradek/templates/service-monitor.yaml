@@ -11,6 +11,7 @@ spec:
     matchLabels: {{- include "odradek.selector" . | nindent 6 }}
   endpoints:
     - port: metrics
+      {{ include "odradek.scrapeAuthorization" . }}
       interval: {{ .Values.serviceMonitor.interval | default "15s" }}
       # The shipped alerts and dashboards take each job for a cluster.
       relabelings:
