@@ -10,6 +10,7 @@ import io.odradek.config.key.ConfigType;
 import io.odradek.config.key.ValueRule;
 import io.odradek.config.security.ConsoleOidcKeys;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The config keys of the web console, the continuous balancer, initial topics and client metrics. */
@@ -45,13 +46,16 @@ public final class OperationKeys {
                     "Odradek's own: the host names, besides localhost, under which users open a console that has no sign-in.")
             .with(ConfigKey.Trait.ODRADEK_ONLY);
 
+    private static final String INITIAL_TOPIC_FORM = "name[:partitions[:replicas[:cleanup.policy]]]";
+    private static final Pattern INITIAL_TOPIC = Pattern.compile("[\\w.-]{1,249}(:([1-9]\\d{0,8})?(:([1-9]\\d{0,3})?"
+            + "(:(compact|delete|compact\\+delete|delete\\+compact)?)?)?)?");
+
     public static final ConfigKey<List<String>> INITIAL_TOPICS = ConfigKey.key(
                     "initial.topics",
                     ConfigType.LIST,
                     "",
-                    ValueRule.list(),
-                    "Odradek's own: the topics that a broker creates at every start if they are missing, each as"
-                            + " name[:partitions[:replicas[:cleanup.policy]]]. Write compact+delete for both policies.")
+                    ValueRule.list("a list of " + INITIAL_TOPIC_FORM, OperationKeys::initialTopic),
+                    "Odradek's own: the topics that a broker creates at every start if they are missing. Write compact+delete for both policies.")
             .with(ConfigKey.Trait.ODRADEK_ONLY);
 
     public static final ConfigKey<Boolean> BALANCE = ofBoolean(
@@ -103,4 +107,11 @@ public final class OperationKeys {
                             TELEMETRY_BYTES))
             .<ConfigKey<?>>flatMap(List::stream)
             .toList();
+
+    private static String initialTopic(String entry) {
+        if (!INITIAL_TOPIC.matcher(entry).matches()) {
+            throw new IllegalArgumentException("each topic must have the form " + INITIAL_TOPIC_FORM + ".");
+        }
+        return entry;
+    }
 }

@@ -1,7 +1,6 @@
 package io.odradek.broker.app;
 
 import io.odradek.broker.api.ControllerForwarder.Outcome;
-import io.odradek.config.key.ConfigException;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.message.CreateTopicsRequest;
 import io.odradek.wire.message.CreateTopicsRequest.CreatableTopic;
@@ -14,9 +13,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Function;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,36 +21,30 @@ final class InitialTopics {
     private static final Logger LOG = LoggerFactory.getLogger(InitialTopics.class);
     private static final int TIMEOUT_MS = 5_000;
     private static final Duration MAX_PAUSE = Duration.ofSeconds(30);
-    private static final Pattern ENTRY = Pattern.compile("([\\w.-]{1,249})(?::([1-9]\\d{0,8})?(?::([1-9]\\d{0,3})?"
-            + "(?::(compact|delete|compact\\+delete|delete\\+compact)?)?)?)?");
 
     private final List<CreatableTopic> missing = new ArrayList<>();
 
-    /** @throws ConfigException if an entry is malformed */
+    /** @param entries as the key has validated them */
     InitialTopics(List<String> entries) {
         entries.forEach(entry -> missing.add(parse(entry)));
     }
 
     private static CreatableTopic parse(String entry) {
-        Matcher parts = ENTRY.matcher(entry);
-        if (!parts.matches()) {
-            throw new ConfigException(
-                    "initial.topics has '" + entry + "', which is not name[:partitions[:replicas[:cleanup.policy]]].");
-        }
-        String policy = parts.group(4);
+        String[] parts = (entry + ":::").split(":", -1);
+        String policy = parts[3];
         return CreatableTopic.builder()
-                .name(parts.group(1))
-                .numPartitions(numberOrDefault(parts.group(2)))
-                .replicationFactor((short) numberOrDefault(parts.group(3)))
+                .name(parts[0])
+                .numPartitions(numberOrDefault(parts[1]))
+                .replicationFactor((short) numberOrDefault(parts[2]))
                 .configs(
-                        policy == null
+                        policy.isEmpty()
                                 ? List.of()
                                 : List.of(new CreatableTopicConfig("cleanup.policy", policy.replace('+', ','))))
                 .build();
     }
 
-    private static int numberOrDefault(@Nullable String digits) {
-        return digits == null ? -1 : Integer.parseInt(digits);
+    private static int numberOrDefault(String digits) {
+        return digits.isEmpty() ? -1 : Integer.parseInt(digits);
     }
 
     boolean isEmpty() {
