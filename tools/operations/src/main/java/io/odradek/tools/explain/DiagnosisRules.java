@@ -30,7 +30,7 @@ record DiagnosisRules(ClusterFacts facts, TableFacts tables, SuggestedCommands c
         TrafficRules traffic = new TrafficRules(facts, commands);
         return withGaps(List.of(
                 replication(true),
-                new InternalTopicRules(facts, commands).findings(),
+                new CoordinatorRules(facts, commands).unreplicatedTopics(),
                 new OpenTransactionRules(facts, commands).findings(LogFacts.OVERDUE_MS),
                 traffic.writes(),
                 traffic.quotas(_ -> true),
@@ -61,7 +61,7 @@ record DiagnosisRules(ClusterFacts facts, TableFacts tables, SuggestedCommands c
                 new OpenTransactionRules(facts, commands).findings(MIN_TRANSACTION_AGE_MS),
                 traffic.writes(),
                 traffic.quotas(_ -> true),
-                new InternalTopicRules(facts, commands).findings(),
+                new CoordinatorRules(facts, commands).unreplicatedTopics(),
                 new TopicRules(facts).findings(),
                 new TableRules(facts, tables, commands).findings(true),
                 traffic.unmeasured(false)));
