@@ -2,6 +2,7 @@ package io.odradek.controller.image;
 
 import static io.odradek.controller.image.Uuids.toProto;
 
+import io.odradek.controller.image.PartitionImage.DeletedPrefix;
 import io.odradek.wire.control.metadata.BrokerRegistrationRecord;
 import io.odradek.wire.control.metadata.ClusterRecord;
 import io.odradek.wire.control.metadata.Endpoint;

@@ -1,5 +1,6 @@
 package io.odradek.controller.image;
 
+import io.odradek.controller.image.PartitionImage.DeletedPrefix;
 import io.odradek.wire.control.metadata.IntList;
 import io.odradek.wire.control.metadata.PartitionChangeRecord;
 import io.odradek.wire.control.metadata.PartitionRecord;

@@ -2,6 +2,7 @@ package io.odradek.controller.image;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.odradek.controller.image.PartitionImage.DeletedPrefix;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

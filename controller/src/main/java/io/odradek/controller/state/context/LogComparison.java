@@ -2,8 +2,8 @@ package io.odradek.controller.state.context;
 
 import static io.odradek.controller.image.PartitionImage.NO_LEADER;
 
-import io.odradek.controller.image.DeletedPrefix;
 import io.odradek.controller.image.PartitionImage;
+import io.odradek.controller.image.PartitionImage.DeletedPrefix;
 import io.odradek.controller.image.ReplicaReport;
 import io.odradek.controller.image.tiering.RemoteLogHead;
 import io.odradek.log.partition.LogCondition;

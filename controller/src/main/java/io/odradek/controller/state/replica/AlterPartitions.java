@@ -2,8 +2,8 @@ package io.odradek.controller.state.replica;
 
 import io.odradek.common.id.KafkaUuid;
 import io.odradek.controller.image.BrokerImage;
-import io.odradek.controller.image.DeletedPrefix;
 import io.odradek.controller.image.PartitionImage;
+import io.odradek.controller.image.PartitionImage.DeletedPrefix;
 import io.odradek.controller.state.context.ApiError;
 import io.odradek.controller.state.context.BrokerEpochs;
 import io.odradek.controller.state.context.CommandContext;

@@ -5,8 +5,8 @@ import static io.odradek.controller.image.Uuids.toProto;
 
 import io.odradek.controller.image.BrokerImage;
 import io.odradek.controller.image.CoordinatorTopics;
-import io.odradek.controller.image.DeletedPrefix;
 import io.odradek.controller.image.PartitionImage;
+import io.odradek.controller.image.PartitionImage.DeletedPrefix;
 import io.odradek.controller.image.ReplicaReport;
 import io.odradek.controller.record.MetadataRecords;
 import io.odradek.controller.state.context.CommandContext;

@@ -10,8 +10,8 @@ import static io.odradek.log.partition.LogCondition.UNREADABLE;
 import static io.odradek.log.partition.LogCondition.UNVERIFIED;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.odradek.controller.image.DeletedPrefix;
 import io.odradek.controller.image.PartitionImage;
+import io.odradek.controller.image.PartitionImage.DeletedPrefix;
 import io.odradek.controller.image.ReplicaReport;
 import io.odradek.log.partition.LogCondition;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.odradek.broker.replica.rules;
 
 import io.odradek.common.rack.IsrRequirement;
-import io.odradek.controller.image.DeletedPrefix;
 import io.odradek.controller.image.PartitionImage;
+import io.odradek.controller.image.PartitionImage.DeletedPrefix;
 import io.odradek.log.io.Invariants;
 import io.odradek.wire.api.ErrorCode;
 import java.util.List;
