@@ -21,8 +21,6 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The I/O-independent part of a controller: Raft, the metadata state machine and the control service for brokers.
@@ -30,8 +28,6 @@ import org.slf4j.LoggerFactory;
  * its event loop, except for {@link #open} and {@link #start}.
  */
 public final class ControllerCore {
-    private static final Logger LOG = LoggerFactory.getLogger(ControllerCore.class);
-
     private final ControllerLoop loop;
     private final RaftNode raft;
     private final ControlServiceGrpc.AsyncService service;

@@ -27,7 +27,7 @@ final class PurgeTest {
     private static final Map<String, String> LOCAL = Map.of("remote.storage.enable", "false", "segment.ms", "3600000");
 
     /** How a topic becomes impossible to restore, and the retention for that. */
-    private enum Ending {
+    enum Ending {
         PURGE(3_600_000),
         FINAL_DELETION(0),
         EXPIRY(5_000);

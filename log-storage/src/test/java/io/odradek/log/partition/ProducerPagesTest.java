@@ -50,8 +50,8 @@ final class ProducerPagesTest {
         for (int id = 0; id < 350; id++) {
             var entry = new ProducerEntry(1_000_000 + id, (short) 0, 1_000_000_000 + id);
             for (int i = 0; i < ProducerEntry.BATCHES; i++) {
-                entry.add(new ProducerEntry.Batch(i, 1_000_000_000 + 350 * i + id, 0, nowMs + 5_000 * i, -id));
-                entry.noteActivity(nowMs + 5_000 * i);
+                entry.add(new ProducerEntry.Batch(i, 1_000_000_000 + 350 * i + id, 0, nowMs + 5_000L * i, -id));
+                entry.noteActivity(nowMs + 5_000L * i);
             }
             pages.put(entry);
         }
