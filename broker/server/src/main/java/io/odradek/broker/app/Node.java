@@ -106,7 +106,7 @@ public final class Node implements AutoCloseable {
                 : LogDirCase.caseSensitive(embedding.disk(), plan.logDirs());
         NodeDirectories nodeDirectories = NodeDirectories.open(disk, plan, configFile);
         if (embedding == null) {
-            NodeDirectories.restrictAccess(disk, plan);
+            nodeDirectories.restrictAccess(disk, plan);
             NativeLibraries.prepare(nodeDirectories.ids().keySet());
         }
         HistoryService history = new HistoryService(config, plan, nodeDirectories.clusterId(), disk);

@@ -18,6 +18,7 @@ import io.odradek.log.io.NioDisk;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -143,6 +144,22 @@ final class StartupTest {
         }
         properties.put("metadata.log.dir", second.toString());
         assertStartupFails(second.toString(), "is not formatted");
+    }
+
+    @Test
+    void onlyTheNodesOwnDirectoriesAreClosedToOthers() throws Exception {
+        Path own = directory.resolve("own");
+        Path foreign = Files.createDirectory(directory.resolve("foreign"));
+        properties.put("log.dirs", own + "," + foreign);
+        TestNode.format(own, TestNode.CLUSTER_ID, 1);
+        for (Path path : List.of(own, foreign)) {
+            Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rwxr-xr-x"));
+        }
+        try (NodeDirectories found = open()) {
+            found.restrictAccess(new NioDisk(), NodeTopology.of(BrokerConfig.of(properties)));
+        }
+        assertEquals("rwxr-x---", PosixFilePermissions.toString(Files.getPosixFilePermissions(own)));
+        assertEquals("rwxr-xr-x", PosixFilePermissions.toString(Files.getPosixFilePermissions(foreign)));
     }
 
     @Test

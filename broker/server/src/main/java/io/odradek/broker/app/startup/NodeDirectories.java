@@ -86,9 +86,15 @@ public record NodeDirectories(String clusterId, Map<Path, UUID> ids, UUID metada
         }
     }
 
-    /** Closes a node's records to users outside its group, and its passwords and keys to all but its own. */
-    public static void restrictAccess(Disk disk, NodeTopology plan) {
+    /**
+     * Closes a node's records to users outside its group, and its passwords and keys to all but its own. An offline
+     * directory is skipped, because its path may be a mistake and name someone else's.
+     */
+    public void restrictAccess(Disk disk, NodeTopology plan) {
         for (Path directory : directoriesOf(plan)) {
+            if (!ids.containsKey(directory) && plan.logDirs().contains(directory)) {
+                continue;
+            }
             DataDirectories.closeToOthers(disk, directory);
             for (String name : List.of(
                     METADATA_LOG, InitialUsers.FILE_NAME, TransferFiles.INITIAL_METADATA, RecoveryFiles.BACKUP)) {
