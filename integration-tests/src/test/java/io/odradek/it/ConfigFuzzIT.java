@@ -3,9 +3,9 @@ package io.odradek.it;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.odradek.config.node.SecurityKeyRules;
 import io.odradek.it.cluster.Await;
 import io.odradek.it.cluster.ClusterSpec;
+import io.odradek.it.cluster.Command;
 import io.odradek.it.cluster.NodeProcess;
 import io.odradek.it.cluster.ProcessCluster;
 import io.odradek.it.oracle.TopicReader;
@@ -56,6 +56,13 @@ final class ConfigFuzzIT {
 
     /** Skipped, because a valid value of these keys can lock out all clients. */
     private static final Set<String> LOCKOUT_KEYS = Set.of("max.connections", "max.connections.per.ip");
+
+    private static final Set<ConfigEntry.ConfigType> NUMBERS_AND_FLAGS = Set.of(
+            ConfigEntry.ConfigType.BOOLEAN,
+            ConfigEntry.ConfigType.SHORT,
+            ConfigEntry.ConfigType.INT,
+            ConfigEntry.ConfigType.LONG,
+            ConfigEntry.ConfigType.DOUBLE);
 
     /** Topic-level overrides that keep a topic usable whatever the broker defaults are. */
     private static final Map<String, String> SANE = Map.of(
@@ -218,28 +225,30 @@ final class ConfigFuzzIT {
     }
 
     @Test
-    void aFileWithUnusableValuesStartsANode() throws Exception {
-        List<String> lines = new ArrayList<>();
-        for (ConfigEntry entry : keysOf(new ConfigResource(ConfigResource.Type.BROKER, "2"))) {
-            if (entry.source() == ConfigEntry.ConfigSource.DEFAULT_CONFIG
-                    && entry.type() != ConfigEntry.ConfigType.STRING
-                    && entry.type() != ConfigEntry.ConfigType.LIST
-                    // An unusable security key stops the start: see SecurityKeysIT.
-                    && SecurityKeyRules.baseOf(entry.name()).isEmpty()
-                    // So does one that decides what an acknowledgement promises.
-                    && !entry.name().startsWith("min.insync.")
-                    && !entry.name().equals("broker.id")) {
-                lines.add(entry.name() + "=" + (random.nextBoolean() ? "1x" : "\u0001"));
-            }
+    void anUnusableValueInTheFileStopsANodeAndAnUnknownKeyDoesNot() throws Exception {
+        List<String> keys = keysOf(new ConfigResource(ConfigResource.Type.BROKER, "2")).stream()
+                .filter(entry -> NUMBERS_AND_FLAGS.contains(entry.type()))
+                .map(ConfigEntry::name)
+                .toList();
+        assertTrue(keys.size() > 80);
+        NodeProcess node = cluster.node(2);
+        Path file = node.config().file();
+        List<String> valid = Files.readAllLines(file);
+        List<String> lines = new ArrayList<>(valid);
+        keys.forEach(key -> lines.add(key + "=" + (random.nextBoolean() ? "1x" : "\u0001")));
+        Path unusable = Files.write(file.resolveSibling("unusable.properties"), lines);
+        var refusal = Command.script(cluster.distribution(), "kafka-server-start.sh", unusable.toString())
+                .environment(Map.of("LOG_DIR", file.resolveSibling("unusable").toString()))
+                .run();
+        assertEquals(1, refusal.status(), refusal::toString);
+        for (int i = 0; i < keys.size(); i++) {
+            String place = "line " + (valid.size() + i + 1) + ": " + keys.get(i) + " ";
+            assertTrue(refusal.err().contains(place), () -> place + "is not in " + refusal);
         }
-        assertTrue(lines.size() > 80);
-        lines.add("log.retention.huors=1");
-        for (NodeProcess node : cluster.nodes()) {
-            Path file = node.config().file();
-            Files.write(file, lines, StandardOpenOption.APPEND);
-        }
+
+        Files.write(file, List.of("log.retention.huors=1"), StandardOpenOption.APPEND);
         restartAll();
-        awaitService("unusable");
+        awaitService("unknown");
         cluster.node(2).awaitLog("log.retention.huors (did you mean log.retention.hours?)");
     }
 }

@@ -96,6 +96,7 @@ record ArchitectureRules(String root) {
                     "store.RetainedLog",
                     "store.RetainedLogs",
                     "store.RetainedLogPurger",
+                    "store.PurgedTopicEraser",
                     "store.HistoryFile",
                     "store.StartupRecovery",
                     "store.ServedOffsetWriter",

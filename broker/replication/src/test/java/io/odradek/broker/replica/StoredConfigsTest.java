@@ -74,17 +74,20 @@ final class StoredConfigsTest {
     }
 
     @Test
-    void invalidValueFallsBackToTheNextSource() {
+    void invalidValueFallsBackToTheNextSourceUnlessThatCouldDeleteRecords() {
         TopicConfigs configs = TopicConfigs.ofBroker(Map.of(), 1);
         ClusterImage image = ClusterImage.EMPTY.apply(
                 1,
                 1,
                 List.of(
                         ImageRecords.config(ConfigResource.topic("t"), "segment.ms", "500\u0001"),
+                        ImageRecords.config(ConfigResource.topic("t"), "segment.bytes", "large"),
+                        ImageRecords.config(ConfigResource.brokerDefault(), "log.segment.bytes", "7000000"),
                         ImageRecords.config(ConfigResource.topic("t"), "retention.ms", "soon"),
                         ImageRecords.config(ConfigResource.brokerDefault(), "log.retention.ms", "7000")));
         TopicSettings settings = new TopicSettings.Source(configs).of(image, "t");
         assertEquals(500, settings.log().segmentMs());
-        assertEquals(7_000, settings.retention().maxAgeMs());
+        assertEquals(7_000_000, settings.log().segmentBytes());
+        assertEquals(-1, settings.retention().maxAgeMs());
     }
 }

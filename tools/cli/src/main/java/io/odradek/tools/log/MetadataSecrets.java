@@ -19,8 +19,12 @@ record MetadataSecrets(Predicate<String> isPublicBrokerConfig) {
             Set.of("Answered.answer", "ScramRecord.salt", "ScramRecord.stored_key", "ScramRecord.server_key");
 
     /** Fields that {@link #mayBeSecret} but are not. {@link #hidesConfig} decides about a config's value. */
-    static final Set<String> PUBLIC =
-            Set.of("ConfigRecord.key", "ConfigRecord.value", "ClientQuotaRecord.key", "RemoteLogHeadRecord.manifest");
+    static final Set<String> PUBLIC = Set.of(
+            "ConfigRecord.key",
+            "ConfigRecord.value",
+            "ClientQuotaRecord.key",
+            "RemoteLogHeadRecord.manifest",
+            "TopicReadersRecord.digest");
 
     private static final Pattern SECRET_FIELD =
             Pattern.compile("pass|secret|credential|jaas|token|hmac|salt|hash|key|cert|private|auth|value|config");
