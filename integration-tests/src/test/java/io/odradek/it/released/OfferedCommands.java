@@ -35,8 +35,8 @@ final class OfferedCommands {
 
     private static final Pattern VARIABLE = Pattern.compile("\\$\\{?([A-Z][A-Z0-9_]+)");
 
-    /** Variables that the scripts need unchanged. */
-    private static final Set<String> NEEDED = Set.of("PATH", "HOME", "PWD", "JAVA_HOME");
+    /** Variables that the scripts need unchanged, or whose value they check. */
+    private static final Set<String> NEEDED = Set.of("PATH", "HOME", "PWD", "JAVA_HOME", "ODRADEK_LOG_FORMAT");
 
     private static final Pattern FLAG = Pattern.compile("(?<=[\\s\\[])--?[a-z][a-z-]+");
 
