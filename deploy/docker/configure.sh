@@ -12,7 +12,12 @@ is_ours() { [ "$1" -ef "$config" ] || cmp -s "$1" "$here/../config/server.proper
 find_mounted() {
   for mounted in /mnt/shared/config/server.properties "${KAFKA_MOUNTED_CONF_DIR:-/bitnami/kafka/config}/server.properties" \
       /opt/bitnami/kafka/config/server.properties /opt/kafka/config/server.properties /etc/kafka/server.properties /etc/kafka/kafka.properties; do
-    if [ -r "$mounted" ] && ! is_ours "$mounted"; then return; fi
+    # Without its file the node would start unsecured, and as a cluster of its own.
+    if [[ (-e $mounted && ! -r $mounted) || (-d ${mounted%/*} && ! -x ${mounted%/*}) ]]; then
+      echo "User $(id -u) cannot read $mounted. Give it access, or run the container as the file's owner (user:, --user, runAsUser)." >&2
+      exit 1
+    fi
+    if [ -e "$mounted" ] && ! is_ours "$mounted"; then return; fi
   done
   mounted=''
 }

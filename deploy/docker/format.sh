@@ -9,6 +9,14 @@ bin=$(dirname "${BASH_SOURCE[0]}")/../bin
 # An id is one word that does not begin as an option does.
 asked=$(LC_ALL=C sed 's/[^!-~]//g; s/\\//g; s/^-*//' <<< "${CLUSTER_ID:-${KAFKA_CLUSTER_ID:-${KAFKA_KRAFT_CLUSTER_ID:-}}}")
 
+# Bitnami's way to say that someone else formats them. The node refuses to start on a directory that is not formatted.
+skip=${KAFKA_SKIP_KRAFT_STORAGE_INIT:-}
+case ${skip//[[:space:]]/} in
+  [Yy][Ee][Ss]|[Tt][Rr][Uu][Ee]|1) exit ;;
+  [Nn][Oo]|[Ff][Aa][Ll][Ss][Ee]|0|'') ;;
+  *) echo "KAFKA_SKIP_KRAFT_STORAGE_INIT is '$skip', but must be yes or no." >&2; exit 1 ;;
+esac
+
 directories=$(data_directories "$config")
 formatted=yes cluster='' interrupted=''
 while read -r directory; do

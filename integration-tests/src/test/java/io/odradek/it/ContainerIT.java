@@ -14,6 +14,7 @@ import io.odradek.it.oracle.Verdict;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -170,6 +171,27 @@ final class ContainerIT {
         assertEquals("broker.id=0", generated.getFirst());
         assertEquals(!mountPath.contains("bitnami"), generated.contains("num.partitions=8"), generated::toString);
         assertTrue(generated.contains("node.id=0"), generated::toString);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"rwxr-xr-x, ---------", "---------, rw-r--r--"})
+    void aMountedFileThatCannotBeReadStopsTheContainer(String ofDirectory, String ofFile, @TempDir Path directory)
+            throws Exception {
+        Path mounted = Files.createDirectory(directory.resolve("config"));
+        Path file = Files.writeString(mounted.resolve("server.properties"), "broker.id=0\n");
+        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString(ofFile));
+        Files.setPosixFilePermissions(mounted, PosixFilePermissions.fromString(ofDirectory));
+        var result = Command.of(
+                        "docker",
+                        "run",
+                        "--rm",
+                        "--volume=" + mounted + ":/mnt/shared/config:ro",
+                        TestImage.NAME,
+                        "/opt/odradek/docker/configure.sh",
+                        "/tmp/made")
+                .run();
+        assertEquals(1, result.status(), result::toString);
+        assertTrue(result.err().contains("cannot read /mnt/shared/config/server.properties"), result::toString);
     }
 
     private static Map<String, Object> client(int port) {

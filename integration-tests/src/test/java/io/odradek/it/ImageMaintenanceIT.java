@@ -24,6 +24,8 @@ import java.util.jar.Manifest;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The image's scripts, without a container: a clean stop, the idle mode and the downgrade. */
 @SideBySide
@@ -98,6 +100,18 @@ final class ImageMaintenanceIT {
         assertTrue(Files.readString(image.resolve("work/server.properties")).contains("log.dirs=" + image));
         assertTrue(downgrade().contains("Nothing was converted"));
         assertFalse(Files.exists(image.resolve("data")));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Yes, is not formatted", "never, must be yes or no"})
+    void aBlankVolumeIsNotFormattedIfAVariableForbidsIt(String value, String message) {
+        variables.put("KAFKA_SKIP_KRAFT_STORAGE_INIT", value);
+        var result = Command.of(image.resolve("docker/entrypoint.sh").toString())
+                .environment(variables)
+                .run();
+        assertEquals(1, result.status(), result::toString);
+        assertTrue(result.err().contains(message), result::toString);
+        assertFalse(Files.exists(image.resolve("data/meta.properties")));
     }
 
     private String downgrade() {
