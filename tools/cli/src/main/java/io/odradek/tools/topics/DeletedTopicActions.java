@@ -8,6 +8,7 @@ import io.odradek.tools.cli.TablePrinter;
 import io.odradek.tools.cli.TopicPattern;
 import io.odradek.tools.state.ClusterReader;
 import io.odradek.tools.state.DeletedTopicsClient;
+import io.odradek.tools.state.LogDirView;
 import java.io.PrintWriter;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -22,6 +23,7 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.TopicExistsException;
@@ -175,17 +177,36 @@ final class DeletedTopicActions {
         Collection<Node> brokers = cluster.registeredBrokers();
         client.purge(found.stream().map(DeletedTopicSummary::address).toList()).get();
         found.forEach(topic -> out.printf("Purged topic %s with id %s.%n", topic.name(), KafkaUuid.print(topic.id())));
-        pendingErasures(brokers).forEach(err::println);
+        pendingErasures(brokers, logDirs(brokers)).forEach(err::println);
+    }
+
+    /** The purge has happened, so a broker that does not respond must not fail the command. */
+    private Map<Integer, List<LogDirView>> logDirs(Collection<Node> brokers) {
+        try {
+            return cluster.logDirs(brokers.stream()
+                    .filter(broker -> !broker.isFenced())
+                    .map(Node::id)
+                    .toList());
+        } catch (KafkaException e) {
+            err.println("Failed to check for offline log directories, which keep their copies: " + e.getMessage());
+            return Map.of();
+        }
     }
 
     /** Where copies remain immediately after a purge, and until when. */
-    static List<String> pendingErasures(Collection<Node> brokers) {
+    static List<String> pendingErasures(Collection<Node> brokers, Map<Integer, List<LogDirView>> logDirs) {
         List<String> lines = new ArrayList<>(List.of("Running brokers erase their copies within a minute."));
         brokers.stream()
                 .filter(Node::isFenced)
                 .map(Node::id)
                 .sorted()
                 .forEach(id -> lines.add("Broker %d is down, and keeps its copies until it returns.".formatted(id)));
+        new TreeMap<>(logDirs)
+                .forEach((id, directories) -> directories.stream()
+                        .filter(LogDirView::failed)
+                        .forEach(directory ->
+                                lines.add("Broker %d keeps its copies in %s until that directory is online again."
+                                        .formatted(id, directory.path()))));
         lines.add(
                 "Copies in a bucket remain until the backups that need them have expired and remote.log.delete.grace.ms has passed.");
         return lines;
