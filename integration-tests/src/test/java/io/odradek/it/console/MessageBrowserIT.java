@@ -145,7 +145,7 @@ final class MessageBrowserIT {
 
     @Test
     void recordsThatAreNotDueAreMarkedAndATailShowsThemWhenTheyAre() throws Exception {
-        cluster.nodes().createTopic("jobs", 1, 1, Map.of());
+        cluster.nodes().createTopic("jobs", 1, 1, Map.of("retention.ms", "-1"));
         cluster.nodes().createTopic("retry", 1, 1, Map.of("delivery.delay.ms", "3600000"));
         admin.json("POST produce", "topic", "jobs", "value", "later", "headers", "delivery.time=2099-01-31T07:00:00Z");
         browse("jobs", "");

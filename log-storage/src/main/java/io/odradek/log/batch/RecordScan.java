@@ -16,10 +16,15 @@ final class RecordScan {
     private final RecordInput in = new RecordInput();
     private long maxTimestamp;
     private long refusedTimestamp;
+    private long refusedDeliveryMs;
     private int largestRecord;
+
+    /** Of the record that is being scanned. */
+    private long deliveryMs;
 
     private List<Integer> withoutKey = List.of();
     private List<Integer> outOfTime = List.of();
+    private List<Integer> dueTooLate = List.of();
 
     /** Scans an uncompressed batch. Returns a description of the problem, or null if the batch is well-formed. */
     @Nullable
@@ -52,6 +57,7 @@ final class RecordScan {
 
         withoutKey = List.of();
         outOfTime = List.of();
+        dueTooLate = List.of();
         int count = batch.recordCount();
         long baseTimestamp = batch.baseTimestamp();
         for (int i = 0; i < count; i++) {
@@ -71,9 +77,9 @@ final class RecordScan {
             if (headers < 0 || headers > recordEnd - in.position()) {
                 return "record " + i + " declares " + headers + " headers";
             }
+            deliveryMs = DeliveryHeader.NONE;
             for (int h = 0; h < headers; h++) {
-                int headerKey = in.readInt();
-                if (headerKey < 0 || !skip(headerKey, recordEnd) || !skip(in.readInt(), recordEnd)) {
+                if (!scanHeader(recordEnd)) {
                     return "record " + i + " has a header of an invalid length";
                 }
             }
@@ -89,8 +95,31 @@ final class RecordScan {
                 refusedTimestamp = timestamp;
                 outOfTime = with(outOfTime, i);
             }
+            if (rules.refusesDeliveryTime(deliveryMs, timestamp, nowMs)) {
+                refusedDeliveryMs = deliveryMs;
+                dueTooLate = with(dueTooLate, i);
+            }
         }
         return in.hasRemaining() ? "more bytes follow the last of " + count + " records" : null;
+    }
+
+    /** Returns false if a length is invalid. Only a {@link DeliveryHeader} allocates. */
+    private boolean scanHeader(long recordEnd) {
+        int keyLength = in.readInt();
+        if (keyLength != DeliveryHeader.NAME.length() || keyLength > recordEnd - in.position()) {
+            return keyLength >= 0 && skip(keyLength, recordEnd) && skip(in.readInt(), recordEnd);
+        }
+        boolean isDelivery = true;
+        for (int i = 0; i < keyLength; i++) {
+            isDelivery &= Character.toLowerCase(in.readByte() & 0xff) == DeliveryHeader.NAME.charAt(i);
+        }
+        int length = in.readInt();
+        if (isDelivery && length > 0 && length <= Math.min(DeliveryHeader.TEXT_BYTES_MAX, recordEnd - in.position())) {
+            deliveryMs = DeliveryHeader.parse(in.read(length));
+            return true;
+        }
+        deliveryMs = isDelivery ? DeliveryHeader.NONE : deliveryMs;
+        return skip(length, recordEnd);
     }
 
     private static List<Integer> with(List<Integer> found, int index) {
@@ -128,6 +157,9 @@ final class RecordScan {
                     "A compacted topic does not accept records without a key",
                     List.copyOf(withoutKey));
         }
-        return outOfTime.isEmpty() ? null : rules.timestampProblem(refusedTimestamp, nowMs, List.copyOf(outOfTime));
+        if (!outOfTime.isEmpty()) {
+            return rules.timestampProblem(refusedTimestamp, nowMs, List.copyOf(outOfTime));
+        }
+        return dueTooLate.isEmpty() ? null : rules.deliveryTimeProblem(refusedDeliveryMs, List.copyOf(dueTooLate));
     }
 }

@@ -13,6 +13,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -120,6 +121,34 @@ final class BatchValidatorTest {
         assertEquals(RejectReason.INVALID_TIMESTAMP, problem.reason());
         assertEquals(1000, problem.records().size());
         assertEquals(1, problem.records().getFirst());
+    }
+
+    @Test
+    void aRecordThatWouldBeDueAfterTheLongestDelayIsRefused() {
+        var rules = new BatchRules(1 << 20, TimestampType.CREATE_TIME, Long.MAX_VALUE, Long.MAX_VALUE, false, 500);
+        ByteBuffer batch = new BatchBuilder()
+                .add(900, null, null, headers("delivery.time", "1400"))
+                .add(900, null, null, headers("other", "1", "Delivery.Time", "1401"))
+                .add(10, null, null, headers("delivery.time", "1000"))
+                .add(10, null, null, headers("delivery.time", "1001"))
+                .add(900, null, null, headers("delivery.time", "9999", "delivery.time", ""))
+                .add(900, null, null, headers("delivery.timo", "9999", "delivery.time", "soon"))
+                .add(900, null, null, headers("delivery.time", "2030-01-31T08:00:00+01:00", "delivery.timo", "0"))
+                .build();
+        BatchProblem problem = present(check(batch, rules));
+        assertEquals(RejectReason.INVALID_RECORD, problem.reason());
+        assertEquals(List.of(1, 3, 6), problem.records());
+        assertTrue(problem.message().contains("delivery.time.max.ms=500"), problem.message());
+
+        var appendTime = new BatchRules(1 << 20, TimestampType.LOG_APPEND_TIME, 0, 0, false, 500);
+        assertEquals(List.of(6), present(check(batch, appendTime)).records());
+        assertNull(check(batch, RULES));
+    }
+
+    private static List<LogRecord.Header> headers(String... keysAndValues) {
+        return IntStream.range(0, keysAndValues.length / 2)
+                .mapToObj(i -> new LogRecord.Header(keysAndValues[2 * i], value(keysAndValues[2 * i + 1])))
+                .toList();
     }
 
     private static <T> T present(@Nullable T value) {

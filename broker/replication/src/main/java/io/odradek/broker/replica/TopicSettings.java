@@ -65,6 +65,9 @@ record TopicSettings(
             boolean compacted = cleanup.contains("compact");
             // Every replica must know when a record is due, so a delivery delay implies LogAppendTime.
             long delayMs = value(image, topic, TopicKeys.DELIVERY_DELAY_MS);
+            long headerMaxMs = value(image, topic, TopicKeys.DELIVERY_TIME_MAX_MS);
+            boolean deletesByTime =
+                    compacted || (cleanup.contains("delete") && value(image, topic, TopicKeys.RETENTION_MS) >= 0);
             BatchRules rules = new BatchRules(
                     value(image, topic, TopicKeys.MESSAGE_BYTES),
                     delayMs > 0 || value(image, topic, TopicKeys.TIMESTAMP_TYPE).equals("LogAppendTime")
@@ -72,7 +75,8 @@ record TopicSettings(
                             : TimestampType.CREATE_TIME,
                     value(image, topic, TopicKeys.TIMESTAMP_BEFORE_MAX_MS),
                     value(image, topic, TopicKeys.TIMESTAMP_AFTER_MAX_MS),
-                    compacted);
+                    compacted,
+                    deletesByTime && headerMaxMs > 0 ? headerMaxMs : Long.MAX_VALUE);
             LogConfig log = new LogConfig(
                     configs.segmentBytes(image, topic),
                     value(image, topic, TopicKeys.SEGMENT_MS),
@@ -80,7 +84,7 @@ record TopicSettings(
                     rules,
                     configs.ofThisBroker(image, ReplicationKeys.PRODUCER_EXPIRATION_MS),
                     value(image, topic, TopicKeys.SEGMENT_JITTER_MS),
-                    new DeliveryRules(delayMs, value(image, topic, TopicKeys.DELIVERY_TIME_MAX_MS)),
+                    new DeliveryRules(delayMs, headerMaxMs),
                     value(image, topic, TopicKeys.INDEX_BYTES));
             // A mirror topic keeps exactly what its source keeps.
             Retention retention = cleanup.contains("delete") && !isMirrored(image, topic)

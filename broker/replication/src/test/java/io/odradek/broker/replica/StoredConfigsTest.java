@@ -16,6 +16,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A broker tolerates any config value that another release wrote into the metadata log. */
 final class StoredConfigsTest {
@@ -71,6 +73,21 @@ final class StoredConfigsTest {
                 throw new AssertionError("seed " + seed + ": " + stored, e);
             }
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "segment.ms, 1, 604800000",
+        "cleanup.policy, compact, 604800000",
+        "delivery.time.max.ms, 5, 5",
+        "delivery.time.max.ms, 0, 9223372036854775807",
+        "retention.ms, -1, 9223372036854775807"
+    })
+    void onlyATopicThatDeletesByTimeLimitsDeliveryTimes(String key, String value, long limitMs) {
+        ClusterImage image =
+                ClusterImage.EMPTY.apply(1, 1, List.of(ImageRecords.config(ConfigResource.topic("t"), key, value)));
+        TopicSettings settings = new TopicSettings.Source(TopicConfigs.ofBroker(Map.of(), 1)).of(image, "t");
+        assertEquals(limitMs, settings.log().rules().deliveryDelayMaxMs());
     }
 
     @Test
