@@ -1,11 +1,15 @@
 package io.odradek.config;
 
+import io.odradek.config.key.ValueRule;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The address of an HTTP listener. */
 public record HttpAddress(boolean https, HostPort hostPort) {
     private static final Pattern FORM = Pattern.compile("(?i)(?:http(s)?://)?([^/,\\s]*)/?");
+
+    /** For the key of a listener that is optional. */
+    static final ValueRule<String> RULE = ValueRule.emptyOr("host:port or https://host:port", HttpAddress::parse);
 
     /** Parses {@code host:port}, optionally after {@code http://} or {@code https://}. */
     public static HttpAddress parse(String text) {

@@ -131,9 +131,11 @@ public final class NetKeys {
             2000,
             1,
             "The timeout for establishing a TCP connection to another broker.");
-    public static final ConfigKey<String> METRICS_LISTENER = ofString(
+    public static final ConfigKey<String> METRICS_LISTENER = ConfigKey.key(
             "metrics.listener",
+            ConfigType.STRING,
             "",
+            ValueRule.emptyOr("host:port", HostPort::parse),
             "Odradek's own: the host:port of the HTTP endpoints /metrics and /health; empty" + " disables them.");
     public static final ConfigKey<String> METRICS_TOKEN = ofString(
             "metrics.token.location",

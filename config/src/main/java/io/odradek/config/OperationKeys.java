@@ -17,9 +17,11 @@ import java.util.stream.Stream;
 public final class OperationKeys {
     private OperationKeys() {}
 
-    public static final ConfigKey<String> CONSOLE_LISTENER = ofString(
+    public static final ConfigKey<String> CONSOLE_LISTENER = ConfigKey.key(
             "console.listener",
+            ConfigType.STRING,
             "",
+            HttpAddress.RULE,
             "Odradek's own: the host:port or https://host:port of this node's web console; empty disables"
                     + " it. Unless it is bound to loopback, users sign in with the passwords of a SASL listener,"
                     + " or through console.oidc.issuer.url.");

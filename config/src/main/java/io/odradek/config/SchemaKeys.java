@@ -146,7 +146,7 @@ public final class SchemaKeys {
                         prefix + ".listener",
                         ConfigType.STRING,
                         "",
-                        new ValueRule<String>("text", SchemaKeys::checkAddress, text -> text),
+                        HttpAddress.RULE,
                         "the host:port or https://host:port of this broker's " + service + ", usually port " + usualPort
                                 + "; empty disables it."),
                 key(
@@ -163,13 +163,6 @@ public final class SchemaKeys {
                         ValueRule.list("a list", SchemaKeys::checkOrigin),
                         "the origins, such as https://ui.example.com, of the web pages that may call the " + service
                                 + "."));
-    }
-
-    private static String checkAddress(String text) {
-        if (!text.isEmpty()) {
-            var _ = HttpAddress.parse(text);
-        }
-        return text;
     }
 
     private static String checkOrigin(String text) {

@@ -2,6 +2,7 @@ package io.odradek.config.key;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -76,6 +77,19 @@ public record ValueRule<T>(String range, Function<String, ? extends T> reader, F
 
     public static ValueRule<String> text() {
         return new ValueRule<>("text", text -> text, value -> value);
+    }
+
+    /** Text that is empty, or that {@code parser} accepts. */
+    public static ValueRule<String> emptyOr(String range, Consumer<String> parser) {
+        return new ValueRule<>(
+                range + ", or nothing",
+                text -> {
+                    if (!text.isEmpty()) {
+                        parser.accept(text);
+                    }
+                    return text;
+                },
+                value -> value);
     }
 
     /** Case-insensitive. */

@@ -91,6 +91,17 @@ final class ServerArgumentsTest {
         }
     }
 
+    @Test
+    void anAddressIsNeverFreeText() {
+        List<String> lenient = BrokerKeys.all().values().stream()
+                .filter(key -> key.doc().contains("host:port")
+                        && !key.is(ConfigKey.Trait.WITHOUT_EFFECT)
+                        && key.problem("localhost:9404 # why").isEmpty())
+                .map(ConfigKey::name)
+                .toList();
+        assertEquals(List.of(), lenient);
+    }
+
     /** Empty only for a key that takes any text. */
     private static List<String> malformedValues(ConfigKey<?> key) {
         String valid = key.defaultText() == null ? "1" : key.defaultText();

@@ -71,8 +71,6 @@ final class MonitoringServer implements AutoCloseable {
                     endpoints);
             LOG.info("Serving metrics and health checks on port {}.", port.port());
             return port;
-        } catch (IllegalArgumentException e) {
-            throw new StartupException("Invalid metrics.listener: " + e.getMessage(), e);
         } catch (IOException e) {
             throw new StartupException("metrics.listener=" + e.getMessage(), e);
         }
