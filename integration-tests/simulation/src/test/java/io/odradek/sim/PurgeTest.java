@@ -18,6 +18,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** After a purge, a search of all disks and of the bucket finds none of the topic's records. */
 @VirtualTime
@@ -135,18 +136,38 @@ final class PurgeTest {
         assertErasedFrom(1, 2, 3, 4);
     }
 
-    @Test
-    void aCrashBetweenDeletionAndPurgeQuarantinesNoRecords() {
+    @ParameterizedTest
+    @ValueSource(ints = {100, 1_000, 4_000, 10_000})
+    void aCrashBetweenDeletionAndPurgeLeavesNoRecords(int crashAfterMs) {
         ScriptedPartition secret = createWithMarkers(List.of(1, 2, 4), LOCAL);
         var address = new DeletedTopicAddress("secret", secret.topicId());
         script.deleteTopic("secret");
-        script.run(10_000);
+        script.run(crashAfterMs);
         script.kill(4);
         script.start(4);
         script.run(2_000);
         assertCopyIn(4, ".deleted");
 
         script.deleteTopic(address.toString());
+        assertErasedFrom(1, 2, 3, 4);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {100, 1_000, 4_000})
+    void aCrashRightAfterThePurgeLeavesNoRecords(int crashAfterMs) {
+        ScriptedPartition secret = createWithMarkers(List.of(1, 2, 4), LOCAL);
+        script.kill(4);
+        script.start(4);
+        script.cluster.awaitInSync();
+        for (int i = 0; i < 10; i++) {
+            secret.produce(null, MARKER);
+            script.run(20);
+        }
+        assertCopyIn(4, "journal");
+        deleteAndPurge(secret);
+        script.run(crashAfterMs);
+        script.kill(4);
+        script.start(4);
         assertErasedFrom(1, 2, 3, 4);
     }
 

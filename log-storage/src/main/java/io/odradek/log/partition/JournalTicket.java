@@ -10,13 +10,15 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.OptionalLong;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Links a log to its entries in the directory's {@link Journal}. The ticket is a random id, stored as the name of an
  * empty file in the log's directory, and only entries with that id are replayed. The file is durable before the first
  * entry is written, and durably deleted before any segment position is rewritten. Truncated data, and data of an
- * earlier log with the same name, is therefore never replayed. Confined to its log.
+ * earlier log with the same name, is therefore never replayed. A ticket's upper half comes from the topic id, so that a
+ * purge finds the topic's {@link UnclaimedEntries}. Confined to its log.
  */
 public final class JournalTicket {
     private static final String SUFFIX = ".journal-ticket";
@@ -31,6 +33,7 @@ public final class JournalTicket {
     private final LogDisk disk;
     private final @Nullable Journal journal;
     private OptionalLong held = OptionalLong.empty();
+    private int topicMark;
 
     /** Where the last flush ended. */
     private SegmentPosition durable = new SegmentPosition(-1, 0);
@@ -94,6 +97,19 @@ public final class JournalTicket {
                         && name.chars().limit(DIGITS).allMatch(HexFormat::isHexDigit)
                 ? OptionalLong.of(HexFormat.fromHexDigitsToLong(name, 0, DIGITS))
                 : OptionalLong.empty();
+    }
+
+    /** The upper half of the tickets of a topic's logs. */
+    static int markOf(UUID topicId) {
+        return (int) topicId.getLeastSignificantBits();
+    }
+
+    static int markOf(long ticket) {
+        return (int) (ticket >>> Integer.SIZE);
+    }
+
+    void markWith(UUID topicId) {
+        topicMark = markOf(topicId);
     }
 
     static Path file(Path directory, long ticket) {
@@ -166,7 +182,7 @@ public final class JournalTicket {
      */
     Change change(Segment active, boolean truncated, boolean written) {
         OptionalLong issued = journal != null && written && (truncated || held.isEmpty()) && journal.givesTickets()
-                ? OptionalLong.of(journal.ticket())
+                ? OptionalLong.of((long) topicMark << Integer.SIZE | Integer.toUnsignedLong((int) journal.ticket()))
                 : OptionalLong.empty();
         return new Change(isOnlyInJournal(active) ? null : unsynced, truncated ? held : OptionalLong.empty(), issued);
     }

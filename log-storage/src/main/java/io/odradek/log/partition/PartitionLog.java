@@ -626,6 +626,11 @@ public final class PartitionLog {
         parts.writes.defer(scheduler);
     }
 
+    /** Lets a purge of the topic find what the log writes to the journal from now on. */
+    public void markJournalEntries(UUID topicId) {
+        parts.ticket.markWith(topicId);
+    }
+
     public WriteQueue writes() {
         return parts.writes;
     }

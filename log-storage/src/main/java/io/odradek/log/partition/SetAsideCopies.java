@@ -2,14 +2,16 @@ package io.odradek.log.partition;
 
 import io.odradek.log.dir.ReplicaFolder;
 import io.odradek.log.io.Disk;
+import io.odradek.log.journal.Journal;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
-import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -19,14 +21,17 @@ public final class SetAsideCopies {
 
     private SetAsideCopies() {}
 
-    /** Durably deletes the copies whose {@link PartitionMetadata} names a purged topic. */
-    public static void erase(Disk disk, Path logDirectory, Predicate<UUID> isPurged) throws IOException {
+    /** Durably deletes the copies whose {@link PartitionMetadata} or {@link JournalTicket} names a purged topic. */
+    public static void erase(Disk disk, Path logDirectory, Set<UUID> purged) throws IOException {
         List<Path> copies = new ArrayList<>(Quarantine.list(disk, logDirectory));
         disk.list(logDirectory).stream()
                 .filter(path -> ReplicaFolder.isAside(String.valueOf(path.getFileName()), ReplicaFolder.STRAY))
                 .forEach(copies::add);
+        Set<Integer> marks = purged.stream().map(JournalTicket::markOf).collect(Collectors.toSet());
         for (Path copy : copies) {
-            if (topicOf(disk, copy).filter(isPurged).isPresent()) {
+            if (copy.endsWith(Journal.VISIBLE_NAME)) {
+                UnclaimedEntries.erase(disk, copy, marks);
+            } else if (topicOf(disk, copy).filter(purged::contains).isPresent()) {
                 delete(disk, copy);
                 LOG.info("Erased {}, because its topic was purged.", copy);
             }

@@ -13,6 +13,9 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +24,8 @@ import org.jspecify.annotations.Nullable;
  * acknowledged records. Blocks; not thread-safe.
  */
 public final class UnclaimedEntries {
+    private static final Pattern NAME = Pattern.compile("\\d{20}\\.(\\p{XDigit}{16})\\.log");
+
     private final Disk disk;
     private final Path logDirectory;
     private final long nowMs;
@@ -56,6 +61,17 @@ public final class UnclaimedEntries {
             disk.syncDirectory(copy.directory);
         }
         return Optional.ofNullable(copy.directory);
+    }
+
+    /** Durably deletes the files in a quarantined journal whose tickets have one of these {@linkplain JournalTicket#markOf marks}. */
+    static void erase(Disk disk, Path copies, Set<Integer> marks) throws IOException {
+        for (Path file : disk.list(copies)) {
+            Matcher name = NAME.matcher(String.valueOf(file.getFileName()));
+            if (name.matches() && marks.contains(JournalTicket.markOf(HexFormat.fromHexDigitsToLong(name.group(1))))) {
+                disk.delete(file);
+                disk.syncDirectory(copies);
+            }
+        }
     }
 
     private void add(long ticket, long baseOffset, int position, ByteBuffer bytes) throws IOException {

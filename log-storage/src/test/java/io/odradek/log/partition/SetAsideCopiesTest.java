@@ -48,7 +48,7 @@ final class SetAsideCopiesTest {
         Set<Path> kept = new HashSet<>(setAside(NAMESAKE));
         kept.add(withSegment(Quarantine.createFor(disk, LOG, 1)));
 
-        SetAsideCopies.erase(disk, ROOT, PURGED::equals);
+        SetAsideCopies.erase(disk, ROOT, Set.of(PURGED));
 
         assertEquals(kept, disk.files().stream().map(Path::getParent).collect(Collectors.toSet()));
     }

@@ -7,7 +7,9 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.HashTreePMap;
 import org.pcollections.HashTreePSet;
@@ -122,6 +124,13 @@ public record DeletedTopics(
         return deleted.purgedMs.containsKey(id)
                 && !deleted.byId.containsKey(id)
                 && image.topic(id).isEmpty();
+    }
+
+    /** The topics that are {@linkplain #isPurged purged}. */
+    public static Set<UUID> purged(ClusterImage image) {
+        return image.deletedTopics().purgedMs.keySet().stream()
+                .filter(id -> isPurged(image, id))
+                .collect(Collectors.toSet());
     }
 
     /** The effective {@link DeletedTopicKeys#RETENTION_MS}, as every node can tell it from the metadata. */

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,9 +33,17 @@ public final class JournalManager {
     private final LogDirectories directories;
     private final LogDirThreads io;
     private final Shard control;
+    private final Consumer<LogDirectory> onQuarantined;
     private final Map<Journal, JournalQueue> queues = new HashMap<>();
 
-    JournalManager(Disk disk, LogDirectories directories, Shard control, LogDirThreads io) {
+    /** @param onQuarantined told on the control event loop when a directory's recovery has quarantined all that it will */
+    JournalManager(
+            Disk disk,
+            LogDirectories directories,
+            Shard control,
+            LogDirThreads io,
+            Consumer<LogDirectory> onQuarantined) {
+        this.onQuarantined = onQuarantined;
         this.control = control;
         this.disk = disk;
         this.directories = directories;
@@ -68,6 +77,7 @@ public final class JournalManager {
         }
         try {
             quarantineUnclaimed(directory);
+            control.execute(() -> onQuarantined.accept(directory));
             directory
                     .journal()
                     .begin(config.of(directory.id()), io.of(directory.path()), e -> directories.fail(directory, e));

@@ -12,7 +12,8 @@ import io.odradek.log.partition.OpenInfo;
 import io.odradek.log.partition.PartitionLog;
 import io.odradek.log.shard.Shard;
 import java.io.IOException;
-import java.util.List;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.function.Consumer;
@@ -91,7 +92,7 @@ public final class LogStore {
     private final DataFormatUpdater formats;
     private final RetainedLogs retained;
     private final StrayPartitionHandler strays;
-    private final List<PurgedTopicEraser> erasers;
+    private final Map<LogDirectory, PurgedTopicEraser> erasers = new LinkedHashMap<>();
     private final LogOpenProgressLogger progress;
     private final PartitionTaskSerializer serializer = new PartitionTaskSerializer();
     private boolean opensStopped;
@@ -114,7 +115,15 @@ public final class LogStore {
         this.checkpoints = new CheckpointWriter(disk, directories, assignments, control, io);
         this.futures = new FutureLogManager(disk, directories, partitions, assignments, checkpoints, control, io);
         this.suspendedLogs = new SuspendedLogWorker(disk, directories, checkpoints, control, io);
-        this.journals = new JournalManager(disk, directories, control, io);
+        directories
+                .all()
+                .forEach(each -> erasers.put(each, new PurgedTopicEraser(disk, directories, each, control, io)));
+        this.journals = new JournalManager(
+                disk,
+                directories,
+                control,
+                io,
+                each -> Objects.requireNonNull(erasers.get(each)).onRecovered());
         this.startup =
                 new StartupRecovery(directories, partitions, assignments, serializer, recovered, journals, control, io);
         this.retained =
@@ -130,9 +139,6 @@ public final class LogStore {
                 serializer,
                 control,
                 io);
-        this.erasers = directories.all().stream()
-                .map(directory -> new PurgedTopicEraser(disk, directories, directory, control, io))
-                .toList();
         this.formats = new DataFormatUpdater(directories, partitions, io);
         this.progress = new LogOpenProgressLogger(control);
     }
@@ -201,7 +207,7 @@ public final class LogStore {
 
     /** See {@link PurgedTopicEraser#onMetadata}. */
     public void eraseDeletedTopics(ImageDelta delta, boolean incremental) {
-        erasers.forEach(eraser -> eraser.onMetadata(delta, incremental));
+        erasers.values().forEach(eraser -> eraser.onMetadata(delta, incremental));
     }
 
     /** Renames the partition directories that the metadata does not assign to this broker, and deletes those of purged topics. */
@@ -218,7 +224,7 @@ public final class LogStore {
     public void stopOpening() {
         opensStopped = true;
         partitions.stopRepeating();
-        erasers.forEach(PurgedTopicEraser::stop);
+        erasers.values().forEach(PurgedTopicEraser::stop);
     }
 
     /** A method that opens a log. */

@@ -148,6 +148,7 @@ final class PartitionDirOperations {
             PartitionLog opened = owner.isEmpty()
                     ? PartitionLog.create(disk, path, topicId, config, info, directory.journal(), now)
                     : PartitionLog.open(disk, path, config, info, directory.journal(), now);
+            opened.markJournalEntries(topicId);
             return new LogOpenResult.Ready(opened, watermark);
         } catch (IOException e) {
             directories.check(directory, e);

@@ -14,14 +14,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Erases what deleted topics leave in one log directory beside their replicas: journal entries, and after a purge also stray
- * directories and quarantined records. Journal entries go at the deletion already, because after a crash they would be
- * quarantined without their topic id. Confined to the control event loop.
+ * Erases what purged topics leave in one log directory beside their replicas: journal entries, stray
+ * directories and quarantined records. Confined to the control event loop.
  */
 final class PurgedTopicEraser {
     private static final Logger LOG = LoggerFactory.getLogger(PurgedTopicEraser.class);
 
-    /** Lets the topics' logs close first, and a series of deletions share one round. */
+    /** Lets the topics' logs close first, and a series of purges share one round. */
     private static final long DELAY_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     private static final long POLL_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -52,9 +51,13 @@ final class PurgedTopicEraser {
         image = delta.after();
         boolean purged = delta.deletedTopics().stream().anyMatch(id -> DeletedTopics.isPurged(image, id));
         copiesDue |= purged;
-        journalDue |= incremental
-                && (purged
-                        || delta.topics().values().stream().anyMatch(topic -> topic.kind() == ImageDelta.Kind.REMOVED));
+        journalDue |= incremental && purged;
+        scheduleRound();
+    }
+
+    /** Recovery may have quarantined records after the last round. */
+    void onRecovered() {
+        copiesDue |= !image.deletedTopics().purgedMs().isEmpty();
         scheduleRound();
     }
 
@@ -92,7 +95,7 @@ final class PurgedTopicEraser {
     /** Runs on an I/O thread. */
     private void eraseCopies(ClusterImage known) {
         try {
-            SetAsideCopies.erase(disk, directory.path(), id -> DeletedTopics.isPurged(known, id));
+            SetAsideCopies.erase(disk, directory.path(), DeletedTopics.purged(known));
             control.execute(() -> {
                 warned = false;
                 endRound();
