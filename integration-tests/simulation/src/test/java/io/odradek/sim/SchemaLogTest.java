@@ -195,7 +195,6 @@ final class SchemaLogTest {
         script.alter("cleanup.policy", "compact");
         script.append(log, 0, "a");
         for (String[] config : new String[][] {
-            {"cleanup.policy", "compact,delete", "compact"},
             {"delete.retention.ms", "1000", "86400000"},
             {"delivery.delay.ms", "1000", "0"}
         }) {
@@ -246,6 +245,23 @@ final class SchemaLogTest {
         script.append(script.open(2), 0, "other");
         assertTrue(script.failure(log.append(1, records("x"))).contains("replaced"));
         assertTrue(log.replaced().isDone());
+    }
+
+    @Test
+    void aPolicyThatDeletesSchemasIsRefusedAndOneThatDidCountsAsALoss() {
+        Script script = new Script(Map.of());
+        TopicSchemaLog log = script.open(1);
+        script.cluster.createTopic(TOPIC, 1, 3, Map.of());
+        script.alter("segment.ms", "3600000");
+        assertEquals(0, log.idEpoch());
+        script.alter("cleanup.policy", "compact");
+        script.append(log, 0, "a");
+        assertEquals(1, log.idEpoch());
+
+        script.alter("cleanup.policy", "compact,delete");
+        script.alter("cleanup.policy", "compact");
+        script.append(log, 1, "b");
+        assertEquals(1, log.idEpoch());
     }
 
     @Test

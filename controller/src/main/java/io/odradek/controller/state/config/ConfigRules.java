@@ -18,6 +18,7 @@ import io.odradek.config.node.UnknownConfigKeys;
 import io.odradek.config.security.TlsKeys;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.ConfigResource;
+import io.odradek.controller.image.SchemasTopic;
 import io.odradek.controller.state.context.CommandContext;
 import io.odradek.controller.state.context.ItemRejectedException;
 import io.odradek.wire.api.ErrorCode;
@@ -125,6 +126,12 @@ public final class ConfigRules {
     public static List<MetadataRecord> validateTopic(
             CommandContext context, ClusterImage image, String topic, Map<String, String> configs)
             throws ItemRejectedException {
+        if (topic.equals(SchemasTopic.NAME)
+                && SchemasTopic.isOnlyCompacted(image.configsOf(ConfigResource.topic(topic)))
+                && !SchemasTopic.isOnlyCompacted(configs)) {
+            throw invalid("The cleanup.policy of " + topic
+                    + " must stay compact: retention would delete schemas that records still need.");
+        }
         List<MetadataRecord> features = new ArrayList<>(TieredTopicRules.validate(context, image, topic, configs));
         features.addAll(SchemaValidationFeature.validateTopic(context, image, topic, configs));
         features.addAll(RackRulesFeature.validate(context, image, ConfigResource.topic(topic), configs));

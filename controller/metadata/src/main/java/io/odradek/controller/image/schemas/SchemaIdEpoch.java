@@ -1,5 +1,6 @@
 package io.odradek.controller.image.schemas;
 
+import io.odradek.config.TopicKeys;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.ConfigResource;
 import io.odradek.controller.image.ImageRecords;
@@ -33,12 +34,23 @@ public final class SchemaIdEpoch {
         return Integer.parseInt(image.configsOf(RESOURCE).getOrDefault(LOSSES, "0"));
     }
 
-    /** The record to commit with {@code batch} if that deletes the topic, or elects a replica that may lack records. */
+    /**
+     * The record to commit with {@code batch} if that deletes the topic, elects a replica that may lack records, or
+     * changes a cleanup policy under which retention may have deleted some.
+     */
     public static Optional<MetadataRecord> onBatch(ClusterImage before, List<MetadataRecord> batch) {
         return before.topic(SchemasTopic.NAME)
                 .map(topic -> Uuids.toProto(topic.id()))
-                .filter(id -> batch.stream().anyMatch(record -> mayLoseRecords(record, id)))
+                .filter(id ->
+                        batch.stream().anyMatch(record -> mayLoseRecords(record, id) || endsRetention(before, record)))
                 .map(_ -> ImageRecords.config(RESOURCE, LOSSES, Integer.toString(losses(before) + 1)));
+    }
+
+    private static boolean endsRetention(ClusterImage before, MetadataRecord record) {
+        ConfigResource topic = ConfigResource.topic(SchemasTopic.NAME);
+        return record.getConfig().getKey().equals(TopicKeys.CLEANUP_POLICY.name())
+                && ConfigResource.of(record.getConfig()).filter(topic::equals).isPresent()
+                && !SchemasTopic.isOnlyCompacted(before.configsOf(topic));
     }
 
     private static boolean mayLoseRecords(MetadataRecord record, Uuid topicId) {
