@@ -167,7 +167,7 @@ public final class DeletedTopicRecords {
         return records;
     }
 
-    private static MetadataRecord topic(DeletedTopic topic) {
+    public static MetadataRecord topic(DeletedTopic topic) {
         DeletedTopicRecord.Builder value = DeletedTopicRecord.newBuilder()
                 .setName(topic.name())
                 .setDeletedMs(topic.deletedMs())

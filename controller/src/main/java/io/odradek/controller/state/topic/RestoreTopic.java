@@ -125,8 +125,11 @@ public final class RestoreTopic {
         if (readers.wouldGrow(deleted.name(), request.name())) {
             throw newReader("may not read '%s'".formatted(deleted.name()));
         }
-        if (deleted.readers() != null && readers.wouldGrowSince(deleted.readers(), deleted.name(), request.name())) {
-            throw newReader("could not read '%s' when it was deleted".formatted(deleted.name()));
+        if (readers.wouldGrowSince(deleted.readers(), deleted.name(), request.name())) {
+            throw newReader((deleted.readers() == null
+                            ? "is not known to have read '%s'"
+                            : "could not read '%s' when it was deleted")
+                    .formatted(deleted.name()));
         }
     }
 

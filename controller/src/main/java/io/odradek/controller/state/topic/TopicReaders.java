@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Compares who may read topics, by the ACLs of their names. It errs towards finding a new reader: a host range counts
@@ -58,8 +59,15 @@ final class TopicReaders {
         return exceeds(of(to), of(from));
     }
 
-    /** Whether some client may read {@code to} who could not read {@code from} when {@code stored} was taken. */
-    boolean wouldGrowSince(TopicReadersRecord stored, String from, String to) {
+    /**
+     * Whether some client may read {@code to} who could not read {@code from} when {@code stored} was taken.
+     *
+     * @param stored null if the release that deleted the topic did not record its readers
+     */
+    boolean wouldGrowSince(@Nullable TopicReadersRecord stored, String from, String to) {
+        if (stored == null) {
+            return !acls.isEmpty() && exceeds(of(to), listed(matching(ANY_TOPIC)));
+        }
         if (stored.getDigest().isEmpty()) {
             return exceeds(of(to), stored);
         }

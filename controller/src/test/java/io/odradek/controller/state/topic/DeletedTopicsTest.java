@@ -383,6 +383,41 @@ final class DeletedTopicsTest {
     }
 
     @Test
+    void aTopicWhoseReadersWereNotRecordedIsShownToNobodyNew() {
+        DeletedTopicAddress topic = createAndDelete("t");
+        harness.run((_, _, _) -> Decision.of(List.of(withoutReaders(topic)), true));
+        addAcls("+ anna t");
+        assertEquals(ErrorCode.POLICY_VIOLATION, restore(topic, "t", Map.of()));
+        assertEquals(ErrorCode.NONE, restore(topic, "t-restored", Map.of()));
+    }
+
+    @Test
+    void unrecordedReadersDoNotMatterWithoutAcls() {
+        harness = cluster(Map.of("allow.everyone.if.no.acl.found", "true"));
+        DeletedTopicAddress topic = createAndDelete("t");
+        harness.run((_, _, _) -> Decision.of(List.of(withoutReaders(topic)), true));
+        assertEquals(ErrorCode.NONE, restore(topic, "t", Map.of()));
+    }
+
+    /** The record of a deleted topic as 0.5.0 wrote it. */
+    private MetadataRecord withoutReaders(DeletedTopicAddress address) {
+        DeletedTopic topic = harness.image().deletedTopics().retained(address).orElseThrow();
+        return DeletedTopicRecords.topic(new DeletedTopic(
+                topic.id(),
+                topic.name(),
+                topic.deletedMs(),
+                topic.expiresMs(),
+                topic.deletionOffset(),
+                topic.partitions(),
+                topic.configs(),
+                topic.formerNames(),
+                null,
+                topic.restoredMs(),
+                topic.replicas(),
+                topic.markers()));
+    }
+
+    @Test
     void anotherNameMustNotHaveMoreReaders() {
         assertFalse(grows(false));
         assertFalse(grows(true));
