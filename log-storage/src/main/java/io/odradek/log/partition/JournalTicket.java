@@ -35,10 +35,12 @@ public final class JournalTicket {
     private OptionalLong held = OptionalLong.empty();
     private int topicMark;
 
-    /** Where the last flush ended. */
-    private SegmentPosition durable = new SegmentPosition(-1, 0);
+    /** The segment in which the last flush ended. */
+    private long durableBase = -1;
 
-    /** How many ranges have been created since {@link #durable} changed. */
+    private int durablePosition;
+
+    /** How many ranges have been created since {@link #durablePosition} changed. */
     private int ranges;
 
     /** The segment with bytes that are durable only in the journal. After a roll, the next flush fsyncs it. */
@@ -129,19 +131,19 @@ public final class JournalTicket {
     boolean hasUnflushedRange(Segment active) {
         return journal != null
                 && held.isPresent()
-                && durable.baseOffset == active.baseOffset()
-                && active.sizeInBytes() > durable.position
-                && ranges <= Math.min(LEAD_BYTES, durable.position)
+                && durableBase == active.baseOffset()
+                && active.sizeInBytes() > durablePosition
+                && ranges <= Math.min(LEAD_BYTES, durablePosition)
                 && journal.takes(active.sizeInBytes() - rangeStart());
     }
 
     private int rangeStart() {
-        return Math.max(0, durable.position - LEAD_BYTES) + ranges;
+        return Math.max(0, durablePosition - LEAD_BYTES) + ranges;
     }
 
     /** The bytes of the segment that no completed flush covers. */
     int unflushedBytes(Segment active) {
-        return active.sizeInBytes() - (durable.baseOffset == active.baseOffset() ? durable.position : 0);
+        return active.sizeInBytes() - (durableBase == active.baseOffset() ? durablePosition : 0);
     }
 
     /** Whether an fsync of the segment is expected to cost less than a second copy of its unflushed bytes. */
@@ -189,16 +191,14 @@ public final class JournalTicket {
 
     /** Records that the log is durable in the journal up to {@code end}. */
     void journaled(SegmentPosition end) {
-        if (end.position > durable.position) { // Overlapping flushes complete in any order.
-            durable = end;
-            ranges = 0;
+        if (end.position > durablePosition) { // Overlapping flushes complete in any order.
+            moveTo(end);
         }
     }
 
     /** Records that the log's own files are durable up to {@code end} and that {@code change} was applied. */
     void synced(SegmentPosition end, Change change) {
-        durable = end;
-        ranges = 0;
+        moveTo(end);
         if (journal != null && unsynced != null) {
             journal.synced(unsynced);
         }
@@ -206,6 +206,12 @@ public final class JournalTicket {
         if (change.changesDirectory()) {
             held = change.issued;
         }
+    }
+
+    private void moveTo(SegmentPosition end) {
+        durableBase = end.baseOffset;
+        durablePosition = end.position;
+        ranges = 0;
     }
 
     /** Undoes the change of a flush that failed on a full disk or was overtaken by a truncation. */
