@@ -11,10 +11,16 @@ import io.odradek.config.key.ConfigKey;
 import io.odradek.config.key.ConfigType;
 import io.odradek.config.key.ValueRule;
 import java.util.List;
+import java.util.Map;
 
 /** The config keys of log directories and log storage, including the broker-wide defaults of topic configs. */
 public final class LogKeys {
     private LogKeys() {}
+
+    /** The log directories that a node with these properties has. */
+    public static List<String> logDirsIn(Map<String, String> properties) {
+        return properties.containsKey(LOG_DIRS.name()) ? LOG_DIRS.in(properties) : List.of(LOG_DIR.in(properties));
+    }
 
     public static final ConfigKey<String> LOG_DIR =
             ofString("log.dir", "/tmp/kafka-logs", "The log directory, if log.dirs is not set.");

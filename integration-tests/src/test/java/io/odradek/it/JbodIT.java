@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.it.cluster.Await;
 import io.odradek.it.cluster.ClusterSpec;
+import io.odradek.it.cluster.Command;
 import io.odradek.it.cluster.NodeProcess;
 import io.odradek.it.cluster.ProcessCluster;
 import io.odradek.it.cluster.Tools;
@@ -190,7 +191,9 @@ final class JbodIT {
     @Order(3)
     void newReplicasAvoidCordonedDirectories() throws Exception {
         NodeProcess node = cluster.node(1);
-        cordon(secondLogDir(node).toString());
+        Command.Result typo = cordon(secondLogDir(node) + "x");
+        assertTrue(typo.toString().contains("this broker's log directories"), typo::toString);
+        cordon(secondLogDir(node).toString()).ok();
         Await.until("new replicas are only in the other directory", TIMEOUT, () -> {
             String topic = "beside-" + System.nanoTime();
             cluster.createTopic(topic, 2, 3, Map.of());
@@ -198,7 +201,7 @@ final class JbodIT {
             return !Files.exists(secondLogDir(node).resolve(topic + "-0"))
                     && !Files.exists(secondLogDir(node).resolve(topic + "-1"));
         });
-        cordon("*");
+        cordon("*").ok();
         Await.until("new replicas are only on the other brokers", TIMEOUT, () -> {
             String topic = "elsewhere-" + System.nanoTime();
             cluster.createTopic(topic, 3, 2, Map.of());
@@ -208,16 +211,15 @@ final class JbodIT {
         });
     }
 
-    private void cordon(String directories) {
-        tools.command(
+    private Command.Result cordon(String directories) {
+        return tools.command(
                         "kafka-configs.sh",
                         "--alter",
                         "--broker",
                         "1",
                         "--add-config",
                         "cordoned.log.dirs=" + directories)
-                .run()
-                .ok();
+                .run();
     }
 
     private void moveByCommand(NodeProcess node, Set<Integer> partitions, Path to) throws IOException {

@@ -2,6 +2,7 @@ package io.odradek.config.node;
 
 import io.odradek.common.objectstore.StoreProperties;
 import io.odradek.config.BrokerKeys;
+import io.odradek.config.LogKeys;
 import io.odradek.config.NodeKeys;
 import io.odradek.config.SchemaKeys;
 import io.odradek.config.key.ConfigException;
@@ -65,6 +66,9 @@ public final class BrokerConfig {
                         .ifPresent(base -> SecurityKeyRules.check(name, base, isImplemented(name), properties));
                 Optional.ofNullable(BrokerKeys.find(name))
                         .flatMap(key -> key.validationError(value))
+                        .or(() -> name.equals(LogKeys.CORDONED.name())
+                                ? Cordons.problem(value, properties)
+                                : Optional.empty())
                         .ifPresent(problem -> problems.put(name, problem));
             } catch (ConfigException e) {
                 problems.put(name, String.valueOf(e.getMessage()));

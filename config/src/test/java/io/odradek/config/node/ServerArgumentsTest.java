@@ -92,6 +92,14 @@ final class ServerArgumentsTest {
     }
 
     @Test
+    void aCordonMustNameALogDirectory() throws IOException {
+        String file = write("log.dirs=/a,/b\ncordoned.log.dirs=/b/,/c\n");
+        assertTrue(refusal(file).startsWith(file + ", line 2: cordoned.log.dirs contains '/c'"));
+        assertEquals(
+                List.of(), ServerArguments.parse(file).problems(Map.of("log.dir", "/c", "cordoned.log.dirs", "/c/,*")));
+    }
+
+    @Test
     void anAddressIsNeverFreeText() {
         List<String> lenient = BrokerKeys.all().values().stream()
                 .filter(key -> key.doc().contains("host:port")

@@ -67,7 +67,12 @@ record ArchitectureRules(String root) {
      */
     private static final Map<String, List<String>> SHELLS = Map.of(
             "config",
-            List.of("node.ConfiguredLogDirs", "node.LogDirPathWarnings", "node.NodeTopology", "node.ServerArguments"),
+            List.of(
+                    "node.ConfiguredLogDirs",
+                    "node.Cordons",
+                    "node.LogDirPathWarnings",
+                    "node.NodeTopology",
+                    "node.ServerArguments"),
             "broker.replica",
             List.of(
                     "ReplicaContext",

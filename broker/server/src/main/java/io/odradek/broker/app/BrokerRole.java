@@ -2,6 +2,7 @@ package io.odradek.broker.app;
 
 import io.odradek.broker.api.OwnApi;
 import io.odradek.broker.api.StaleMetadataHandler;
+import io.odradek.broker.api.admin.CordonChangeHandler;
 import io.odradek.broker.app.hosted.HostedTools;
 import io.odradek.broker.app.security.AuthorizerSetup;
 import io.odradek.broker.app.security.InterBrokerIdentity;
@@ -229,7 +230,9 @@ final class BrokerRole implements AutoCloseable {
             port.holdConnectionsUntil(CompletableFuture.allOf(
                     caughtUp, MetadataCatchUp.withBrokers(core.view(), plan.nodeId(), core.incarnationId())));
             HandlerRegistry handlers = StaleMetadataHandler.around(
-                    KeystoreChangeHandler.around(core.handlers(), rotation), this::hasCurrentMetadata);
+                    KeystoreChangeHandler.around(
+                            CordonChangeHandler.around(core.handlers(), plan.nodeId(), config.originals()), rotation),
+                    this::hasCurrentMetadata);
             handlers = OwnApi.addTo(handlers, List.of(new HistoryHandler(history.source(transport)).api()));
             HandlerRegistry authorized =
                     AuthorizerSetup.forBroker(config, plan, identity.isBroker(), core.view(), handlers);

@@ -53,10 +53,7 @@ final class ConfigFileCheck {
     private void checkNode(List<String> args, Path workingDirectory, String clusterId) throws IOException {
         ServerArguments arguments = ServerArguments.parse(args.toArray(String[]::new));
         Map<String, String> settings = arguments.unresolved();
-        List<String> logDirs = settings.containsKey(LogKeys.LOG_DIRS.name())
-                ? LogKeys.LOG_DIRS.in(settings)
-                : List.of(LogKeys.LOG_DIR.in(settings));
-        for (String logDir : logDirs) {
+        for (String logDir : LogKeys.logDirsIn(settings)) {
             Optional<MetaProperties> meta = MetaProperties.read(new NioDisk(), workingDirectory.resolve(logDir));
             if (meta.isPresent() && meta.get().clusterId().equals(clusterId)) {
                 var _ = check(arguments);
