@@ -6,6 +6,7 @@ set -euo pipefail
 config=$1
 bin=$(dirname "${BASH_SOURCE[0]}")/../bin
 . "$(dirname "${BASH_SOURCE[0]}")/directories.sh"
+. "$(dirname "${BASH_SOURCE[0]}")/unused.sh"
 # An id is one word that does not begin as an option does.
 asked=$(LC_ALL=C sed 's/[^!-~]//g; s/\\//g; s/^-*//' <<< "${CLUSTER_ID:-${KAFKA_CLUSTER_ID:-${KAFKA_KRAFT_CLUSTER_ID:-}}}")
 
@@ -33,9 +34,11 @@ if [[ -n $cluster && -z $restore ]]; then
   if [ -n "$asked" ] && [ "$asked" != "$cluster" ]; then
     echo "Ignoring the cluster id $asked: the existing data belongs to cluster $cluster." >&2
   fi
+  remember_data "$config" "$directories"
   # A restart need not wait for the command.
   if [ $formatted = yes ]; then exit; fi
 fi
+if [[ -z $cluster && -z $restore ]]; then require_new_node "$config" "$directories"; fi
 users=()
 if [ -r "$config.users" ]; then
   while IFS= read -r line; do users+=(--add-scram "$line"); done < "$config.users"
@@ -46,14 +49,17 @@ if [ -n "$restore" ]; then
   "$bin/kafka-storage.sh" restore -t "$cluster" -c "$config" "${users[@]}" "${options[@]}"
   # As after --list or --dry-run. An empty cluster must not start in the place of the restored one.
   read -r directory <<< "$directories"
-  if [ -r "$directory/meta.properties" ]; then exit; fi
+  if [ -r "$directory/meta.properties" ]; then remember_data "$config" "$directories"; exit; fi
   echo "Nothing was restored, so the node does not start: change ODRADEK_RESTORE." >&2
   exit 1
 fi
 # The arguments are words.
 # shellcheck disable=SC2086
-"$bin/kafka-storage.sh" format --new-node -t "$cluster" -c "$config" "${users[@]}" \
-  ${KAFKA_INITIAL_CONTROLLERS:+--initial-controllers "$KAFKA_INITIAL_CONTROLLERS"} ${STORAGE_FORMAT_ARGS:-} && exit
+if "$bin/kafka-storage.sh" format --new-node -t "$cluster" -c "$config" "${users[@]}" \
+  ${KAFKA_INITIAL_CONTROLLERS:+--initial-controllers "$KAFKA_INITIAL_CONTROLLERS"} ${STORAGE_FORMAT_ARGS:-}; then
+  remember_data "$config" "$directories"
+  exit
+fi
 while read -r directory; do
   while [ -n "$directory" ] && ! [ -e "$directory" ]; do directory=${directory%/*}; done
   if ! [ -w "${directory:-/}" ]; then

@@ -43,8 +43,9 @@ key_of() {
 adopt() {
   if is_no_key "$1"; then return; fi
   key_of "$1"
-  # Often the trace of a variable that Compose could not expand. These defaults delete records, or start another cluster.
-  if [[ -z ${!1} && $REPLY =~ ^(log\.retention\..*|log\.cleanup\.policy|log\.dirs?|metadata\.log\.dir|controller\.quorum\.voters)$ ]]; then
+  # Often the trace of a variable that Compose could not expand. The defaults of these delete data, keep fewer copies, or start another cluster.
+  local limits='.*\.(ms|seconds|minutes|hours|retention\.bytes|enable|factor|replicas|isr|racks|partitions)'
+  if [[ -z ${!1} && $REPLY =~ ^($limits|log\.cleanup\.policy|log\.dirs?|metadata\.log\.dir|controller\.quorum\.voters)$ ]]; then
     refuse "$1 is empty. Give it a value, or remove it if you mean the default."
   fi
   if [[ -n $REPLY && ( -n ${!1} || $REPLY == *ssl.endpoint.identification.algorithm ) ]]; then given[$REPLY]=${!1}; fi

@@ -106,12 +106,26 @@ final class ImageMaintenanceIT {
     @CsvSource({"Yes, is not formatted", "never, must be yes or no"})
     void aBlankVolumeIsNotFormattedIfAVariableForbidsIt(String value, String message) {
         variables.put("KAFKA_SKIP_KRAFT_STORAGE_INIT", value);
+        assertRefusedToFormat("data", message);
+    }
+
+    @Test
+    void aNodeThatHasHadDataDoesNotStartEmpty() throws Exception {
+        assertEquals(0, stopAfter("entrypoint.sh", "Kafka Server started"));
+        assertRefusedToFormat("data/logs", "data is in " + image.resolve("data"));
+        assertRefusedToFormat("\"data\"", "has quotes");
+        Files.move(image.resolve("data"), image.resolve("unmounted"));
+        assertRefusedToFormat("data", "has had data");
+    }
+
+    private void assertRefusedToFormat(String directory, String message) {
+        variables.put("KAFKA_LOG_DIRS", image.resolve(directory).toString());
         var result = Command.of(image.resolve("docker/entrypoint.sh").toString())
                 .environment(variables)
                 .run();
         assertEquals(1, result.status(), result::toString);
         assertTrue(result.err().contains(message), result::toString);
-        assertFalse(Files.exists(image.resolve("data/meta.properties")));
+        assertFalse(Files.exists(image.resolve(directory).resolve("meta.properties")));
     }
 
     private String downgrade() {
