@@ -18,6 +18,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.IntFunction;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -42,7 +43,7 @@ public final class AutoTopicCreator {
     private final int partitions;
     private final short replicationFactor;
     private final ControllerForwarder forwarder;
-    private final Map<String, InternalTopicCreator.TopicSpec> specs;
+    private final Map<String, IntFunction<CreatableTopic>> specs;
     private final Map<String, CompletableFuture<ErrorCode>> inFlight = new ConcurrentHashMap<>();
 
     public AutoTopicCreator(boolean enabled, ControllerForwarder forwarder) {
@@ -57,14 +58,14 @@ public final class AutoTopicCreator {
      * The partition count and replication factor are those set explicitly on this broker; they override the
      * controller's defaults.
      *
-     * @param specs the topics that must not get the defaults, by name
+     * @param specs the topics that must not get the defaults, by name; each depends on the number of brokers
      */
     public AutoTopicCreator(
             boolean enabled,
             int partitions,
             int replicationFactor,
             ControllerForwarder forwarder,
-            Map<String, InternalTopicCreator.TopicSpec> specs) {
+            Map<String, IntFunction<CreatableTopic>> specs) {
         this.specs = specs;
         this.partitions = partitions;
         this.replicationFactor = (short) Math.min(replicationFactor, Short.MAX_VALUE);
@@ -122,9 +123,9 @@ public final class AutoTopicCreator {
     }
 
     private CreatableTopic toCreatable(String name, int brokers) {
-        InternalTopicCreator.TopicSpec spec = specs.get(name);
+        IntFunction<CreatableTopic> spec = specs.get(name);
         return spec != null
-                ? spec.toCreatable(brokers)
+                ? spec.apply(brokers)
                 : CreatableTopic.builder()
                         .name(name)
                         .numPartitions(partitions)

@@ -39,7 +39,7 @@ public final class InternalTopicCreator {
             String replicasKey) {
 
         /** @param brokers the number of registered brokers */
-        CreatableTopic toCreatable(int brokers) {
+        public CreatableTopic toCreatable(int brokers) {
             int factor = allowSingleReplica && brokers == 1 ? 1 : replicas;
             return CreatableTopic.builder()
                     .name(name)

@@ -43,6 +43,7 @@ import io.odradek.broker.share.SharePartitionManager;
 import io.odradek.common.id.ReservedTopics;
 import io.odradek.config.GroupKeys;
 import io.odradek.config.NodeKeys;
+import io.odradek.config.OperationKeys;
 import io.odradek.config.ReplicationKeys;
 import io.odradek.config.ShareKeys;
 import io.odradek.config.TransactionKeys;
@@ -56,10 +57,13 @@ import io.odradek.controller.image.config.TopicConfigs;
 import io.odradek.controller.image.owner.ProducerIdRanges;
 import io.odradek.controller.image.secret.TokenSecret;
 import io.odradek.log.shard.Shard;
+import io.odradek.wire.message.CreateTopicsRequest.CreatableTopic;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Creates the request handlers for all APIs that the broker serves. */
@@ -162,7 +166,7 @@ final class ApiHandlerFactory {
                         ifSet(config, ReplicationKeys.NUM_PARTITIONS),
                         ifSet(config, ReplicationKeys.REPLICATION_FACTOR),
                         forwarder,
-                        Map.of(SchemasTopic.NAME, schemas(config))),
+                        predefinedTopics(config)),
                 nodeId,
                 onTopicRequested));
         handlers.add(new DescribeClusterHandler(view, nodeId));
@@ -177,6 +181,16 @@ final class ApiHandlerFactory {
                 TokenSecret.of(config.get(SecurityKeys.TOKEN_SECRET)).orElse(null)));
         handlers.add(new ApiVersionsHandler(view, controllerClients.clusterId(), nodeId, List.copyOf(handlers)));
         return DisabledProtocolHandler.around(new HandlerRegistry(handlers), config.get(GroupKeys.PROTOCOLS));
+    }
+
+    /** A client may ask for one of these before the node has created it. */
+    private static Map<String, IntFunction<CreatableTopic>> predefinedTopics(BrokerConfig config) {
+        Map<String, IntFunction<CreatableTopic>> topics = new HashMap<>();
+        topics.put(SchemasTopic.NAME, schemas(config)::toCreatable);
+        config.get(OperationKeys.INITIAL_TOPICS).stream()
+                .map(InitialTopics::parse)
+                .forEach(topic -> topics.put(topic.name(), _ -> topic));
+        return topics;
     }
 
     private static int ifSet(BrokerConfig config, ConfigKey<Integer> key) {

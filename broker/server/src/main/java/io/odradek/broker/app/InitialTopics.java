@@ -29,7 +29,7 @@ final class InitialTopics {
         entries.forEach(entry -> missing.add(parse(entry)));
     }
 
-    private static CreatableTopic parse(String entry) {
+    static CreatableTopic parse(String entry) {
         String[] parts = (entry + ":::").split(":", -1);
         String policy = parts[3];
         return CreatableTopic.builder()
