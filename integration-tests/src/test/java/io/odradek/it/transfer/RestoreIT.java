@@ -246,8 +246,11 @@ final class RestoreIT {
             write(cluster, partitions, "lost");
             Set<Integer> otherIds = new HashSet<>(Set.of(register(cluster, ":.other:lost")));
             ids.add(register(cluster, "lost"));
-            running.assign(partitions);
-            running.seekToBeginning(partitions);
+            var late = new TopicPartition("late", 0);
+            cluster.createTopic(late.topic(), 1, 2, Map.of());
+            write(cluster, List.of(late), "lost");
+            running.assign(Stream.concat(partitions.stream(), Stream.of(late)).toList());
+            running.seekToBeginning(running.assignment());
             awaitRecords(running, "lost");
 
             byte[] index = Files.readAllBytes(
@@ -286,6 +289,8 @@ final class RestoreIT {
                     awaitRecords(seeking, name);
                 }
                 if (name.equals("first")) {
+                    cluster.createTopic(late.topic(), 1, 2, Map.of());
+                    write(cluster, List.of(late), name);
                     awaitRecords(running, name);
                 }
                 assertTrue(ids.add(register(cluster, name)), ids::toString);

@@ -12,6 +12,7 @@ public final class RecoveryGeneration {
     public static final int MAX = 999;
 
     private static final long OFFSETS_PER_GENERATION = 1_000_000_000_000L;
+    private static final int EPOCHS_PER_GENERATION = 2_000_000;
     private static final Pattern HISTORY_ID = Pattern.compile("recovery-([1-9]\\d{0,2})-.+");
 
     private RecoveryGeneration() {}
@@ -28,6 +29,11 @@ public final class RecoveryGeneration {
 
     public static long firstOffset(int generation) {
         return generation * OFFSETS_PER_GENERATION;
+    }
+
+    /** The lowest leader epoch of a generation's partitions. Clients may remember those of the generations before. */
+    public static int firstEpoch(int generation) {
+        return generation * EPOCHS_PER_GENERATION;
     }
 
     /** The generation that a metadata offset belongs to; 0 for a value that no log can have. */

@@ -24,6 +24,7 @@ import io.odradek.controller.state.context.PolicyVerdicts;
 import io.odradek.controller.state.context.ReplicationRules;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.control.metadata.MetadataRecord;
+import io.odradek.wire.offline.RecoveryGeneration;
 import io.odradek.wire.plugin.PolicyPlugin;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -260,6 +261,8 @@ public record CreateTopics(List<NewTopic> topics, boolean validateOnly, long wal
             List<Integer> replicas,
             List<DeletedTopic> namesakes) {
         List<Integer> isr = replicas.stream().filter(context::isActive).toList();
+        // A restore or recovery may have lost a topic of this name. A higher epoch makes its consumers rewind.
+        int lostEpochs = RecoveryGeneration.firstEpoch(RecoveryGeneration.ofOffset(context.nextOffset()));
         return new PartitionImage(
                 partition,
                 replicas,
@@ -269,7 +272,7 @@ public record CreateTopics(List<NewTopic> topics, boolean validateOnly, long wal
                 List.of(),
                 List.of(),
                 isr.isEmpty() ? NO_LEADER : isr.getFirst(),
-                DeletedTopicRetention.firstLeaderEpoch(namesakes, partition),
+                Math.max(lostEpochs, DeletedTopicRetention.firstLeaderEpoch(namesakes, partition)),
                 0,
                 false,
                 logDirPlacement.of(replicas));

@@ -15,7 +15,6 @@ import java.util.stream.IntStream;
  */
 public record RecoveryCounters(int generation, int term, int leaderEpoch, long nextProducerId) {
     private static final long EPOCH_MARGIN = 1_000_000;
-    private static final long EPOCHS_PER_GENERATION = 2 * EPOCH_MARGIN;
 
     /** Where an import from ZooKeeper starts. */
     private static final long FIRST_PRODUCER_ID = 1L << 48;
@@ -80,7 +79,7 @@ public record RecoveryCounters(int generation, int term, int leaderEpoch, long n
     }
 
     private static int epochAbove(long found, int generation) {
-        long epoch = Math.max(found + EPOCH_MARGIN, generation * EPOCHS_PER_GENERATION);
+        long epoch = Math.max(found + EPOCH_MARGIN, RecoveryGeneration.firstEpoch(generation));
         if (generation > RecoveryGeneration.MAX || epoch > Integer.MAX_VALUE - EPOCH_MARGIN) {
             throw new CommandException(
                     "The epochs are exhausted (epoch %d, recovery %d): look for a corrupt leader-epoch-checkpoint or .served-offset file, and move it away."
