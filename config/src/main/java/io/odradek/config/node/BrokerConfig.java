@@ -1,5 +1,6 @@
 package io.odradek.config.node;
 
+import java.util.regex.Pattern;
 import io.odradek.common.objectstore.StoreProperties;
 import io.odradek.config.BrokerKeys;
 import io.odradek.config.LogKeys;
@@ -28,6 +29,9 @@ import org.jspecify.annotations.Nullable;
  * {@link NodeTopology} derives the settings that depend on several keys.
  */
 public final class BrokerConfig {
+    /** Names such as {@code CN=Broker #1} have none. */
+    private static final Pattern COMMENT = Pattern.compile("\\s#(?!\\d)");
+
     private final Map<String, String> originals;
     private final Map<String, String> given;
     private final Map<String, Object> values;
@@ -65,7 +69,7 @@ public final class BrokerConfig {
                 SecurityKeyRules.baseOf(name)
                         .ifPresent(base -> SecurityKeyRules.check(name, base, isImplemented(name), properties));
                 Optional.ofNullable(BrokerKeys.find(name))
-                        .flatMap(key -> key.validationError(value))
+                        .flatMap(key -> key.validationError(value).or(() -> trailingComment(key, value)))
                         .or(() -> name.equals(LogKeys.CORDONED.name())
                                 ? Cordons.problem(value, properties)
                                 : Optional.empty())
@@ -75,6 +79,14 @@ public final class BrokerConfig {
             }
         });
         return problems;
+    }
+
+    /** A key that takes any text would make the comment part of a name or path. */
+    private static Optional<String> trailingComment(ConfigKey<?> key, String value) {
+        return key.sensitive() || key.is(Trait.WITHOUT_EFFECT) || !COMMENT.matcher(value).find()
+                ? Optional.empty()
+                : Optional.of("%s is '%s': the # and what follows would be part of the value."
+                        .formatted(key.name(), ConfigKey.displayValue(value)));
     }
 
     private static boolean isImplemented(String name) {

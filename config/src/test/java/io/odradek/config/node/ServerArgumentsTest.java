@@ -110,6 +110,20 @@ final class ServerArgumentsTest {
         assertEquals(List.of(), lenient);
     }
 
+    @Test
+    void onlyAPasswordMayLookLikeAComment() {
+        List<String> lenient = BrokerKeys.all().values().stream()
+                .filter(key -> !key.sensitive() && !key.is(ConfigKey.Trait.WITHOUT_EFFECT))
+                .map(ConfigKey::name)
+                .filter(name ->
+                        BrokerConfig.problems(Map.of(name, "User:a # moved")).isEmpty())
+                .toList();
+        assertEquals(List.of(), lenient);
+        assertEquals(
+                Map.of(),
+                BrokerConfig.problems(Map.of("super.users", "User:CN=Broker #1", "ssl.key.password", "a #b")));
+    }
+
     /** Empty only for a key that takes any text. */
     private static List<String> malformedValues(ConfigKey<?> key) {
         String valid = key.defaultText() == null ? "1" : key.defaultText();

@@ -92,21 +92,29 @@ final class StaticRackRules {
                 rackOf);
     }
 
-    /** Refuses a starting broker whose file has a rule that would become the default and block writes. Brokers of every release then exit. */
+    /**
+     * Refuses a starting broker whose file would block writes: by another rack, or by a rule that would become the default. Brokers of every
+     * release then exit.
+     */
     static Optional<ApiError> refusal(CommandContext context, BrokerRegistration broker, Map<String, String> configs) {
         ClusterImage image = context.image();
-        Map<String, String> rules = RackKeys.rulesIn(configs);
-        rules.keySet().removeAll(image.configsOf(ConfigResource.brokerDefault()).keySet());
-        if (rules.isEmpty()
-                || broker.previousBrokerEpoch() >= 0
-                || !broker.clusterId().equals(image.clusterId())) {
+        if (broker.previousBrokerEpoch() >= 0 || !broker.clusterId().equals(image.clusterId())) {
             return Optional.empty();
         }
-        return blockedPartition(context, rules, id -> id == broker.brokerId() ? broker.rack() : image.rackOf(id))
+        IntFunction<String> rackOf = id -> id == broker.brokerId() ? broker.rack() : image.rackOf(id);
+        String formerRack = image.rackOf(broker.brokerId());
+        Optional<String> byRack = formerRack.isEmpty() || formerRack.equals(broker.rack())
+                ? Optional.empty()
+                : RackAssignments.obstacleToRacks(context, rackOf)
+                        .map(reason -> "in another rack than %s. %s".formatted(formerRack, reason));
+        Map<String, String> rules = RackKeys.rulesIn(configs);
+        rules.keySet().removeAll(image.configsOf(ConfigResource.brokerDefault()).keySet());
+        return byRack.or(() -> rules.isEmpty()
+                        ? Optional.empty()
+                        : blockedPartition(context, rules, rackOf)
+                                .map(reason -> "with min.insync.racks in its server.properties; remove it for now. " + reason))
                 .map(reason -> new ApiError(
-                        ErrorCode.UNSUPPORTED_VERSION,
-                        "Broker %d cannot start with min.insync.racks in its server.properties; remove it for now. %s"
-                                .formatted(broker.brokerId(), reason)));
+                        ErrorCode.UNSUPPORTED_VERSION, "Broker %d cannot start %s".formatted(broker.brokerId(), reason)));
     }
 
     boolean isDue(CommandContext context) {

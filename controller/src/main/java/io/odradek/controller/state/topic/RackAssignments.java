@@ -67,6 +67,19 @@ public final class RackAssignments {
                 .findFirst();
     }
 
+    /** Why brokers must not get the racks of {@code rackOf}, if a topic that has enough racks now would have too few. */
+    public static Optional<String> obstacleToRacks(CommandContext context, IntFunction<String> rackOf) {
+        return context.image().topics().values().stream()
+                .sorted(Comparator.comparing(TopicImage::name))
+                .flatMap(topic -> {
+                    ReplicationRules rules = context.configs().replicationRules(topic.name());
+                    return obstacleIn(rackOf, topic, rules)
+                            .filter(_ -> obstacleIn(context.image()::rackOf, topic, rules).isEmpty())
+                            .stream();
+                })
+                .findFirst();
+    }
+
     private static boolean isStricter(ReplicationRules after, ReplicationRules before) {
         int minRacks = after.isr().minRacks();
         return minRacks > before.isr().minRacks() || (minRacks > 1 && before.rackFallback() && !after.rackFallback());

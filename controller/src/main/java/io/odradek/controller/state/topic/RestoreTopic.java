@@ -86,6 +86,12 @@ public final class RestoreTopic {
         Map<String, String> configs = configs();
         List<MetadataRecord> records =
                 new ArrayList<>(ConfigRules.validateTopic(context, image, request.name(), configs));
+        RackAssignments.checkNew(
+                context,
+                request.name(),
+                context.configs().replicationRules(request.name()).overriddenBy(configs),
+                deleted.partitions().stream().map(Reassignments::target).toList(),
+                ErrorCode.INVALID_REPLICA_ASSIGNMENT);
         ConfigResource resource = ConfigResource.topic(request.name());
         if (!configs.isEmpty()) {
             policies.check(resource, configs);

@@ -285,6 +285,16 @@ final class RackRulesTest {
         assertEquals(ApiError.NONE, startWithRule(2, "b"));
     }
 
+    @Test
+    void aBrokerDoesNotStartInARackThatBlocksAPartition() {
+        set(ConfigResource.brokerDefault(), MIN_RACKS, "2");
+        harness.create("t", 1, 3);
+        kill(3);
+        assertTrue(startWithRule(3, "a").message().contains("t-0"));
+        assertTrue(startWithRule(3, "").message().contains("t-0"));
+        assertEquals(ApiError.NONE, startWithRule(3, "c"));
+    }
+
     private ApiError startWithRule(int id, String rack) {
         var registration = harness.registration(id, rack, new UUID(id, ++streams), -1);
         return harness.run(ControllerState.register(registration, List.of(), 0, Map.of(MIN_RACKS, "2")))

@@ -418,6 +418,12 @@ final class DeletedTopicsTest {
     }
 
     @Test
+    void aTopicIsNotRestoredIntoTooFewRacks() {
+        DeletedTopicAddress topic = createAndDelete("t");
+        assertEquals(ErrorCode.INVALID_REPLICA_ASSIGNMENT, restore(topic, "t", Map.of("min.insync.racks", "2")));
+    }
+
+    @Test
     void anotherNameMustNotHaveMoreReaders() {
         assertFalse(grows(false));
         assertFalse(grows(true));
