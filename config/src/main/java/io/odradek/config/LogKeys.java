@@ -12,10 +12,19 @@ import io.odradek.config.key.ConfigType;
 import io.odradek.config.key.ValueRule;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** The config keys of log directories and log storage, including the broker-wide defaults of topic configs. */
 public final class LogKeys {
     private LogKeys() {}
+
+    /** Many programs read 0 as unlimited, so Apache Kafka refuses it as a broker's retention. */
+    public static Optional<String> zeroRetention(String key, String normalized) {
+        return normalized.equals("0")
+                ? Optional.of(
+                        key + " is '0', which would delete all records: it must be 1 or more, or -1 for unlimited.")
+                : Optional.empty();
+    }
 
     /** The log directories that a node with these properties has. */
     public static List<String> logDirsIn(Map<String, String> properties) {

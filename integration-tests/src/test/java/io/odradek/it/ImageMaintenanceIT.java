@@ -21,6 +21,7 @@ import java.util.jar.Attributes;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
+import org.apache.kafka.server.policy.CreateTopicPolicy;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -84,6 +85,33 @@ final class ImageMaintenanceIT {
         assertEquals(
                 1, endAfter("entrypoint.sh", "Kafka Server started", _ -> Files.createFile(image.resolve("exit"))));
         assertTrue(Files.readString(image.resolve("console.log")).contains("ExitingAgent"));
+    }
+
+    /** A plug-in that gives up while the node starts. */
+    public static final class ExitingPolicy implements CreateTopicPolicy {
+        @Override
+        public void configure(Map<String, ?> configs) {
+            System.exit(0);
+        }
+
+        @Override
+        public void validate(RequestMetadata request) {}
+
+        @Override
+        public void close() {}
+    }
+
+    @Test
+    void anExitDuringTheStartIsAFailure() throws Exception {
+        variables.put(
+                "CLASSPATH", Path.of("target/test-classes").toAbsolutePath().toString());
+        variables.put("KAFKA_CREATE_TOPIC_POLICY_CLASS_NAME", ExitingPolicy.class.getName());
+        var result = Command.of(image.resolve("docker/entrypoint.sh").toString())
+                .environment(variables)
+                .run();
+        assertEquals(1, result.status(), result::toString);
+        assertTrue(
+                result.err().contains("System.exit was called by " + ExitingPolicy.class.getName()), result::toString);
     }
 
     /** The kernel drops a signal for a container's first process unless that process handles it. */

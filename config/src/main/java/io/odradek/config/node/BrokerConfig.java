@@ -1,6 +1,5 @@
 package io.odradek.config.node;
 
-import java.util.regex.Pattern;
 import io.odradek.common.objectstore.StoreProperties;
 import io.odradek.config.BrokerKeys;
 import io.odradek.config.LogKeys;
@@ -21,6 +20,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -70,9 +70,7 @@ public final class BrokerConfig {
                         .ifPresent(base -> SecurityKeyRules.check(name, base, isImplemented(name), properties));
                 Optional.ofNullable(BrokerKeys.find(name))
                         .flatMap(key -> key.validationError(value).or(() -> trailingComment(key, value)))
-                        .or(() -> name.equals(LogKeys.CORDONED.name())
-                                ? Cordons.problem(value, properties)
-                                : Optional.empty())
+                        .or(() -> problemBesideOthers(name, value, properties))
                         .ifPresent(problem -> problems.put(name, problem));
             } catch (ConfigException e) {
                 problems.put(name, String.valueOf(e.getMessage()));
@@ -81,9 +79,23 @@ public final class BrokerConfig {
         return problems;
     }
 
+    /** For a value that is well-formed. */
+    private static Optional<String> problemBesideOthers(String name, String value, Map<String, String> properties) {
+        if (name.equals(LogKeys.CORDONED.name())) {
+            return Cordons.problem(value, properties);
+        }
+        return Stream.of(LogKeys.RETENTION_MS, LogKeys.RETENTION_MINUTES, LogKeys.RETENTION_HOURS)
+                .filter(key -> properties.containsKey(key.name()))
+                .findFirst()
+                .filter(key -> key.name().equals(name))
+                .flatMap(key -> LogKeys.zeroRetention(name, key.normalize(value)));
+    }
+
     /** A key that takes any text would make the comment part of a name or path. */
     private static Optional<String> trailingComment(ConfigKey<?> key, String value) {
-        return key.sensitive() || key.is(Trait.WITHOUT_EFFECT) || !COMMENT.matcher(value).find()
+        return key.sensitive()
+                        || key.is(Trait.WITHOUT_EFFECT)
+                        || !COMMENT.matcher(value).find()
                 ? Optional.empty()
                 : Optional.of("%s is '%s': the # and what follows would be part of the value."
                         .formatted(key.name(), ConfigKey.displayValue(value)));

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -97,6 +98,14 @@ final class ServerArgumentsTest {
         assertTrue(refusal(file).startsWith(file + ", line 2: cordoned.log.dirs contains '/c'"));
         assertEquals(
                 List.of(), ServerArguments.parse(file).problems(Map.of("log.dir", "/c", "cordoned.log.dirs", "/c/,*")));
+    }
+
+    @Test
+    void aRetentionOfZeroIsRefusedUnlessAnotherKeyOverridesIt() {
+        for (String key : List.of("log.retention.ms", "log.retention.minutes", "log.retention.hours")) {
+            assertEquals(Set.of(key), BrokerConfig.problems(Map.of(key, "0")).keySet());
+        }
+        assertEquals(Map.of(), BrokerConfig.problems(Map.of("log.retention.hours", "0", "log.retention.minutes", "5")));
     }
 
     @Test

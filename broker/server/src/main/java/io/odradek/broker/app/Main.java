@@ -23,6 +23,7 @@ import java.util.Locale;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.apache.logging.log4j.LogManager;
 import org.slf4j.Logger;
@@ -98,6 +99,9 @@ public final class Main {
         BrokerConfig config;
         Node node;
         Thread hook;
+        var starting = new AtomicBoolean(true);
+        Runtime.getRuntime()
+                .addShutdownHook(Thread.ofPlatform().name("odradek-early-exit").unstarted(() -> failIf(starting)));
         try {
             config = PluginLoader.load(parsed);
             node = Node.start(config, serverArguments.file(), Main::halt);
@@ -105,6 +109,7 @@ public final class Main {
             hook = Thread.ofPlatform().name("odradek-shutdown").unstarted(() -> shutDown(node, config.plugins()));
             Runtime.getRuntime().addShutdownHook(hook);
         } finally {
+            starting.set(false);
             DeferredLog4jProvider.await();
         }
         config.warnings().forEach(log::warn);
@@ -140,6 +145,13 @@ public final class Main {
             } catch (InterruptedException e) {
                 LoggerFactory.getLogger(Main.class).debug("Ignoring an interrupt of the main thread.", e);
             }
+        }
+    }
+
+    /** A node that never served has failed, whichever status a plug-in has chosen. */
+    private static void failIf(AtomicBoolean starting) {
+        if (starting.get() && !ShutdownCause.isSignal()) {
+            fail("System.exit was called by %s.".formatted(ShutdownCause.exitCaller()));
         }
     }
 

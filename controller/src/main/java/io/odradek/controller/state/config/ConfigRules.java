@@ -3,6 +3,7 @@ package io.odradek.controller.state.config;
 import io.odradek.common.text.Spelling;
 import io.odradek.config.BrokerKeys;
 import io.odradek.config.DeletedTopicKeys;
+import io.odradek.config.LogKeys;
 import io.odradek.config.PerGroupKeys;
 import io.odradek.config.RackKeys;
 import io.odradek.config.ReplicationKeys;
@@ -216,6 +217,12 @@ public final class ConfigRules {
         }
         if (!broker.isEmpty() && value != null && CLUSTER_WIDE_KEYS.contains(key)) {
             throw invalid(key + " applies to the whole cluster. Set it with --entity-default.");
+        }
+        Optional<String> zero = key.equals(LogKeys.RETENTION_MS.name()) && value != null
+                ? LogKeys.zeroRetention(key, value)
+                : Optional.empty();
+        if (zero.isPresent()) {
+            throw invalid(zero.get());
         }
         if (!key.equals(ReplicationKeys.MIN_INSYNC.name())) {
             return;

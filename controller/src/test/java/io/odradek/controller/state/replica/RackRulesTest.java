@@ -4,11 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.odradek.common.undelete.DeletedTopicAddress;
+import io.odradek.common.undelete.UndeleteProtocol;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.ConfigResource;
 import io.odradek.controller.image.GatedFeature;
 import io.odradek.controller.image.ImageRecords;
 import io.odradek.controller.image.PartitionImage;
+import io.odradek.controller.image.Uuids;
 import io.odradek.controller.image.event.Cause;
 import io.odradek.controller.state.AlterConfigs;
 import io.odradek.controller.state.ControllerHarness;
@@ -18,6 +21,7 @@ import io.odradek.controller.state.context.ApiError;
 import io.odradek.controller.state.context.EffectiveConfigs;
 import io.odradek.controller.state.topic.CreatePartitions;
 import io.odradek.controller.state.topic.CreateTopics;
+import io.odradek.controller.state.topic.DeleteTopics;
 import io.odradek.wire.api.BrokerFeature;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.control.HealthReport;
@@ -293,6 +297,28 @@ final class RackRulesTest {
         assertTrue(startWithRule(3, "a").message().contains("t-0"));
         assertTrue(startWithRule(3, "").message().contains("t-0"));
         assertEquals(ApiError.NONE, startWithRule(3, "c"));
+    }
+
+    @Test
+    void aTopicIsNotRestoredIntoTooFewRacks() {
+        set(ConfigResource.brokerDefault(), "deleted.topic.retention.ms", "60000");
+        harness.create("t", 1, 2);
+        var address = new DeletedTopicAddress("t", harness.topic("t").id());
+        harness.run(ControllerState.deleteTopics(
+                new DeleteTopics(List.of(new DeleteTopics.Target("t", Uuids.ZERO)), 1_000)));
+        set(ConfigResource.brokerDefault(), MIN_RACKS, "2");
+        String from = UndeleteProtocol.RESTORE_FROM;
+        assertEquals(
+                ErrorCode.INVALID_REPLICA_ASSIGNMENT,
+                restore(Map.of(from, address.toString())).code());
+        assertEquals(ApiError.NONE, restore(Map.of(from, address.toString(), MIN_RACKS, "1")));
+    }
+
+    private ApiError restore(Map<String, String> configs) {
+        var topic = new CreateTopics.NewTopic("t", -1, -1, List.of(), new HashMap<>(configs));
+        return harness.run(ControllerState.createTopics(new CreateTopics(List.of(topic), false)))
+                .getFirst()
+                .error();
     }
 
     private ApiError startWithRule(int id, String rack) {

@@ -418,12 +418,6 @@ final class DeletedTopicsTest {
     }
 
     @Test
-    void aTopicIsNotRestoredIntoTooFewRacks() {
-        DeletedTopicAddress topic = createAndDelete("t");
-        assertEquals(ErrorCode.INVALID_REPLICA_ASSIGNMENT, restore(topic, "t", Map.of("min.insync.racks", "2")));
-    }
-
-    @Test
     void anotherNameMustNotHaveMoreReaders() {
         assertFalse(grows(false));
         assertFalse(grows(true));
