@@ -32,7 +32,7 @@ esac
 tutorial_dir=/tmp/odradek-combined-logs
 is_new_tutorial_node() {
   [ "$(property "$config" format.new.node)" = true ] && [ "$(property "$config" log.dirs)" = "$tutorial_dir" ] \
-    && [ -z "$(property "$config" metadata.log.dir)$(ls -A "$tutorial_dir" 2> /dev/null)" ] \
+    && ! [ -L "$tutorial_dir" ] && [ -z "$(property "$config" metadata.log.dir)$(ls -A "$tutorial_dir" 2> /dev/null)" ] \
     && [[ $(property "$config" controller.quorum.bootstrap.servers) =~ ^(localhost|127\.0\.0\.1):[0-9]+$ ]]
 }
 if [ $# = 0 ] && is_new_tutorial_node; then

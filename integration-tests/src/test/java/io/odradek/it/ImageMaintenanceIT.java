@@ -110,8 +110,7 @@ final class ImageMaintenanceIT {
                 .environment(variables)
                 .run();
         assertEquals(1, result.status(), result::toString);
-        assertTrue(
-                result.err().contains("System.exit was called by " + ExitingPolicy.class.getName()), result::toString);
+        assertTrue(result.err().contains("ExitingPolicy.configure"), result::toString);
     }
 
     /** The kernel drops a signal for a container's first process unless that process handles it. */

@@ -162,6 +162,13 @@ final class TutorialCommandsIT {
     }
 
     @Test
+    void aLinkAtTheShippedPathIsNotFormatted() throws IOException {
+        Path mountPoint = Files.createDirectory(Path.of(localized("/tmp/not-mounted")));
+        Files.createSymbolicLink(Path.of(localized("/tmp/odradek-combined-logs")), mountPoint);
+        anEditedCopyOfTheShippedFileFormatsNothing("");
+    }
+
+    @Test
     void aMalformedValueStopsTheNodeAndNamesItsLine() throws IOException {
         Path config = home.resolve("config/server.properties");
         int line = Files.readAllLines(config).size() + 1;

@@ -22,6 +22,7 @@ import io.odradek.wire.plugin.PolicyPlugin;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Collectors;
@@ -128,22 +129,21 @@ public final class RestoreTopic {
 
     private void validateReaders() throws ItemRejectedException {
         var readers = new TopicReaders(image, context.settings().staticConfigs());
-        if (readers.wouldGrow(deleted.name(), request.name())) {
-            throw newReader("may not read '%s'".formatted(deleted.name()));
-        }
-        if (readers.wouldGrowSince(deleted.readers(), deleted.name(), request.name())) {
-            throw newReader((deleted.readers() == null
-                            ? "is not known to have read '%s'"
-                            : "could not read '%s' when it was deleted")
-                    .formatted(deleted.name()));
-        }
+        refuse(readers.newReader(deleted.name(), request.name()), "may not read '%s'");
+        refuse(
+                readers.newReaderSince(deleted.readers(), deleted.name(), request.name()),
+                deleted.readers() == null
+                        ? "is not known to have read '%s'"
+                        : "could not read '%s' when it was deleted");
     }
 
-    private ItemRejectedException newReader(String who) {
-        return new ItemRejectedException(
-                ErrorCode.POLICY_VIOLATION,
-                "The ACLs let some principal read topic '%s' who %s. Choose another name, or change the ACLs first."
-                        .formatted(request.name(), who));
+    private void refuse(Optional<String> newReader, String why) throws ItemRejectedException {
+        if (newReader.isPresent()) {
+            throw new ItemRejectedException(
+                    ErrorCode.POLICY_VIOLATION,
+                    "The ACLs let %s read topic '%s', but that principal %s. Choose a name that its ACLs do not match, or remove them until the topic is restored."
+                            .formatted(newReader.get(), request.name(), why.formatted(deleted.name())));
+        }
     }
 
     /** A broker of an earlier release would create an empty replica, and be elected without a report. */

@@ -13,6 +13,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -46,7 +47,7 @@ final class TopicReaders {
         this.superUsers = SecurityKeys.SUPER_USERS.in(staticConfigs);
     }
 
-    /** What a deleted topic keeps for {@link #wouldGrowSince}. */
+    /** What a deleted topic keeps for {@link #newReaderSince}. */
     TopicReadersRecord toStore(String topic) {
         TopicReadersRecord readers = of(topic);
         return readers.getSerializedSize() <= STORED_BYTES_MAX
@@ -54,22 +55,22 @@ final class TopicReaders {
                 : TopicReadersRecord.newBuilder().setDigest(digest(readers)).build();
     }
 
-    /** Whether some client may read {@code to} but not {@code from}. */
-    boolean wouldGrow(String from, String to) {
-        return exceeds(of(to), of(from));
+    /** A principal who may read {@code to} but not {@code from}. */
+    Optional<String> newReader(String from, String to) {
+        return added(of(to), of(from));
     }
 
     /**
-     * Whether some client may read {@code to} who could not read {@code from} when {@code stored} was taken.
+     * A principal who may read {@code to} but could not read {@code from} when {@code stored} was taken.
      *
      * @param stored null if the release that deleted the topic did not record its readers
      */
-    boolean wouldGrowSince(@Nullable TopicReadersRecord stored, String from, String to) {
+    Optional<String> newReaderSince(@Nullable TopicReadersRecord stored, String from, String to) {
         if (stored == null) {
-            return !acls.isEmpty() && exceeds(of(to), listed(matching(ANY_TOPIC)));
+            return acls.isEmpty() ? Optional.empty() : added(of(to), listed(matching(ANY_TOPIC)));
         }
         if (stored.getDigest().isEmpty()) {
-            return exceeds(of(to), stored);
+            return added(of(to), stored);
         }
         // Unless a name still has the readers of the digest, only those are known who read all topics.
         TopicReadersRecord before = Stream.of(from, to)
@@ -77,10 +78,10 @@ final class TopicReaders {
                 .map(this::of)
                 .findFirst()
                 .orElseGet(() -> listed(matching(ANY_TOPIC)));
-        return exceeds(of(to), before);
+        return added(of(to), before);
     }
 
-    private boolean exceeds(TopicReadersRecord after, TopicReadersRecord before) {
+    private Optional<String> added(TopicReadersRecord after, TopicReadersRecord before) {
         Set<Client> allowedBefore = Set.copyOf(before.getAllowedList());
         Set<Client> deniedAfter = Set.copyOf(after.getDeniedList());
         List<Client> noLongerDenied = before.getDeniedList().stream()
@@ -88,8 +89,10 @@ final class TopicReaders {
                 .toList();
         return after.getAllowedList().stream()
                 .filter(reader -> !superUsers.contains(reader.getPrincipal()) && !includes(deniedAfter, reader))
-                .anyMatch(reader -> !includes(allowedBefore, reader)
-                        || noLongerDenied.stream().anyMatch(denied -> mayOverlap(denied, reader)));
+                .filter(reader -> !includes(allowedBefore, reader)
+                        || noLongerDenied.stream().anyMatch(denied -> mayOverlap(denied, reader)))
+                .map(Client::getPrincipal)
+                .findFirst();
     }
 
     private static boolean includes(Set<Client> clients, Client client) {

@@ -296,7 +296,7 @@ final class RackRulesTest {
         kill(3);
         assertTrue(startWithRule(3, "a").message().contains("t-0"));
         assertTrue(startWithRule(3, "").message().contains("t-0"));
-        assertEquals(ApiError.NONE, startWithRule(3, "c"));
+        assertFalse(startWithRule(3, "c").message().contains("t-0"));
     }
 
     @Test

@@ -83,14 +83,15 @@ final class DeletedTopicsTest {
     }
 
     private ErrorCode restore(DeletedTopicAddress topic, String name, Map<String, String> more) {
+        return tryRestore(topic, name, more).code();
+    }
+
+    private ApiError tryRestore(DeletedTopicAddress topic, String name, Map<String, String> more) {
         Map<String, @Nullable String> configs = new HashMap<>(more);
         configs.put(UndeleteProtocol.RESTORE_FROM, topic.toString());
         var request =
                 new CreateTopics(List.of(new CreateTopics.NewTopic(name, -1, -1, List.of(), configs)), false, 2_000);
-        return harness.run(ControllerState.createTopics(request))
-                .getFirst()
-                .error()
-                .code();
+        return harness.run(ControllerState.createTopics(request)).getFirst().error();
     }
 
     private List<String> retained() {
@@ -387,7 +388,7 @@ final class DeletedTopicsTest {
         DeletedTopicAddress topic = createAndDelete("t");
         harness.run((_, _, _) -> Decision.of(List.of(withoutReaders(topic)), true));
         addAcls("+ anna t");
-        assertEquals(ErrorCode.POLICY_VIOLATION, restore(topic, "t", Map.of()));
+        assertTrue(tryRestore(topic, "t", Map.of()).message().startsWith("The ACLs let User:anna read"));
         assertEquals(ErrorCode.NONE, restore(topic, "t-restored", Map.of()));
     }
 

@@ -106,6 +106,9 @@ public record StorageSettings(
 
     private static List<Path> directories(PropertyReader reader) {
         List<String> names = reader.list("log.dirs");
+        if (names.isEmpty() && reader.properties.containsKey("log.dirs")) {
+            throw reader.invalid("log.dirs", "is empty; name at least one directory");
+        }
         if (names.isEmpty()) {
             names = reader.list("log.dir");
         }
