@@ -32,6 +32,8 @@ public final class BrokerConfig {
     /** Names such as {@code CN=Broker #1} have none. */
     private static final Pattern COMMENT = Pattern.compile("\\s#(?!\\d)");
 
+    private static final Pattern INVISIBLE = Pattern.compile("[\\p{Z}\\p{Cf}]");
+
     private final Map<String, String> originals;
     private final Map<String, String> given;
     private final Map<String, Object> values;
@@ -70,6 +72,7 @@ public final class BrokerConfig {
                         .ifPresent(base -> SecurityKeyRules.check(name, base, isImplemented(name), properties));
                 Optional.ofNullable(BrokerKeys.find(name))
                         .flatMap(key -> key.validationError(value).or(() -> trailingComment(key, value)))
+                        .or(() -> disguisedKey(name))
                         .or(() -> problemBesideOthers(name, value, properties))
                         .ifPresent(problem -> problems.put(name, problem));
             } catch (ConfigException e) {
@@ -77,6 +80,13 @@ public final class BrokerConfig {
             }
         });
         return problems;
+    }
+
+    /** Text that was copied from a web page may have such characters. */
+    private static Optional<String> disguisedKey(String name) {
+        return Optional.of(INVISIBLE.matcher(name).replaceAll(""))
+                .filter(visible -> !visible.equals(name) && isImplemented(visible))
+                .map(visible -> visible + " has an invisible character in its name. Type the line again.");
     }
 
     /** For a value that is well-formed. */

@@ -109,6 +109,14 @@ final class ServerArgumentsTest {
     }
 
     @Test
+    void aKeyWithAnInvisibleCharacterIsRefused() throws IOException {
+        for (String key : List.of("log.retention.hours\u00a0", "\u200blog.retention.hours")) {
+            String file = write("node.id=1\n" + key + "=17520\n");
+            assertTrue(refusal(file).startsWith(file + ", line 2: log.retention.hours"), key);
+        }
+    }
+
+    @Test
     void anAddressIsNeverFreeText() {
         List<String> lenient = BrokerKeys.all().values().stream()
                 .filter(key -> key.doc().contains("host:port")

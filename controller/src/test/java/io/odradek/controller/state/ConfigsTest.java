@@ -220,6 +220,12 @@ final class ConfigsTest {
     }
 
     @Test
+    void aBrokerRetentionOfZeroIsRejected() {
+        ApiError error = harness.alterConfig(ConfigResource.brokerDefault(), "log.retention.ms", Kind.SET, " 00");
+        assertTrue(error.message().contains("would delete all records"), error::message);
+    }
+
+    @Test
     void staticAndUnknownBrokerConfigsAreRejected() {
         ConfigResource all = ConfigResource.brokerDefault();
         for (String key : List.of("log.roll.hours", "log.retention.hours", "num.partitions")) {

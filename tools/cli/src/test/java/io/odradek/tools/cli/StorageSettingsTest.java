@@ -76,7 +76,7 @@ class StorageSettingsTest {
             value = {
                 "process.roles= | f: process.roles is not set; write broker, controller",
                 "process.roles=boss | f: process.roles has the unknown role 'boss'",
-                "log.dirs= | f: log.dirs is empty",
+                "log.dirs=, | f: log.dirs is empty",
                 "node.id= | f: node.id is not set",
                 "node.id=-1 | f: node.id is '-1', which is not a non-negative integer",
                 "node.id=x | f: node.id is 'x', which is not a non-negative integer",
