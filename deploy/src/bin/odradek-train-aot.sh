@@ -109,7 +109,7 @@ share() {
     || said 'failed to serve a share group'
 }
 # Every other one of these is never due. So the group's state is in many pieces, which are loaded again after the failover.
-awk 'BEGIN { for (i = 0; i < 20000; i++) printf "delivery.time:%s%06d\tlater\n", i % 2 ? "9000000" : "1000000", i }' | produce --reader-property parse.headers=true
+awk -v soon=$(($(date +%s) + 3600)) 'BEGIN { for (i = 0; i < 20000; i++) printf "delivery.time:%s%03d\tlater\n", i % 2 ? soon "" : "1000000000", i % 1000 }' | produce --reader-property parse.headers=true
 share 50000
 # What a failover does for each partition is compiled early only if it was done often.
 "$bin/kafka-topics.sh" "${admin[@]}" --create --topic many --partitions 1500 --replication-factor 3 > /dev/null
