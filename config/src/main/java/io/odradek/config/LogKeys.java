@@ -129,7 +129,7 @@ public final class LogKeys {
                     168,
                     -1,
                     "How long a closed segment is retained, in hours, if neither log.retention.ms nor"
-                            + " log.retention.minutes is set; -1: unlimited.")
+                            + " log.retention.minutes is set; -1: unlimited. Whichever of the three applies must not be 0.")
             .roundedUpTo(-1);
     public static final ConfigKey<Long> RETENTION_BYTES = ofLong(
                     "log.retention.bytes",
