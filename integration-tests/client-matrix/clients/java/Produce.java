@@ -1,6 +1,10 @@
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Properties;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.kafka.clients.producer.Callback;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -26,6 +30,9 @@ final class Produce {
         }
         final AtomicBoolean failed = new AtomicBoolean();
         KafkaProducer<String, String> producer = new KafkaProducer<String, String>(settings);
+        // KAFKA-3197: before 0.10, a record may overtake one that is still in flight to the former leader.
+        boolean oneAtATime = Boolean.getBoolean("one.at.a.time");
+        Map<String, Future<RecordMetadata>> inFlight = new HashMap<String, Future<RecordMetadata>>();
         BufferedReader in = new BufferedReader(new InputStreamReader(System.in, "UTF-8"));
         for (String line = in.readLine(); line != null; line = in.readLine()) {
             final String value = line.split(" ", 2)[1];
@@ -43,9 +50,12 @@ final class Produce {
                             }
                         }
                     };
+            if (oneAtATime && inFlight.containsKey(record.key())) {
+                awaitResponse(inFlight.get(record.key()));
+            }
             for (boolean taken = false; !taken; ) {
                 try {
-                    producer.send(record, report);
+                    inFlight.put(record.key(), producer.send(record, report));
                     taken = true;
                 } catch (IllegalStateException e) {
                     // KAFKA-3594: 0.9 refuses records while a batch of the partition waits for its retry.
@@ -56,5 +66,13 @@ final class Produce {
         }
         producer.close();
         System.exit(failed.get() ? 1 : 0);
+    }
+
+    private static void awaitResponse(Future<RecordMetadata> response) throws InterruptedException {
+        try {
+            response.get();
+        } catch (ExecutionException e) {
+            // The callback has reported it.
+        }
     }
 }
