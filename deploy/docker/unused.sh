@@ -33,7 +33,8 @@ require_new_node() {
   fi
 }
 
-# Notes beside configuration $1 that the directories $2 have data, unless that is only in memory.
+# Notes beside configuration $1 that the directories $2 have data, unless a restart would lose the data but keep the note.
 remember_data() {
-  if [ "$(stat -f -c %T "${2%%$'\n'*}" 2> /dev/null)" != tmpfs ]; then : > "$1.had-data"; fi
+  local file=${2%%$'\n'*}/meta.properties
+  if [[ -e $file && ($(stat -f -c %T "$file") != tmpfs || $(stat -f -c %T "$1") = tmpfs) ]]; then : > "$1.had-data"; fi
 }
