@@ -18,7 +18,7 @@ import java.util.Optional;
 public final class LogKeys {
     private LogKeys() {}
 
-    /** Many programs read 0 as unlimited, so Apache Kafka refuses it as a broker's retention. */
+    /** Refuses 0 as a broker's retention, as Apache Kafka does: it is easily mistaken for unlimited. */
     public static Optional<String> zeroRetention(String key, String normalized) {
         return normalized.equals("0")
                 ? Optional.of(

@@ -112,9 +112,11 @@ final class StaticRackRules {
         return byRack.or(() -> rules.isEmpty()
                         ? Optional.empty()
                         : blockedPartition(context, rules, rackOf)
-                                .map(reason -> "with min.insync.racks in its server.properties; remove it for now. " + reason))
+                                .map(reason ->
+                                        "with min.insync.racks in its server.properties; remove it for now. " + reason))
                 .map(reason -> new ApiError(
-                        ErrorCode.UNSUPPORTED_VERSION, "Broker %d cannot start %s".formatted(broker.brokerId(), reason)));
+                        ErrorCode.UNSUPPORTED_VERSION,
+                        "Broker %d cannot start %s".formatted(broker.brokerId(), reason)));
     }
 
     boolean isDue(CommandContext context) {

@@ -74,7 +74,8 @@ public final class RackAssignments {
                 .flatMap(topic -> {
                     ReplicationRules rules = context.configs().replicationRules(topic.name());
                     return obstacleIn(rackOf, topic, rules)
-                            .filter(_ -> obstacleIn(context.image()::rackOf, topic, rules).isEmpty())
+                            .filter(_ -> obstacleIn(context.image()::rackOf, topic, rules)
+                                    .isEmpty())
                             .stream();
                 })
                 .findFirst();
