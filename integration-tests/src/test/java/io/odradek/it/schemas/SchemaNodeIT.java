@@ -108,11 +108,11 @@ final class SchemaNodeIT {
             assertFalse(Files.readString(node.logFile()).contains("open-sesame"));
 
             var topic = new ConfigResource(ConfigResource.Type.TOPIC, "_schemas");
-            alter(cluster, topic, "cleanup.policy", "delete");
-            awaitHealth(monitoring, 503, "cleanup.policy");
+            alter(cluster, topic, "delivery.delay.ms", "1000");
+            awaitHealth(monitoring, 503, "delivery.delay.ms");
             assertContains(
                     Tools.of(cluster).command("kafka-explain.sh").run().all(), "The schema registry on broker 1");
-            alter(cluster, topic, "cleanup.policy", "compact");
+            alter(cluster, topic, "delivery.delay.ms", "0");
             awaitHealth(monitoring, 200, "schemas ready");
 
             floodWithMoreThanTheHeap(cluster);

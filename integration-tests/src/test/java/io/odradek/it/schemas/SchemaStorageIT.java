@@ -85,12 +85,12 @@ final class SchemaStorageIT {
             assertMirrored(registry);
             assertEquals(502, registry.register("new", "AVRO", "\"float\""));
 
-            alter(cluster, "cleanup.policy", "delete");
+            alter(cluster, "delete.retention.ms", "1000");
             RestClient.Response refused = registry.post("/subjects/refused/versions", "{\"schema\":\"\\\"bytes\\\"\"}");
             assertTrue(
-                    refused.errorCode() == 50001 && refused.body().contains("--add-config cleanup.policy"),
+                    refused.errorCode() == 50001 && refused.body().contains("--add-config delete.retention.ms"),
                     refused::toString);
-            alter(cluster, "cleanup.policy", "compact");
+            alter(cluster, "delete.retention.ms", "86400000");
             assertEquals(40401, registry.get("/subjects/refused/versions").errorCode());
 
             cluster.admin().deleteTopics(List.of(TOPIC)).all().get();
