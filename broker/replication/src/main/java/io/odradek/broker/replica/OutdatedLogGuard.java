@@ -13,6 +13,10 @@ import io.odradek.controller.image.event.CauseCode;
 import io.odradek.controller.image.tiering.RemoteLogHead;
 import io.odradek.log.partition.LogCondition;
 import io.odradek.log.partition.PartitionLog;
+import io.odradek.log.shard.Shard;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +31,9 @@ final class OutdatedLogGuard {
     private static final Cause MAY_START_TOO_LATE =
             CauseCode.UNCLEAN_ELECTION.because("it is empty, and may start after the new leader's records");
 
+    private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+    private final Set<PartitionKey> recentlyAttempted = new HashSet<>();
     private final ShardContext context;
     private final ReplicaIntegrityMonitor integrity;
     private final RestartQueue restarts;
@@ -114,14 +121,23 @@ final class OutdatedLogGuard {
         return log.integrity().condition().isAtLeast(LogCondition.CORRUPT);
     }
 
+    /** An attempt closes the log, and fails for as long as the disk is full. Between attempts the log stays open. */
     private void copyAgain(AssignedPartition assigned, HostedPartition hosted, Cause cause) {
         PartitionImage image = assigned.image;
-        context.loop().execute(() -> {
+        PartitionKey key = hosted.key();
+        Runnable attempt = () -> {
             if (!hosted.isClosed() && assigned.image.equals(image)) {
+                recentlyAttempted.add(key);
+                Shard.Timer _ = context.loop().schedule(() -> recentlyAttempted.remove(key), PAUSE_NANOS);
                 var plan = new LogRestart.Plan(RestartPoint.blank(0), true, -1, cause);
                 restarts.restartLog(assigned, hosted, plan, () -> {});
             }
-        });
+        };
+        if (recentlyAttempted.contains(key)) {
+            Shard.Timer _ = context.loop().schedule(attempt, PAUSE_NANOS);
+        } else {
+            context.loop().execute(attempt);
+        }
     }
 
     /** A broker with a restored disk stays eligible for a while, but that applies to the directory that it has lost. */
