@@ -35,13 +35,21 @@ final class OutdatedLogOnFullDiskTest {
         events.configure(Map.of("retention.ms", "-1"));
         script.run(1_000);
         Path segment = SegmentFiles.of(events.replica(LEADER).log().directory(), end, SegmentFiles.LOG);
-        script.kill(FOLLOWER);
+        script.host(FOLLOWER).stop();
+        script.await(
+                "the follower has written its checkpoints",
+                () -> !script.host(FOLLOWER).isUp());
         script.kill(LEADER);
         script.host(LEADER).disk().delete(segment);
         script.start(LEADER);
         script.await("an unclean election", () -> events.state().uncleanLeaderEpoch() > 0);
 
         SimHost follower = script.host(FOLLOWER);
+        for (Path file : follower.disk().files()) {
+            if (file.toString().contains("reserve")) {
+                follower.disk().delete(file);
+            }
+        }
         follower.disk().fill(path -> !path.startsWith(Drives.METADATA));
         script.start(FOLLOWER);
         List<String> seenOpen = new ArrayList<>();
