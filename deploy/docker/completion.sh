@@ -1,7 +1,7 @@
 # Sourced by settings.sh: adds what a node needs and nobody said. Settings that name no other node make a cluster of one.
 # shellcheck shell=bash disable=SC2154 # given is settings.sh's.
 
-id='' roles='' voters='' lone=no listeners='' advertised=''
+id='' asked_id='' roles='' voters='' lone=no listeners='' advertised=''
 
 complete() {
   local zookeeper
@@ -26,6 +26,7 @@ complete_identity() {
   get_list node.id; id=$REPLY
   if [ -z "$id" ]; then get_list broker.id; id=$REPLY; fi
   # In ZooKeeper's days -1 asked for an id.
+  asked_id=$id
   if [ -z "$id" ] || [ "$id" = -1 ]; then id_by_name; fi
   unset 'given[broker.id]'
   if [ -n "$id" ]; then given[node.id]=$id; fi
@@ -88,7 +89,7 @@ complete_topics() {
 # REPLY is a setting that makes sense only with other brokers, or empty.
 find_need_for_brokers() {
   local key
-  for key in {default,offsets.topic,transaction.state.log}.replication.factor min.insync.replicas; do
+  for key in {default,offsets.topic,transaction.state.log}.replication.factor min.insync.replicas transaction.state.log.min.isr; do
     get_list "$key"
     if [[ $REPLY =~ ^([2-9]|[1-9][0-9]+)$ ]]; then REPLY=$key=$REPLY; return; fi
   done
@@ -100,7 +101,7 @@ find_need_for_brokers() {
 refuse_unintended_cluster() {
   find_need_for_brokers
   if [[ ${KAFKA_INITIAL_CONTROLLERS:-} == *,* ]]; then REPLY=KAFKA_INITIAL_CONTROLLERS; fi
-  if [[ $id =~ ^([2-9]|[1-9][0-9]+)$ ]]; then REPLY="its id $id"; fi
+  if [[ $asked_id =~ ^(-1|[2-9]|[1-9][0-9]+)$ ]]; then REPLY="its id $asked_id"; fi
   if [ -n "$REPLY" ]; then
     refuse "This node knows no controllers, and would form a cluster of its own, although $REPLY implies other nodes. Set KAFKA_CONTROLLER_QUORUM_VOTERS=1@HOST1:9093,2@HOST2:9093,3@HOST3:9093 on every node, or KAFKA_CONTROLLER_QUORUM_VOTERS=$id@localhost:9093 if this one is meant to be alone."
   fi

@@ -74,6 +74,8 @@ final class ImageSettingsTest {
     @ValueSource(
             strings = {
                 "KAFKA_BROKER_ID=2 KAFKA_ZOOKEEPER_CONNECT=zookeeper:2181",
+                "KAFKA_BROKER_ID=-1 KAFKA_ZOOKEEPER_CONNECT=zookeeper:2181",
+                "KAFKA_TRANSACTION_STATE_LOG_MIN_ISR=2",
                 "KAFKA_CFG_NODE_ID=1001",
                 "BROKER_ID_COMMAND=expr\t7",
                 "KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR=3",
