@@ -24,6 +24,22 @@ final class TieredRetentionTest {
     private static final String HOUR = "3600000";
 
     @Test
+    void theSizeLimitDeletesOnlyWhatADelayHasLetConsumersRead() {
+        var script = new TieredScript();
+        ScriptedPartition events = script.createTopic("events", Map.of("delivery.delay.ms", "5000"));
+        events.fill(20);
+        events.awaitUploaded();
+        script.run(70_000);
+        events.fill(20);
+        events.awaitUploaded();
+        events.configure(Map.of("retention.bytes", "0"));
+        script.run(30_000);
+        assertEquals(20, events.offset(ScriptedPartition.EARLIEST));
+        script.run(40_000);
+        assertTrue(events.offset(ScriptedPartition.EARLIEST) > 20);
+    }
+
+    @Test
     void bytesInBothTiersCountOnceAndTheStartSurvivesLeaderChangesAndRestarts() {
         var script = new TieredScript();
         ScriptedPartition events = script.createTopic(

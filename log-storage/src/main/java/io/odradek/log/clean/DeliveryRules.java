@@ -11,11 +11,20 @@ package io.odradek.log.clean;
 public record DeliveryRules(long delayMs, long headerMaxMs) {
     public static final DeliveryRules IMMEDIATE = new DeliveryRules(0, 0);
 
+    /** How long consumers have for a record that has just become due, and how far brokers' clocks may differ. */
+    private static final long MARGIN_MS = 60_000;
+
     /** @param headerMs the value of the record's {@code delivery.time} header */
     public long dueMs(long timestampMs, long headerMs) {
         return Math.max(
                 CleanPlan.saturatedAdd(timestampMs, delayMs),
                 Math.min(headerMs, CleanPlan.saturatedAdd(timestampMs, headerMaxMs)));
+    }
+
+    /** Whether the topic's delay has kept consumers from a record until now or just before, so that a size limit must spare it. */
+    public boolean spares(long timestampMs, long nowMs) {
+        long ageMs = nowMs - timestampMs;
+        return delayMs > 0 && ageMs > -MARGIN_MS && ageMs < CleanPlan.saturatedAdd(delayMs, MARGIN_MS);
     }
 
     /** The rules with the topic's delay added to the minimum compaction lag. */

@@ -36,13 +36,18 @@ final class RetentionChecker {
             if (retention.maxBytes() >= 0) {
                 remainingBytes -= segments.sizeInBytes(expired, indexIntervalBytes);
             }
-            if (!retention.exceedsSize(remainingBytes)
+            if (!(retention.exceedsSize(remainingBytes) && !isSpared(segments, expired, nowMs, config))
                     && !isTooOld(segments, expired, retention, nowMs, config, thorough)) {
                 break;
             }
             expired++;
         }
         return expired;
+    }
+
+    private boolean isSpared(SegmentList segments, int i, long nowMs, LogConfig config) throws IOException {
+        return config.delivery().delayMs() > 0
+                && config.delivery().spares(newestTimestampMs(segments, i, nowMs, config.indexIntervalBytes()), nowMs);
     }
 
     private boolean isTooOld(

@@ -20,7 +20,8 @@ public final class RemoteRetention {
             RemoteLog log, Retention retention, DeliveryRules delivery, long localBytes, long nowMs) {
         var remainingBytes = new AtomicLong(log.manifest().bytes() + localBytes);
         Predicate<RangeSummary> expired = range -> range.endOffset() <= log.logStartOffset()
-                || retention.exceedsSize(remainingBytes.get() - range.bytes())
+                || (retention.exceedsSize(remainingBytes.get() - range.bytes())
+                        && !delivery.spares(range.retentionTimestamp(), nowMs))
                 || retention.isTooOld(range.dueMs(delivery), nowMs);
         if (!log.manifest().isEmpty() && !expired.test(log.manifest().firstObject())) {
             return CompletableFuture.completedFuture(log.logStartOffset());

@@ -30,6 +30,15 @@ final class DelayedRecordsTest {
     }
 
     @Test
+    void theSizeLimitSparesRecordsUntilConsumersHaveHadAMinute() throws IOException {
+        var log = new ScriptedLog(new DeliveryRules(5000, 0), 1);
+        log.put("a=1");
+        var nothing = new Retention(-1, 0);
+        assertEquals(0, log.log().retentionStartOffset(nothing, 1, 74_999));
+        assertEquals(1, log.log().retentionStartOffset(nothing, 1, 75_000));
+    }
+
+    @Test
     void theLargestDelayDoesNotOverflow() throws IOException {
         var log = new ScriptedLog(new DeliveryRules(Long.MAX_VALUE, Long.MAX_VALUE), 1);
         log.put("a=1");

@@ -255,7 +255,10 @@ final class ModelTier {
         long expected = startOffset;
         for (ObjectEntry object : objects()) {
             remaining -= object.summary().bytes();
-            if (!retention.exceedsSize(remaining)
+            boolean fresh = delivery.delayMs() > 0
+                    && Math.abs(nowMs - object.summary().retentionTimestamp() - delivery.delayMs() / 2.0)
+                            < delivery.delayMs() / 2.0 + 60_000;
+            if ((fresh || !retention.exceedsSize(remaining))
                     && !retention.isTooOld(object.summary().dueMs(delivery), nowMs)) {
                 break;
             }
