@@ -8,13 +8,16 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.odradek.broker.remote.TieringProblem;
 import io.odradek.controller.image.BucketLayout;
 import io.odradek.log.batch.BatchBuilder;
+import io.odradek.log.io.SimDisk;
 import io.odradek.log.io.SimObjectStore.Fault;
 import io.odradek.log.io.SimObjectStore.Operation;
 import io.odradek.log.remote.RemoteKey;
 import io.odradek.testing.VirtualTime;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** Retention and DeleteRecords across both tiers, and the deletion of objects that they leave. */
@@ -37,6 +40,29 @@ final class TieredRetentionTest {
         assertEquals(20, events.offset(ScriptedPartition.EARLIEST));
         script.run(40_000);
         assertTrue(events.offset(ScriptedPartition.EARLIEST) > 20);
+    }
+
+    @Test
+    void manySegmentsThatAreDeletedAtOnceAreClosedWhileClientsGoOn() {
+        var script = new TieredScript();
+        ScriptedPartition events = script.createTopic("events", Map.of("local.retention.ms", HOUR));
+        events.fill(200);
+        events.awaitUploaded();
+        SimDisk disk = script.host(events.leader()).disk();
+        Set<Path> openBefore = disk.openFilesByName().keySet();
+
+        events.configure(Map.of("local.retention.ms", "1"));
+        events.awaitLocalStart(190);
+        events.fill(1);
+        script.run(500);
+
+        List<Path> deleted =
+                openBefore.stream().filter(file -> !disk.files().contains(file)).toList();
+        assertTrue(deleted.size() > 20, deleted::toString);
+        assertEquals(
+                List.of(),
+                deleted.stream().filter(disk.openFilesByName()::containsKey).toList());
+        assertEquals(ScriptedPartition.valuesAt(0, 201), events.values(false));
     }
 
     @Test

@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.ToLongFunction;
 
 /**
@@ -37,12 +38,15 @@ import java.util.function.ToLongFunction;
  *   <li>a controller's immutable copy of its configuration file: one per key
  *   <li>handlers and their versions: one per API
  *   <li>offset ranges of a share partition: one per record of the largest backlog; none at the end of the run
- *   <li>open files: 4 per segment; files: 6 per segment and 8 per partition
+ *   <li>open files: 4 per segment, and those whose close is queued; files: 6 per segment and 8 per partition
  * </ul>
  */
 public final class NoUnboundedGrowth implements ClusterChecker {
     private static final int POLLS_PER_CHECK = 150;
     private static final int BASE_LIMIT = 60;
+
+    /** The files that an I/O thread is about to close. Their segments may already be deleted. */
+    private static final String CLOSES = "TailWriter.closes";
 
     /** The default of max.incremental.fetch.session.cache.slots. */
     private static final int FETCH_SESSIONS = 1000;
@@ -79,7 +83,7 @@ public final class NoUnboundedGrowth implements ClusterChecker {
             // The smallest chunks that fit into its budget.
             Map.entry("TailMemory.spare[]", _ -> 64 << 10),
             // Each entry is an open file.
-            Map.entry("TailWriter.closes", c -> 4L * c.segments()),
+            Map.entry(CLOSES, c -> 4L * c.segments()),
             Map.entry("ProducerSnapshotFiles.offsets", c -> c.segments() + 2L),
             Map.entry("AuxiliaryWrites.indexed", ResourceCounts::segments),
             Map.entry("DirtyState.sealed", ResourceCounts::segments),
@@ -142,7 +146,11 @@ public final class NoUnboundedGrowth implements ClusterChecker {
             return;
         }
         ResourceCounts counts = ResourceCounts.of(host, hosts);
+        var queuedCloses = new AtomicLong();
         HeapWalker.SizeVisitor visitor = (name, size, path) -> {
+            if (name.equals(CLOSES)) {
+                queuedCloses.addAndGet(size);
+            }
             if (size > bound(name, counts)) {
                 requireAtMost(host, path.get(), size, bound(name, counts), counts);
             }
@@ -155,7 +163,7 @@ public final class NoUnboundedGrowth implements ClusterChecker {
         if (controller != null) {
             HeapWalker.walk(controller, visitor);
         }
-        long handles = BASE_LIMIT + 4L * counts.segments();
+        long handles = BASE_LIMIT + 4L * counts.segments() + queuedCloses.get();
         if (host.disk().openFiles() > handles) {
             requireAtMost(
                     host,
