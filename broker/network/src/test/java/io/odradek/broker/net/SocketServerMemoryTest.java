@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.micrometer.core.instrument.FunctionCounter;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.netty.buffer.Unpooled;
 import io.odradek.broker.net.handler.ApiHandler;
 import io.odradek.broker.net.handler.HandlerRegistry;
@@ -29,6 +31,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -47,6 +50,7 @@ final class SocketServerMemoryTest {
 
     private final Shards shards = new Shards(2);
     private final BlockingQueue<ParkedRequest> parkedRequests = new LinkedBlockingQueue<>();
+    private final NetworkMetrics metrics = new NetworkMetrics();
     private SocketServer port = new SocketServer(shards, settings(1), new NetworkMetrics());
 
     /** A request and its responder, as passed to a handler. */
@@ -63,7 +67,7 @@ final class SocketServerMemoryTest {
     }
 
     private int open(long requestBytesMax, long directBytes, ApiHandler<?>... handlers) throws Exception {
-        port = new SocketServer(shards, settings(requestBytesMax), new NetworkMetrics(), directBytes);
+        port = new SocketServer(shards, settings(requestBytesMax), metrics, directBytes);
         return port.open("PLAINTEXT", "127.0.0.1", 0, new HandlerRegistry(List.of(handlers)))
                 .port();
     }
@@ -178,6 +182,10 @@ final class SocketServerMemoryTest {
         ParkedRequest one = next();
         RawKafkaClient waiting = new RawKafkaClient(listenerPort);
         waiting.send(produce(RECORD_BYTES), 9);
+        var registry = new SimpleMeterRegistry();
+        metrics.bindTo(registry);
+        FunctionCounter waits = registry.get("kafka.network.memory.waits").functionCounter();
+        await("the second request waits for memory", () -> waits.count() > 0);
         RawKafkaClient half = new RawKafkaClient(listenerPort);
         byte[] frame = half.frame(produce(RECORD_BYTES), 9);
         half.raw(java.util.Arrays.copyOf(frame, frame.length - 3));
@@ -195,7 +203,12 @@ final class SocketServerMemoryTest {
             }
             served.responder().noReply();
         }
-        await("the expected memory use", () -> port.requestBytes() == 0);
+        await("the expected memory use", () -> {
+            // The request that waited may be handled after the last one, on another event loop.
+            Optional.ofNullable(parkedRequests.poll())
+                    .ifPresent(late -> late.responder().noReply());
+            return port.requestBytes() == 0;
+        });
     }
 
     /** Otherwise three stalled clients would hold the whole budget until they time out. */
