@@ -62,7 +62,7 @@ final class TieredStorageIT {
 
     private static final int STEPS_PER_CYCLE = 8;
     private static final Duration DEADLINE = Duration.ofMinutes(LARGE ? 5 : 2);
-    private static final long FIRST_OFFSET_AFTER_RESTORE = 10_000_000_000_000L;
+    private static final long OFFSETS_PER_GENERATION = 10_000_000_000_000L;
     private static final String GROUP = "accounting";
 
     @Test
@@ -153,7 +153,7 @@ final class TieredStorageIT {
                         "min.insync.replicas",
                         "2"));
         timed("Wrote", cluster, topic, () -> writeWithFaults(minio, cluster, topic));
-        timed("Read", cluster, topic, () -> topic.verify(topic.endOffset()));
+        timed("Read", cluster, topic, () -> topic.verify(end -> end == topic.endOffset()));
         long committed = topic.endOffset() / 3;
         commit(topic, committed);
         long committedAtMs = System.currentTimeMillis();
@@ -163,7 +163,8 @@ final class TieredStorageIT {
         awaitBackupAfter(cluster, committedAtMs);
         timed("Restored", cluster, topic, () -> restore(cluster));
         assertGroupResumesAt(topic, committed);
-        timed("Read again", cluster, topic, () -> topic.verify(FIRST_OFFSET_AFTER_RESTORE));
+        // Another test's restore from the same bucket may have taken the first generation.
+        timed("Read again", cluster, topic, () -> topic.verify(end -> end > 0 && end % OFFSETS_PER_GENERATION == 0));
 
         assertWrongSettingsDeleteNothing(cluster, topic);
     }
