@@ -62,13 +62,6 @@ final class ConsoleHttpClient {
 
     Map<?, ?> json(String request, Object... fields) throws Exception {
         var response = send(request, fields);
-        // The console produces without retries, and the leader of a new topic may still be opening its log.
-        for (int i = 0;
-                i < 100 && response.statusCode() == 503 && response.body().contains("not the current leader");
-                i++) {
-            Thread.sleep(100);
-            response = send(request, fields);
-        }
         assertEquals(200, response.statusCode(), response.body());
         return (Map<?, ?>) requireNonNull(Json.parse(response.body()));
     }

@@ -43,6 +43,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -307,6 +308,12 @@ final class ConsoleSchemasIT {
                 admin.json("POST messages", "topic", "orders", "from", "offset", "offset", 3, "contains", "a"));
 
         cluster.nodes().createTopic("shrinking", 1, 1, Map.of());
+        // The admin client retries until the leader has opened the log. The console's Produce does not.
+        cluster.nodes()
+                .admin()
+                .listOffsets(Map.of(new TopicPartition("shrinking", 0), OffsetSpec.latest()))
+                .all()
+                .get();
         for (int i = 0; i < 3; i++) {
             admin.json("POST produce", "topic", "shrinking", "value", "v");
         }

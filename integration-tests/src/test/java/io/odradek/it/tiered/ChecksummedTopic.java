@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.LongPredicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
@@ -114,7 +113,7 @@ final class ChecksummedTopic {
     }
 
     /** Reads every partition from offset 0, and compares offsets and checksums with what was written. */
-    void verify(LongPredicate isLogEndOffset) {
+    void verify(long logEndOffset) {
         List<CRC32C> read = newChecksums();
         long[] next = new long[PARTITIONS];
         try (var consumer = consumer(Map.of())) {
@@ -132,9 +131,7 @@ final class ChecksummedTopic {
                         System.nanoTime() - progressNanos < MAX_SILENCE.toNanos(),
                         () -> "the reader is stuck at " + Arrays.toString(next) + " of " + endOffset);
             }
-            consumer.endOffsets(partitions())
-                    .values()
-                    .forEach(end -> assertTrue(isLogEndOffset.test(end), end::toString));
+            consumer.endOffsets(partitions()).values().forEach(end -> assertEquals(logEndOffset, end));
         }
         assertEquals(
                 written.stream().map(CRC32C::getValue).toList(),

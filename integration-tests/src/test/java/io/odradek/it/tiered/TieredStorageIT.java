@@ -153,7 +153,7 @@ final class TieredStorageIT {
                         "min.insync.replicas",
                         "2"));
         timed("Wrote", cluster, topic, () -> writeWithFaults(minio, cluster, topic));
-        timed("Read", cluster, topic, () -> topic.verify(end -> end == topic.endOffset()));
+        timed("Read", cluster, topic, () -> topic.verify(topic.endOffset()));
         long committed = topic.endOffset() / 3;
         commit(topic, committed);
         long committedAtMs = System.currentTimeMillis();
@@ -161,12 +161,19 @@ final class TieredStorageIT {
         assertAll(readers::checkOffsets, readers::checkOldFormat, readers::checkShareGroup);
 
         awaitBackupAfter(cluster, committedAtMs);
+        long firstNewOffset = OFFSETS_PER_GENERATION * clusterDirectories(minio, cluster);
         timed("Restored", cluster, topic, () -> restore(cluster));
         assertGroupResumesAt(topic, committed);
-        // Another test's restore from the same bucket may have taken the first generation.
-        timed("Read again", cluster, topic, () -> topic.verify(end -> end > 0 && end % OFFSETS_PER_GENERATION == 0));
+        timed("Read again", cluster, topic, () -> topic.verify(firstNewOffset));
 
         assertWrongSettingsDeleteNothing(cluster, topic);
+    }
+
+    /** One, unless a killed broker has left the marker of a store id that lost. A restore skips a generation for each. */
+    private static int clusterDirectories(MinioServer minio, ProcessCluster cluster) {
+        try (var store = minio.openStore(cluster.distribution().home())) {
+            return store.listDirectories("").join().size();
+        }
     }
 
     /** After each step with a working store, the writer waits until the disks are within one step of their retention. */
