@@ -109,7 +109,7 @@ public final class TopicKeys {
                     ConfigType.LONG,
                     "604800000",
                     ValueRule.integer64(0, Long.MAX_VALUE),
-                    "The longest time by which a record's delivery.time header postpones retention.ms and compaction. A topic with either"
+                    "The longest time by which a record's delivery.time header postpones retention and compaction. A topic with retention.ms or compaction"
                             + " refuses a record that is due later. 0: they ignore the header, and no record is refused.")
             .with(Trait.ODRADEK_ONLY)));
 

@@ -21,10 +21,12 @@ public record DeliveryRules(long delayMs, long headerMaxMs) {
                 Math.min(headerMs, CleanPlan.saturatedAdd(timestampMs, headerMaxMs)));
     }
 
-    /** Whether the topic's delay has kept consumers from a record until now or just before, so that a size limit must spare it. */
-    public boolean spares(long timestampMs, long nowMs) {
-        long ageMs = nowMs - timestampMs;
-        return delayMs > 0 && ageMs > -MARGIN_MS && ageMs < CleanPlan.saturatedAdd(delayMs, MARGIN_MS);
+    /** Whether a delay has kept consumers from a record until now or just before, so that a size limit must spare it. */
+    public boolean spares(long timestampMs, long headerMs, long nowMs) {
+        long dueMs = dueMs(timestampMs, headerMs);
+        return dueMs > timestampMs
+                && nowMs - timestampMs > -MARGIN_MS
+                && nowMs < CleanPlan.saturatedAdd(dueMs, MARGIN_MS);
     }
 
     /** The rules with the topic's delay added to the minimum compaction lag. */

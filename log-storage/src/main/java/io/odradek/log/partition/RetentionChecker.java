@@ -1,6 +1,7 @@
 package io.odradek.log.partition;
 
 import io.odradek.log.batch.DeliveryHeader;
+import io.odradek.log.clean.DeliveryRules;
 import java.io.IOException;
 import java.util.function.LongPredicate;
 
@@ -36,7 +37,7 @@ final class RetentionChecker {
             if (retention.maxBytes() >= 0) {
                 remainingBytes -= segments.sizeInBytes(expired, indexIntervalBytes);
             }
-            if (!(retention.exceedsSize(remainingBytes) && !isSpared(segments, expired, nowMs, config))
+            if (!(retention.exceedsSize(remainingBytes) && !isSpared(segments, expired, nowMs, config, thorough))
                     && !isTooOld(segments, expired, retention, nowMs, config, thorough)) {
                 break;
             }
@@ -45,9 +46,24 @@ final class RetentionChecker {
         return expired;
     }
 
-    private boolean isSpared(SegmentList segments, int i, long nowMs, LogConfig config) throws IOException {
-        return config.delivery().delayMs() > 0
-                && config.delivery().spares(newestTimestampMs(segments, i, nowMs, config.indexIntervalBytes()), nowMs);
+    /** @param byHeader only share groups wait for a header, so without them it must not lift the limit that protects the disk */
+    private boolean isSpared(SegmentList segments, int i, long nowMs, LogConfig config, boolean byHeader)
+            throws IOException {
+        DeliveryRules delivery = config.delivery();
+        if (delivery.delayMs() == 0 && !byHeader) {
+            return false;
+        }
+        long newestMs = newestTimestampMs(segments, i, nowMs, config.indexIntervalBytes());
+        LongPredicate sparedWith = headerMs -> delivery.spares(newestMs, headerMs, nowMs);
+        return sparedWith.test(DeliveryHeader.NONE)
+                || (byHeader
+                        && sparedWith.test(Long.MAX_VALUE)
+                        && sparedWith.test(latestHeaderMs(segments, i, config, true)));
+    }
+
+    private static long latestHeaderMs(SegmentList segments, int i, LogConfig config, boolean thorough)
+            throws IOException {
+        return segments.deliveries(i).latestMs((int) segments.sizeInBytes(i, config.indexIntervalBytes()), thorough);
     }
 
     private boolean isTooOld(
@@ -66,9 +82,7 @@ final class RetentionChecker {
             return false;
         }
         // The segment is read only if a header could change the result.
-        return expiredWith.test(Long.MAX_VALUE)
-                || expiredWith.test(segments.deliveries(i)
-                        .latestMs((int) segments.sizeInBytes(i, config.indexIntervalBytes()), thorough));
+        return expiredWith.test(Long.MAX_VALUE) || expiredWith.test(latestHeaderMs(segments, i, config, thorough));
     }
 
     /**

@@ -52,6 +52,11 @@ public record RangeSummary(
         return rules.dueMs(retentionTimestamp, deliveryTimestamp);
     }
 
+    /** See {@link DeliveryRules#spares}. */
+    public boolean isSpared(DeliveryRules rules, long nowMs) {
+        return rules.spares(retentionTimestamp, deliveryTimestamp, nowMs);
+    }
+
     /** The summary of this range and the one that begins at its end. */
     RangeSummary followedBy(RangeSummary next) {
         if (next.baseOffset != endOffset) {

@@ -20,8 +20,7 @@ public final class RemoteRetention {
             RemoteLog log, Retention retention, DeliveryRules delivery, long localBytes, long nowMs) {
         var remainingBytes = new AtomicLong(log.manifest().bytes() + localBytes);
         Predicate<RangeSummary> expired = range -> range.endOffset() <= log.logStartOffset()
-                || (retention.exceedsSize(remainingBytes.get() - range.bytes())
-                        && !delivery.spares(range.retentionTimestamp(), nowMs))
+                || (retention.exceedsSize(remainingBytes.get() - range.bytes()) && !range.isSpared(delivery, nowMs))
                 || retention.isTooOld(range.dueMs(delivery), nowMs);
         if (!log.manifest().isEmpty() && !expired.test(log.manifest().firstObject())) {
             return CompletableFuture.completedFuture(log.logStartOffset());

@@ -56,10 +56,21 @@ final class DelayedRecordsTest {
         expectKeptUntil(log, 19_100);
         log.replica.truncateTo(1);
         expectKeptUntil(log, 15_100);
-        assertEquals(
-                1,
-                log.log().retentionStartOffset(new Retention(100, 0), 1, log.nowMs),
-                "retention.bytes does not wait");
+    }
+
+    @Test
+    void theSizeLimitWaitsForAHeaderUpToTheMaximumIfThereAreShareGroups() throws IOException {
+        var log = new ScriptedLog(new DeliveryRules(0, 9000), 1);
+        var nothing = new Retention(-1, 0);
+        log.putDueAt(0, "a", "1");
+        assertEquals(1, log.log().retentionStartOffset(nothing, 1, 10_000), "it was never withheld");
+        log.putDueAt(15_000, "b", "1");
+        assertEquals(0, log.log().retentionStartOffset(nothing, 2, 74_999));
+        assertEquals(2, log.log().retentionStartOffset(nothing, 2, 75_000));
+        assertEquals(2, log.log().retentionStartOffset(nothing, 2, 10_000, false));
+        log.putDueAt(Long.MAX_VALUE, "b", "2");
+        assertEquals(0, log.log().retentionStartOffset(nothing, 3, 78_999));
+        assertEquals(3, log.log().retentionStartOffset(nothing, 3, 79_000));
     }
 
     @Test

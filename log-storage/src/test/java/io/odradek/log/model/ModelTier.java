@@ -255,9 +255,9 @@ final class ModelTier {
         long expected = startOffset;
         for (ObjectEntry object : objects()) {
             remaining -= object.summary().bytes();
-            boolean fresh = delivery.delayMs() > 0
-                    && Math.abs(nowMs - object.summary().retentionTimestamp() - delivery.delayMs() / 2.0)
-                            < delivery.delayMs() / 2.0 + 60_000;
+            long writtenMs = object.summary().retentionTimestamp();
+            long dueMs = object.summary().dueMs(delivery);
+            boolean fresh = dueMs > writtenMs && writtenMs - 60_000 < nowMs && nowMs - 60_000 < dueMs;
             if ((fresh || !retention.exceedsSize(remaining))
                     && !retention.isTooOld(object.summary().dueMs(delivery), nowMs)) {
                 break;

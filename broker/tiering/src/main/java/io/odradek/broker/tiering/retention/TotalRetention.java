@@ -45,7 +45,7 @@ final class TotalRetention {
         boolean isExpired(RangeSummary prefix) {
             return prefix.objectCount() == 0
                     || prefix.endOffset() <= head.startOffset()
-                    || (exceedsSizeWithout(prefix.bytes()) && !delivery.spares(prefix.retentionTimestamp(), nowMs))
+                    || (exceedsSizeWithout(prefix.bytes()) && !prefix.isSpared(delivery, nowMs))
                     || limits.isTooOld(prefix.dueMs(delivery), nowMs);
         }
 
