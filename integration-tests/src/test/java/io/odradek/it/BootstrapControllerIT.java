@@ -140,6 +140,10 @@ final class BootstrapControllerIT {
     }
 
     private void configs(int active, int standby, int broker) {
+        fails(
+                "configs",
+                "$C --alter --broker %d --add-config cordoned.log.dirs=/typo".formatted(broker),
+                "Only its own broker");
         succeeds("configs", "$C --alter --topic wool --add-config retention.ms=77000", "Completed");
         printsAsApaches(
                 "configs", "ConfigCommand", "$C --alter --broker " + broker + " --add-config log.retention.ms=88000");

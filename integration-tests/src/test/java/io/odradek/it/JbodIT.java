@@ -193,6 +193,11 @@ final class JbodIT {
         NodeProcess node = cluster.node(1);
         Command.Result typo = cordon(secondLogDir(node) + "x");
         assertTrue(typo.toString().contains("this broker's log directories"), typo::toString);
+        String unchecked = "cordoned.log.dirs=" + secondLogDir(node) + "x";
+        Command.Result everywhere = tools.command(
+                        "kafka-configs.sh", "--alter", "--broker-defaults", "--add-config", unchecked)
+                .run();
+        assertTrue(everywhere.toString().contains("broker id must be specified"), everywhere::toString);
         cordon(secondLogDir(node).toString()).ok();
         Await.until("new replicas are only in the other directory", TIMEOUT, () -> {
             String topic = "beside-" + System.nanoTime();

@@ -30,6 +30,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class BrokerConfig {
     /** Names such as {@code CN=Broker #1} have none. */
+    private static final Pattern QUOTED = Pattern.compile("([\"']).*\\1");
+
     private static final Pattern COMMENT = Pattern.compile("\\s#(?!\\d)");
 
     private static final Pattern INVISIBLE = Pattern.compile("[\\p{Z}\\p{Cf}]");
@@ -71,7 +73,7 @@ public final class BrokerConfig {
                 SecurityKeyRules.baseOf(name)
                         .ifPresent(base -> SecurityKeyRules.check(name, base, isImplemented(name), properties));
                 Optional.ofNullable(BrokerKeys.find(name))
-                        .flatMap(key -> key.validationError(value).or(() -> trailingComment(key, value)))
+                        .flatMap(key -> key.validationError(value).or(() -> foreignSyntax(key, value)))
                         .or(() -> disguisedKey(name))
                         .or(() -> problemBesideOthers(name, value, properties))
                         .ifPresent(problem -> problems.put(name, problem));
@@ -101,14 +103,16 @@ public final class BrokerConfig {
                 .flatMap(key -> LogKeys.zeroRetention(name, key.normalize(value)));
     }
 
-    /** A key that takes any text would make the comment part of a name or path. */
-    private static Optional<String> trailingComment(ConfigKey<?> key, String value) {
+    /** A key that takes any text would make a comment or quotes part of a name or path. */
+    private static Optional<String> foreignSyntax(ConfigKey<?> key, String value) {
+        boolean quoted = QUOTED.matcher(value).matches();
         return key.sensitive()
                         || key.is(Trait.WITHOUT_EFFECT)
-                        || !COMMENT.matcher(value).find()
+                        || !(quoted || COMMENT.matcher(value).find())
                 ? Optional.empty()
-                : Optional.of("%s is '%s': the # and what follows would be part of the value."
-                        .formatted(key.name(), ConfigKey.displayValue(value)));
+                : Optional.of("%s is '%s': the %s would be part of the value."
+                        .formatted(
+                                key.name(), ConfigKey.displayValue(value), quoted ? "quotes" : "# and what follows"));
     }
 
     private static boolean isImplemented(String name) {

@@ -36,4 +36,13 @@ public final class Cordons {
                 .map(entry -> "%s contains '%s': it must be * or a list of this broker's log directories, %s."
                         .formatted(LogKeys.CORDONED.name(), ConfigKey.displayValue(entry), logDirs));
     }
+
+    /** Why a node that does not know the broker's log directories refuses {@code value}. */
+    public static Optional<String> problemElsewhere(String value) {
+        return LogKeys.CORDONED.parse(value).stream().allMatch(ALL::equals)
+                ? Optional.empty()
+                : Optional.of(
+                        "Only its own broker can check the paths in %s. Send the request to that broker with --bootstrap-server, or cordon all its directories with *."
+                                .formatted(LogKeys.CORDONED.name()));
+    }
 }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.config.BrokerKeys;
+import io.odradek.config.NodeKeys;
 import io.odradek.config.key.ConfigException;
 import io.odradek.config.key.ConfigKey;
 import java.io.IOException;
@@ -157,7 +158,10 @@ final class ServerArgumentsTest {
                                 && !key.rule().range().matches("text|a list|.*users? such as .*|.* or another type .*"),
                         () -> key.name() + " takes any text, but must be "
                                 + key.rule().range());
-                yield refused;
+                yield key.sensitive() || key.is(ConfigKey.Trait.WITHOUT_EFFECT) || key.equals(NodeKeys.CONFIG_PROVIDERS)
+                        ? refused
+                        : Stream.concat(refused.stream(), Stream.of("\"a\"", "'a'", "a # why"))
+                                .toList();
             }
         };
     }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.odradek.config.BrokerKeys;
 import io.odradek.config.ClientMetricsKeys;
+import io.odradek.config.LogKeys;
 import io.odradek.config.PerGroupKeys;
 import io.odradek.config.TopicKeys;
 import io.odradek.config.key.ConfigKey;
@@ -83,7 +84,7 @@ final class ConfigDefinitionsIT {
                 compare(ours, theirs);
                 compare(
                         name + ": update mode",
-                        ours.readOnly() ? "read-only" : "cluster-wide",
+                        ours.readOnly() ? "read-only" : ours.equals(LogKeys.CORDONED) ? "per-broker" : "cluster-wide",
                         modes.getOrDefault(name, "read-only"));
             }
         });

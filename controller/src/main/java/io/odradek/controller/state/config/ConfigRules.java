@@ -209,7 +209,9 @@ public final class ConfigRules {
      * @param value null for a removal
      */
     public static void validateBroker(String broker, String key, @Nullable String value) throws ItemRejectedException {
-        if (broker.isEmpty() && value != null && TlsKeys.ofListener(key) != null) {
+        if (broker.isEmpty()
+                && value != null
+                && (TlsKeys.ofListener(key) != null || key.equals(LogKeys.CORDONED.name()))) {
             throw new ItemRejectedException(
                     ErrorCode.INVALID_REQUEST,
                     "Cannot update these configs at default cluster level, broker id must be specified: [" + key

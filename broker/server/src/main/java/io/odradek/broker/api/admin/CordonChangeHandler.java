@@ -18,10 +18,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Refuses a {@code cordoned.log.dirs} that names no log directory of this broker, before it is forwarded to the
- * controller, which knows no paths. Admin clients send a broker's configs to that broker.
+ * Refuses a {@code cordoned.log.dirs} with a path that is not a log directory of its broker, before it is forwarded to the controller,
+ * which knows no paths. Admin clients send a broker's configs to that broker; any other node accepts only {@code *}.
  *
- * @param properties this broker's static configuration
+ * @param properties this broker's static configuration; empty on a controller listener
  */
 public record CordonChangeHandler<Q extends Request>(ApiHandler<Q> delegate, int nodeId, Map<String, String> properties)
         implements DelegatingHandler<Q> {
@@ -37,8 +37,7 @@ public record CordonChangeHandler<Q extends Request>(ApiHandler<Q> delegate, int
 
     @Override
     public void handle(RequestContext context, Q request, Responder responder) {
-        addedCordons(request)
-                .flatMap(value -> Cordons.problem(value, properties).stream())
+        problems(request)
                 .findFirst()
                 .ifPresentOrElse(
                         problem ->
@@ -47,26 +46,35 @@ public record CordonChangeHandler<Q extends Request>(ApiHandler<Q> delegate, int
                         () -> delegate.handle(context, request, responder));
     }
 
-    private Stream<String> addedCordons(Request request) {
+    private Stream<String> problems(Request request) {
         if (request instanceof AlterConfigsRequest all) {
             return all.resources().stream()
-                    .filter(resource -> isThisBroker(resource.resourceType(), resource.resourceName()))
-                    .flatMap(resource -> resource.configs().stream())
-                    .flatMap(config -> cordon(config.name(), config.value()));
+                    .flatMap(resource -> resource.configs().stream()
+                            .flatMap(config -> problem(
+                                    resource.resourceType(), resource.resourceName(), config.name(), config.value())));
         }
         return ((IncrementalAlterConfigsRequest) request)
                 .resources().stream()
-                        .filter(resource -> isThisBroker(resource.resourceType(), resource.resourceName()))
-                        .flatMap(resource -> resource.configs().stream())
-                        .filter(config -> config.configOperation() == SET || config.configOperation() == APPEND)
-                        .flatMap(config -> cordon(config.name(), config.value()));
+                        .flatMap(resource -> resource.configs().stream()
+                                .filter(config -> config.configOperation() == SET || config.configOperation() == APPEND)
+                                .flatMap(config -> problem(
+                                        resource.resourceType(),
+                                        resource.resourceName(),
+                                        config.name(),
+                                        config.value())));
     }
 
-    private boolean isThisBroker(byte type, String name) {
-        return type == ConfigResource.Type.BROKER.code() && name.equals(Integer.toString(nodeId));
-    }
-
-    private static Stream<String> cordon(String key, @Nullable String value) {
-        return key.equals(LogKeys.CORDONED.name()) ? Stream.ofNullable(value) : Stream.empty();
+    private Stream<String> problem(byte type, String broker, String key, @Nullable String value) {
+        // The controller refuses a cluster-wide value.
+        if (type != ConfigResource.Type.BROKER.code()
+                || broker.isEmpty()
+                || !key.equals(LogKeys.CORDONED.name())
+                || value == null) {
+            return Stream.empty();
+        }
+        return (broker.equals(Integer.toString(nodeId)) && !properties.isEmpty()
+                        ? Cordons.problem(value, properties)
+                        : Cordons.problemElsewhere(value))
+                .stream();
     }
 }

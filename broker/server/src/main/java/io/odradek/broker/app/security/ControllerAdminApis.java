@@ -6,6 +6,7 @@ import io.odradek.broker.api.DescribeControllersHandler;
 import io.odradek.broker.api.StaleMetadataHandler;
 import io.odradek.broker.api.UnsupportedApis;
 import io.odradek.broker.api.admin.AdminApis;
+import io.odradek.broker.api.admin.CordonChangeHandler;
 import io.odradek.broker.api.admin.DelegationTokenHandlers;
 import io.odradek.broker.api.admin.DescribeConfigsHandler;
 import io.odradek.broker.api.admin.LogLevels;
@@ -32,6 +33,7 @@ import io.odradek.wire.control.ForwardResponse;
 import io.odradek.wire.message.DescribeClusterResponse.DescribeClusterBroker;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -77,7 +79,11 @@ final class ControllerAdminApis {
                 () -> controller.quorum().thenApplyAsync(ControllerAdminApis::describe, shard::execute)));
         all.add(new ApiVersionsHandler(view, controller.clusterId(), nodeId, List.copyOf(all)));
         this.handlers = AuthorizerSetup.forControllerListener(
-                config, plan, view, StaleMetadataHandler.around(new HandlerRegistry(all), this::isCurrent));
+                config,
+                plan,
+                view,
+                StaleMetadataHandler.around(
+                        CordonChangeHandler.around(new HandlerRegistry(all), nodeId, Map.of()), this::isCurrent));
     }
 
     /** The handlers for one connection, behind the listener's admission rules and the authorizer. */
