@@ -36,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 @EnabledIfSystemProperty(named = "it.import", matches = "true")
 final class MirrorUnderLoadIT {
     private static final TopicPartition FAR = new TopicPartition("far", 0);
-    private static final long FAR_OFFSET = 5_000_000_000L;
+    private static final long FAR_OFFSET = 30_000_000_000_000L;
 
     private final Path directory;
 

@@ -25,7 +25,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -41,6 +40,7 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.ListShareGroupOffsetsSpec;
+import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.ScramCredentialInfo;
 import org.apache.kafka.clients.admin.ScramMechanism;
@@ -260,8 +260,15 @@ final class RestoreIT {
                     BackupFormat.decode(ByteBuffer.wrap(index), BackupIndex.parser())
                             .getRetentionDefaultsOrThrow("log.retention.ms"));
 
+            // Topics that the backup lacks, and a partition that it lacks.
+            var lateTiered = new TopicPartition("late-tiered", 0);
+            var added = new TopicPartition("untiered", 1);
+            List<TopicPartition> recreated = List.of(late, lateTiered, added);
+            Map<TopicPartition, Long> stored = new HashMap<>();
+            recreated.forEach(partition -> stored.put(partition, RECORDS / 2L));
+
             for (String name : List.of("first", "second")) {
-                Map<TopicPartition, Long> stored = running.endOffsets(partitions);
+                stored.putAll(running.endOffsets(partitions));
                 cluster.killAll();
                 cluster.nodes().forEach(ProcessCluster::wipe);
                 String[] arguments = {
@@ -281,16 +288,21 @@ final class RestoreIT {
                         .run()
                         .ok();
                 TransferSteps.start(cluster);
-                write(cluster, partitions, name);
-
+                cluster.createTopic(late.topic(), 1, 2, Map.of());
+                cluster.createTopic(lateTiered.topic(), 1, 2, TIERED);
+                cluster.admin()
+                        .createPartitions(Map.of(added.topic(), NewPartitions.increaseTo(2)))
+                        .all()
+                        .get();
                 try (var seeking = consumer(cluster)) {
-                    seeking.assign(partitions);
+                    assertEquals(seeking.endOffsets(recreated), seeking.beginningOffsets(recreated), "they are empty");
+                    write(cluster, List.copyOf(stored.keySet()), name);
+                    seeking.assign(stored.keySet());
                     stored.forEach(seeking::seek);
                     awaitRecords(seeking, name);
+                    stored.putAll(seeking.endOffsets(recreated));
                 }
                 if (name.equals("first")) {
-                    cluster.createTopic(late.topic(), 1, 2, Map.of());
-                    write(cluster, List.of(late), name);
                     awaitRecords(running, name);
                 }
                 assertTrue(ids.add(register(cluster, name)), ids::toString);
@@ -347,11 +359,18 @@ final class RestoreIT {
     }
 
     private static void awaitRecords(KafkaConsumer<String, String> consumer, String value) {
-        List<String> read = new ArrayList<>();
-        int expected = RECORDS * consumer.assignment().size();
+        Map<TopicPartition, Integer> missing = new HashMap<>();
+        consumer.assignment().forEach(partition -> missing.put(partition, RECORDS));
         Await.until("the consumer has all records with the value " + value, Duration.ofSeconds(40), () -> {
-            consumer.poll(Duration.ofMillis(100)).forEach(record -> read.add(record.value()));
-            return Collections.frequency(read, value) == expected;
+            for (var record : consumer.poll(Duration.ofMillis(100))) {
+                if (record.value().equals(value)) {
+                    missing.merge(new TopicPartition(record.topic(), record.partition()), -1, Integer::sum);
+                }
+            }
+            if (missing.values().stream().anyMatch(count -> count != 0)) {
+                throw new IllegalStateException("missing: " + missing);
+            }
+            return true;
         });
     }
 
@@ -360,7 +379,7 @@ final class RestoreIT {
                 new KafkaProducer<>(cluster.client(Map.of()), new StringSerializer(), new StringSerializer())) {
             for (TopicPartition partition : partitions) {
                 for (int key = 0; key < RECORDS; key++) {
-                    producer.send(new ProducerRecord<>(partition.topic(), "" + key, value))
+                    producer.send(new ProducerRecord<>(partition.topic(), partition.partition(), "" + key, value))
                             .get();
                 }
             }

@@ -473,6 +473,21 @@ final class RestoreTest {
     }
 
     @Test
+    void aRuleForRacksIsMetOrTheRestoreIsRefused() throws IOException {
+        BackupIndex.Builder index = index(20, 2)
+                .addRecords(MetadataRecordFactory.config(MetadataRecordFactory.BROKER, "", "min.insync.racks", "2"));
+        index.getRecordsBuilder(2).getPartitionBuilder().clearReplicas().addAllReplicas(List.of(2, 1));
+        publish(index, BackupKey.COMPLETE);
+        assertRefused("every broker needs a broker.rack");
+        configure("broker.rack=a");
+        assertRefused("2 must differ, but they have {5=a, 6=a}");
+        assertRefused("with --racks", "--brokers=5,6,7");
+        assertRefused("--racks has 6=b, but the broker.rack of", "--brokers=5,6,7", "--racks=5=a,6=b,7=b");
+        var _ = restore(0, "Backup 20 ", "--brokers=5,6,7", "--racks=5=a, 6=a, 7=b");
+        assertEquals(List.of(6, 7), image(5).partition(TOPIC, 0).orElseThrow().replicas());
+    }
+
+    @Test
     void aClusterThatOnlySuperUsersCouldUseIsNotOpened() throws IOException {
         publish(index(20, 2).setHadAuthorizer(true), BackupKey.COMPLETE);
         assertRefused("The old cluster had an authorizer");

@@ -1,5 +1,6 @@
 package io.odradek.log.partition;
 
+import io.odradek.log.batch.BatchFormat;
 import io.odradek.log.batch.ProducerReset;
 import io.odradek.log.batch.RecordBatchView;
 import io.odradek.log.segment.AbortedTransaction;
@@ -46,11 +47,21 @@ final class LogReader {
         long end = segments.end();
         long limit = Math.min(limitOffset, end);
         boolean inside = offset >= parts.offsets.logStart() && offset < limit;
-        if (!inside || !parts.config.rules().keyRequired()) {
+        if (!inside) {
             return read(offset, maxBytes, limitOffset, atLeastOneBatch);
         }
+        int interval = parts.config.indexIntervalBytes();
         try {
-            return findRecords(offset, maxBytes, limit, atLeastOneBatch, parts.config.indexIntervalBytes());
+            if (!parts.config.rules().keyRequired()) {
+                // Empty batches are rare here, as at a gap in the offsets, and only a multiple of a header's size can
+                // be nothing else.
+                ReadOutcome plain = findBatches(offset, maxBytes, limit, atLeastOneBatch, interval);
+                if (!(plain instanceof LogSlice slice) || slice.sizeInBytes() % BatchFormat.RECORDS != 0) {
+                    return plain;
+                }
+                slice.close();
+            }
+            return findRecords(offset, maxBytes, limit, atLeastOneBatch, interval);
         } catch (IOException e) {
             throw parts.health.failed(e, "read");
         }
@@ -168,7 +179,7 @@ final class LogReader {
     }
 
     /**
-     * Like {@link #findBatches}, but skips leading batches that compaction has emptied, if records follow. A client of the
+     * Like {@link #findBatches}, but skips leading batches without records, if records follow. KafkaJS, and a client of the
      * legacy formats, which have no empty batches, would never get past them.
      */
     private ReadOutcome findRecords(

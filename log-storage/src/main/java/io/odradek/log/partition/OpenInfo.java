@@ -49,6 +49,10 @@ public record OpenInfo(
         return new OpenInfo(cleanShutdown, recoveryPoint, logStartOffset, cleanedTo, durableOffset, expected, true);
     }
 
+    public OpenInfo startingAt(long offset) {
+        return new OpenInfo(cleanShutdown, recoveryPoint, offset, cleanedTo, durableOffset, expected, deferFsync);
+    }
+
     /** For a log that should exist and does not. */
     public static OpenInfo lost(long durableOffset) {
         return new OpenInfo(false, 0, 0, 0, durableOffset, true);

@@ -359,7 +359,7 @@ public final class PartitionLog {
         return helpers().reader.read(offset, maxBytes, limitOffset, atLeastOneBatch);
     }
 
-    /** Like {@link #read}, but in a compacted topic it skips leading empty batches if any records follow. */
+    /** Like {@link #read}, but it skips leading empty batches if any records follow. */
     public ReadOutcome readRecords(long offset, int maxBytes, long limitOffset, boolean atLeastOneBatch)
             throws LogException {
         return helpers().reader.readRecords(offset, maxBytes, limitOffset, atLeastOneBatch);
@@ -580,7 +580,10 @@ public final class PartitionLog {
         return retentionStartOffset(retention, highWatermark, nowMs, true);
     }
 
-    /** @param thorough false to assume that a segment has no {@code delivery.time} header if its first MiB has none */
+    /**
+     * @param thorough false in a cluster without share groups. The size limit then ignores {@code delivery.time} headers, and the time limit
+     *     assumes that a segment has none if its first MiB has none
+     */
     public long retentionStartOffset(Retention retention, long highWatermark, long nowMs, boolean thorough)
             throws LogException {
         return trim.startUnder(retention, highWatermark, nowMs, thorough);

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.odradek.log.batch.BatchBuilder;
 import io.odradek.log.batch.BatchRules;
 import io.odradek.log.batch.RejectReason;
 import io.odradek.log.batch.TimestampType;
@@ -606,5 +607,19 @@ abstract class LogConformance {
         flush(log);
         log.delete();
         assertFalse(disk().exists(directory()));
+    }
+
+    @Test
+    void aConsumerAtAGapGetsTheRecordsAfterIt() throws IOException {
+        PartitionLog log = open();
+        long far = 10_000_000_000_000L;
+        for (ByteBuffer batch : BatchBuilder.gap(0, far, 0)) {
+            assertInstanceOf(AppendOutcome.Appended.class, log.appendAsFollower(batch, 1));
+        }
+        assertEquals(new AppendOutcome.Appended(far, far, 5, -1), log.appendAsLeader(Batches.of(5, "a"), 0, 5));
+        try (LogSlice slice = assertInstanceOf(LogSlice.class, log.readRecords(0, 1000, far + 1, true))) {
+            assertEquals(far + 1, slice.nextOffset());
+        }
+        log.close(true);
     }
 }

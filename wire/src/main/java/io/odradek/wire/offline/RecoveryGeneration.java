@@ -12,6 +12,10 @@ public final class RecoveryGeneration {
     public static final int MAX = 999;
 
     private static final long OFFSETS_PER_GENERATION = 1_000_000_000_000L;
+
+    /** For the records of each partition. One that takes 1,000,000 records a second needs 115 days for so many. */
+    public static final long RECORD_OFFSETS_PER_GENERATION = 10_000_000_000_000L;
+
     private static final int EPOCHS_PER_GENERATION = 2_000_000;
     private static final Pattern HISTORY_ID = Pattern.compile("recovery-([1-9]\\d{0,2})-.+");
 

@@ -251,7 +251,7 @@ final class AssignedPartitions implements SuspendableReplicas {
     private void open(PartitionKey key, AssignedPartition assigned, LogStore.LogOpener opener) {
         TopicSettings topicSettings = assigned.settings;
         LogStore.OpenRequest openRequest = new LogStore.OpenRequest(
-                assigned.image.directory(context.rules().brokerId()), assigned.isNew);
+                assigned.image.directory(context.rules().brokerId()), assigned.isNew, assigned.image.firstOffset());
         assigned.openRequest = openRequest;
         assigned.corrupt = false;
         assigned.failed = false;

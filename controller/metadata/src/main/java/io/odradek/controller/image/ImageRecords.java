@@ -138,6 +138,7 @@ public final class ImageRecords {
                 .setUncleanLeaderEpoch(partition.uncleanLeaderEpoch())
                 .addAllExcusedRacks(partition.excusedRacks())
                 .addAllDeletedPrefixes(DeletedPrefix.toProto(partition.deletedPrefixes()))
+                .setFirstOffset(partition.firstOffset())
                 .addAllDirectories(toProto(partition.directories()));
         if (partition.unverifiedLeaderEpoch() > 0) {
             record.setUnverifiedLeaderEpoch(partition.unverifiedLeaderEpoch());

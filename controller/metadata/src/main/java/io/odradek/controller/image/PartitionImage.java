@@ -17,6 +17,7 @@ import java.util.stream.Stream;
  *     and so may lack acknowledged records; 0 if there was none
  * @param excusedRacks racks that are out, and count for {@code min.insync.racks} until they are in the ISR again
  * @param deletedPrefixes what DeleteRecords has removed; a tiered partition has that in its head
+ * @param firstOffset where a new log of it starts: 0, or above the offsets of a namesake that a restore or recovery may have lost
  */
 public record PartitionImage(
         int partition,
@@ -34,7 +35,8 @@ public record PartitionImage(
         int uncleanLeaderEpoch,
         int unverifiedLeaderEpoch,
         List<String> excusedRacks,
-        List<DeletedPrefix> deletedPrefixes) {
+        List<DeletedPrefix> deletedPrefixes,
+        long firstOffset) {
 
     public static final int NO_LEADER = -1;
 
@@ -74,7 +76,8 @@ public record PartitionImage(
                 0,
                 0,
                 List.of(),
-                List.of());
+                List.of(),
+                0);
     }
 
     /** A partition without directory assignments. */

@@ -36,7 +36,8 @@ final class PartitionRecordReplay {
                 record.getUncleanLeaderEpoch(),
                 record.getUnverifiedLeaderEpoch(),
                 racks(record.getExcusedRacksList()),
-                DeletedPrefix.fromProto(record.getDeletedPrefixesList()));
+                DeletedPrefix.fromProto(record.getDeletedPrefixesList()),
+                record.getFirstOffset());
     }
 
     PartitionImage change(PartitionImage old, PartitionChangeRecord change) {
@@ -64,7 +65,8 @@ final class PartitionRecordReplay {
                 change.hasExcusedRacks() ? racks(change.getExcusedRacks().getRacksList()) : old.excusedRacks(),
                 change.hasDeletedPrefixes()
                         ? DeletedPrefix.fromProto(change.getDeletedPrefixes().getPrefixesList())
-                        : old.deletedPrefixes());
+                        : old.deletedPrefixes(),
+                old.firstOffset());
     }
 
     private List<Integer> or(boolean present, IntList changed, List<Integer> old) {

@@ -95,8 +95,8 @@ record MirrorTopics(MirrorDraft draft, PolicyVerdicts policies) {
                         .filter(NewMirrorTopic::getRelated)
                         .map(NewMirrorTopic::getName)
                         .toList());
-        var decision = new CreateTopics(
-                        created.values().stream().map(MirrorTopics::newTopic).toList(), false)
+        var decision = CreateTopics.byMirror(
+                        created.values().stream().map(MirrorTopics::newTopic).toList())
                 .decide(draft.context().withImage(draft.image()), policies);
         draft.addAll(decision.records());
         for (CreateTopics.Result result : decision.reply()) {
@@ -133,7 +133,7 @@ record MirrorTopics(MirrorDraft draft, PolicyVerdicts policies) {
         var deletion = new DraftBatch(draft.image());
         deletion.addAll(DeleteTopics.records(
                 draft.context(), draft.image(), draft.hosted(old), wallMs, keeps ? QUARANTINE_MS : 0));
-        var creation = new CreateTopics(List.of(newTopic(topic)), false)
+        var creation = CreateTopics.byMirror(List.of(newTopic(topic)))
                 .decide(draft.context().withImage(deletion.image()), policies);
         CreateTopics.Result result = creation.reply().getFirst();
         if (result.error().isError()) {

@@ -95,7 +95,14 @@ public record CreatePartitions(List<Item> topics, boolean validateOnly) {
         for (int i = 0; i < added; i++) {
             records.add(ImageRecords.partition(
                     topic.id(),
-                    CreateTopics.newPartition(context, logDirPlacement, existing + i, replicas.get(i), namesakes)));
+                    CreateTopics.newPartition(
+                            context,
+                            logDirPlacement,
+                            topic.name(),
+                            existing + i,
+                            replicas.get(i),
+                            namesakes,
+                            context.image().mirrors().readOnly(topic.id()) != null)));
         }
         draftBatch.addAll(records);
         return added;

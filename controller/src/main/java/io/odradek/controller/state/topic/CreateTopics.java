@@ -3,6 +3,7 @@ package io.odradek.controller.state.topic;
 import static io.odradek.controller.image.PartitionImage.NO_LEADER;
 
 import io.odradek.common.id.KafkaUuid;
+import io.odradek.common.id.ReservedTopics;
 import io.odradek.config.TopicKeys;
 import io.odradek.controller.image.ConfigResource;
 import io.odradek.controller.image.CoordinatorTopics;
@@ -40,12 +41,21 @@ import org.jspecify.annotations.Nullable;
  * The controller command that creates topics or restores deleted ones, atomically per topic.
  *
  * @param wallMs the time of the request, in epoch milliseconds
+ * @param byMirror whether a mirror will copy into them
  */
-public record CreateTopics(List<NewTopic> topics, boolean validateOnly, long wallMs) {
+public record CreateTopics(List<NewTopic> topics, boolean validateOnly, long wallMs, boolean byMirror) {
+
+    public CreateTopics(List<NewTopic> topics, boolean validateOnly, long wallMs) {
+        this(topics, validateOnly, wallMs, false);
+    }
 
     /** For a request that restores nothing. */
     public CreateTopics(List<NewTopic> topics, boolean validateOnly) {
         this(topics, validateOnly, 0);
+    }
+
+    public static CreateTopics byMirror(List<NewTopic> topics) {
+        return new CreateTopics(topics, false, 0, true);
     }
 
     /**
@@ -177,8 +187,8 @@ public record CreateTopics(List<NewTopic> topics, boolean validateOnly, long wal
         records.add(MetadataRecords.topic(topic.name(), id));
         List<DeletedTopic> namesakes = context.image().deletedTopics().formerlyNamed(topic.name());
         for (int p = 0; p < replicas.size(); p++) {
-            records.add(
-                    ImageRecords.partition(id, newPartition(context, logDirPlacement, p, replicas.get(p), namesakes)));
+            records.add(ImageRecords.partition(
+                    id, newPartition(context, logDirPlacement, topic.name(), p, replicas.get(p), namesakes, byMirror)));
         }
         configs.forEach((key, value) -> records.add(MetadataRecords.config(resource, key, value)));
         draftBatch.addAll(records);
@@ -253,16 +263,20 @@ public record CreateTopics(List<NewTopic> topics, boolean validateOnly, long wal
      * A new, empty partition: all its active replicas are in the ISR.
      *
      * @param namesakes the deleted topics that had its topic's name
+     * @param byMirror whether it will have the offsets of a mirror's source
      */
     static PartitionImage newPartition(
             CommandContext context,
             LogDirPlacement logDirPlacement,
+            String topic,
             int partition,
             List<Integer> replicas,
-            List<DeletedTopic> namesakes) {
+            List<DeletedTopic> namesakes,
+            boolean byMirror) {
         List<Integer> isr = replicas.stream().filter(context::isActive).toList();
-        // A restore or recovery may have lost a topic of this name. A higher epoch makes its consumers rewind.
-        int lostEpochs = RecoveryGeneration.firstEpoch(RecoveryGeneration.ofOffset(context.nextOffset()));
+        // A restore or recovery may have lost a partition of this name, whose consumers still have their positions.
+        int generation = RecoveryGeneration.ofOffset(context.nextOffset());
+        boolean fromZero = byMirror || CoordinatorTopics.contains(topic) || topic.equals(ReservedTopics.SCHEMAS);
         return new PartitionImage(
                 partition,
                 replicas,
@@ -272,10 +286,17 @@ public record CreateTopics(List<NewTopic> topics, boolean validateOnly, long wal
                 List.of(),
                 List.of(),
                 isr.isEmpty() ? NO_LEADER : isr.getFirst(),
-                Math.max(lostEpochs, DeletedTopicRetention.firstLeaderEpoch(namesakes, partition)),
+                Math.max(
+                        RecoveryGeneration.firstEpoch(generation),
+                        DeletedTopicRetention.firstLeaderEpoch(namesakes, partition)),
                 0,
                 false,
-                logDirPlacement.of(replicas));
+                logDirPlacement.of(replicas),
+                0,
+                0,
+                List.of(),
+                List.of(),
+                fromZero ? 0 : generation * RecoveryGeneration.RECORD_OFFSETS_PER_GENERATION);
     }
 
     /** Generates an id as Kafka does: version 4, and not starting with a dash, which tools would parse as an option. */

@@ -229,7 +229,8 @@ public final class RestoreTopic {
                 old.uncleanLeaderEpoch(),
                 old.unverifiedLeaderEpoch(),
                 List.of(),
-                old.deletedPrefixes());
+                old.deletedPrefixes(),
+                old.firstOffset());
     }
 
     /** An older copy can lead only if no complete replica is left. Otherwise the replica waits for its original disk. */

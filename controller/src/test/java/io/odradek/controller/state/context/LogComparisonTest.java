@@ -80,7 +80,8 @@ final class LogComparisonTest {
                 uncleanLeaderEpoch,
                 0,
                 List.of(),
-                List.of());
+                List.of(),
+                0);
         return now(List.of(3)).deletionsMissedBy(1, partition);
     }
 

@@ -86,6 +86,7 @@ public final class ClusterRestore implements AutoCloseable {
         var plan = new RestorePlan(
                 backup,
                 cluster,
+                RestoredPlacement.of(backup.index(), cluster, nodes, options),
                 options,
                 SourceHandover.purged(catalog, backup, options),
                 BucketGenerations.of(catalog));

@@ -198,14 +198,19 @@ record NodeRestore(Disk disk, TargetNode node) {
             RestorePlan plan)
             throws IOException {
         long timeMs = plan.backup().index().getTimeMs();
-        PartitionLog log =
-                PartitionLog.create(disk, directory, topic.id(), LogConfig.DEFAULT, OpenInfo.UNKNOWN, timeMs);
+        PartitionLog log = PartitionLog.create(
+                disk,
+                directory,
+                topic.id(),
+                LogConfig.DEFAULT,
+                OpenInfo.UNKNOWN.startingAt(plan.firstOffset(topic, partition)),
+                timeMs);
         try {
             long start = topic.localStartOffset(partition);
             if (start > 0) {
                 log.restartAt(start, BatchFormat.NO_LEADER_EPOCH, new ProducerTracker());
             }
-            if (!topic.isInternal()) {
+            if (plan.hasGap(topic, partition)) {
                 for (ByteBuffer batch : BatchBuilder.gap(start, plan.firstNewOffset(), plan.leaderEpoch())) {
                     append(log, batch, directory, timeMs);
                 }

@@ -2,6 +2,7 @@ package io.odradek.tools.restore;
 
 import io.odradek.log.dir.InitialUsers;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param source the old cluster's directory in the bucket, or its cluster id; empty if the bucket has only one
  * @param backup the backup's id; null for the newest
  * @param brokers all brokers of the new cluster; empty if they are all on this machine
+ * @param racks by broker; those on this machine may be missing
  * @param controllers the voters of a dynamic quorum as {@code id@host:port}; empty if they are all on this machine
  * @param force whether to take the source over without checking that it has stopped
  * @param join whether other nodes of the new cluster may already be running
@@ -19,6 +21,7 @@ public record RestoreOptions(
         String source,
         @Nullable Long backup,
         List<Integer> brokers,
+        Map<Integer, String> racks,
         List<String> controllers,
         List<InitialUsers.User> users,
         boolean allowPartial,

@@ -20,7 +20,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.IntFunction;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,9 +27,6 @@ import org.jspecify.annotations.Nullable;
  * arrives at the same plan.
  */
 final class RestorePlan {
-
-    /** A partition that takes 1,000,000 records a second needs 115 days for so many. */
-    private static final long OFFSETS_PER_GENERATION = 10_000_000_000_000L;
 
     /**
      * A topic of the new cluster.
@@ -60,6 +56,7 @@ final class RestorePlan {
 
     private final VerifiedBackup backup;
     private final TargetCluster cluster;
+    private final RestoredPlacement placement;
     private final RestoreOptions options;
     private final Set<String> purged;
     private final RestoredIdentity identity;
@@ -75,11 +72,13 @@ final class RestorePlan {
     RestorePlan(
             VerifiedBackup backup,
             TargetCluster cluster,
+            RestoredPlacement placement,
             RestoreOptions options,
             Set<String> purged,
             BucketGenerations bucket) {
         this.backup = backup;
         this.cluster = cluster;
+        this.placement = placement;
         this.options = options;
         this.purged = purged;
         // It appears in the bucket, so it must not depend on a password.
@@ -88,6 +87,7 @@ final class RestorePlan {
                 backup.index().getRoot(),
                 backup.index().getId(),
                 cluster,
+                placement.racks(),
                 options.users().stream()
                         .map(user -> user.mechanism() + user.name())
                         .sorted()
@@ -105,8 +105,8 @@ final class RestorePlan {
                 surviving, candidate -> identities.apply(candidate).root());
         this.identity = identities.apply(generation);
         this.counters = RecoveryCounters.above(backup.index().getRecordsList(), surviving, generation);
-        this.firstNewOffset =
-                UnusedRange.start(backup.highestEndOffset(), OFFSETS_PER_GENERATION, surviving, generation);
+        this.firstNewOffset = UnusedRange.start(
+                backup.highestEndOffset(), RecoveryGeneration.RECORD_OFFSETS_PER_GENERATION, surviving, generation);
         planTopics();
     }
 
@@ -128,37 +128,15 @@ final class RestorePlan {
                 PartitionRecord partition = record.getPartition();
                 existing(MetadataRecordFactory.id(partition.getTopicId()))
                         .replicas
-                        .add(assign(partition, placed++));
+                        .add(placement.assign(partition, placed++));
             }
         }
         backup.logs()
                 .forEach(log -> existing(log.topicId()).logs.put(log.partition().getPartition(), log));
     }
 
-    /** A reassignment in progress counts as finished. */
-    private List<Integer> assign(PartitionRecord old, int ordinal) {
-        List<Integer> replicas = old.getReplicasList().stream()
-                .filter(broker -> !old.getRemovingReplicasList().contains(broker))
-                .toList();
-        List<Integer> before = backup.index().getBrokersList();
-        List<Integer> brokers = cluster.brokers();
-        if (keepsAssignments() && before.containsAll(replicas)) {
-            return replicas.stream()
-                    .map(broker -> brokers.get(before.indexOf(broker)))
-                    .toList();
-        }
-        // Each round uses another distance to the followers, which spreads the load of a failed leader.
-        int count = brokers.size();
-        int round = ordinal / count;
-        return IntStream.range(0, Math.min(replicas.size(), count))
-                .map(i -> i == 0 ? 0 : 1 + (round + i - 1) % (count - 1))
-                .mapToObj(distance -> brokers.get((ordinal + distance) % count))
-                .toList();
-    }
-
-    /** Whether each new broker takes the replicas of the old one with the same rank. */
-    boolean keepsAssignments() {
-        return backup.index().getBrokersCount() == cluster.brokers().size();
+    RestoredPlacement placement() {
+        return placement;
     }
 
     private Topic existing(UUID id) {
@@ -206,6 +184,17 @@ final class RestorePlan {
     /** The offset of every partition's first new record. The source may have given out those below after its backup. */
     long firstNewOffset() {
         return firstNewOffset;
+    }
+
+    /** Whether unused offsets precede the partition's new records. The registry would take a log start above 0 for lost schemas. */
+    boolean hasGap(Topic topic, int partition) {
+        return !topic.isInternal()
+                && (topic.logs().containsKey(partition) || topic.name().equals(ReservedTopics.SCHEMAS));
+    }
+
+    /** Where a new log of the partition starts. */
+    long firstOffset(Topic topic, int partition) {
+        return topic.isInternal() || hasGap(topic, partition) ? 0 : firstNewOffset;
     }
 
     /** The dynamic configs of a topic or broker in the backup. */

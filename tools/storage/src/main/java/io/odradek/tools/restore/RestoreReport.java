@@ -178,9 +178,9 @@ record RestoreReport(PrintWriter out, RestorePlan plan, RestoredGroups groups, b
 
     private Stream<String> notes(Duration age) {
         List<String> notes = new ArrayList<>();
-        if (!plan.keepsAssignments()) {
+        if (!plan.placement().keepsAssignments() && plan.placement().racks().isEmpty()) {
             notes.add(
-                    "the number of brokers differs, so replicas are assigned in turn, without regard to racks; with min.insync.racks, run kafka-balance.sh before producers start");
+                    "the number of brokers differs, so replicas are assigned in turn, without regard to racks; kafka-balance.sh spreads them");
         }
         if (userTopics()
                 .anyMatch(topic -> topic.name().equals(ReservedTopics.SCHEMAS)

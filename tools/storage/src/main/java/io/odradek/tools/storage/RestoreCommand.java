@@ -10,6 +10,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -58,6 +60,15 @@ final class RestoreCommand extends Tool {
             paramLabel = "<id>",
             description = "For nodes on several machines: all brokers of the new cluster.")
     private final List<Integer> brokers = new ArrayList<>();
+
+    @Option(
+            names = "--racks",
+            split = "\\s*,\\s*",
+            splitSynopsisLabel = ",",
+            paramLabel = "<id=rack>",
+            description =
+                    "For nodes on several machines, if the backup has min.insync.racks: the racks of all brokers.")
+    private final Map<Integer, String> racks = new TreeMap<>();
 
     @Option(
             names = "--controllers",
@@ -142,6 +153,7 @@ final class RestoreCommand extends Tool {
                 source,
                 backup,
                 brokers,
+                racks,
                 controllers,
                 scram.stream().map(text -> ScramUserOption.parse(text, id)).toList(),
                 allowPartial,

@@ -42,8 +42,6 @@ final class MirrorLog {
     /** A segment spans at most this many offsets. */
     private static final long SPAN_MAX = Integer.MAX_VALUE;
 
-    private static final int RESETS_PER_CALL = 16;
-
     private final HostedPartition hosted;
     private final PartitionLog log;
     private final Deque<Append> uncommitted = new ArrayDeque<>();
@@ -226,15 +224,18 @@ final class MirrorLog {
     }
 
     /**
-     * Moves the log end towards {@code offset} with {@link ProducerReset}s, and returns whether it is there.
+     * Moves the log end to {@code offset} with {@link ProducerReset}s.
      *
      * @param timestampMs no later than that of the records that follow, or their segment would neither roll nor expire in time
      */
-    boolean skipTo(long offset, long timestampMs) {
-        for (int i = 0; i < RESETS_PER_CALL && end() < offset; i++) {
-            writeOwn(ProducerReset.batch(Math.min(offset - 1, end() + SPAN_MAX), timestampMs));
+    void skipTo(long offset, long timestampMs) {
+        if (offset - end() > SPAN_MAX) {
+            // A log rolls over a wider gap only after a batch.
+            writeOwn(ProducerReset.batch(end(), timestampMs));
         }
-        return end() >= offset;
+        if (end() < offset) {
+            writeOwn(ProducerReset.batch(offset - 1, timestampMs));
+        }
     }
 
     /** Moves the log end to {@code offset}, or as far towards it as one empty batch can. Producers stay known. */

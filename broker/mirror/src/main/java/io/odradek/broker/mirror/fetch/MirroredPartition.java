@@ -26,6 +26,7 @@ import io.odradek.wire.control.mirror.PartitionReport;
 import io.odradek.wire.control.mirror.TopicRef;
 import io.odradek.wire.message.FetchResponse;
 import io.odradek.wire.message.MetadataResponse;
+import io.odradek.wire.offline.RecoveryGeneration;
 import java.nio.ByteBuffer;
 import java.util.Objects;
 import java.util.Optional;
@@ -46,8 +47,9 @@ final class MirroredPartition {
     /** A deposed leader of the source may report a short log, so that is believed only from several in a row. */
     private static final int SHORT_REPORTS_MIN = 3;
 
-    /** Bounds the segments that {@link MirrorLog#skipTo} creates. */
-    private static final long OFFSET_MAX = 1L << 44;
+    /** A longer jump is taken for corruption. The highest are those of a source that was restored many times. */
+    private static final long OFFSET_MAX =
+            (RecoveryGeneration.MAX + 1) * RecoveryGeneration.RECORD_OFFSETS_PER_GENERATION;
 
     private final MirrorFetcher fetcher;
     private final ShardMirrors shard;
@@ -350,11 +352,15 @@ final class MirroredPartition {
     /** Returns whether the log now ends where the source's records continue. */
     private boolean skipGap(MirrorLog open, long skipTo, ByteBuffer batches, long sourceEnd) {
         long nowMs = shard.loop().wallClockMs();
-        if (!batches.hasRemaining()) {
-            return sourceEnd <= skipTo && open.skipTo(skipTo, nowMs);
+        if (batches.hasRemaining()) {
+            RecordBatchView next = new RecordBatchView().wrap(batches, 0);
+            open.skipTo(next.baseOffset(), Math.min(nowMs, next.maxTimestamp()));
+        } else if (sourceEnd <= skipTo) {
+            open.skipTo(skipTo, nowMs);
+        } else {
+            return false;
         }
-        RecordBatchView next = new RecordBatchView().wrap(batches, 0);
-        return open.skipTo(next.baseOffset(), Math.min(nowMs, next.maxTimestamp()));
+        return true;
     }
 
     /** Compares the last batch with the source's, and returns the batches that follow it. */

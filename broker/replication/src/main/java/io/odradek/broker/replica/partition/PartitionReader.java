@@ -175,7 +175,7 @@ final class PartitionReader implements IdleReplicaSweeper.Part {
             case FetchValidation.Granted(long offset, long limit) -> {
                 long stableLimit = request.watch().readsCommitted() ? Math.min(limit, lastStable()) : limit;
                 if (tier != null && offset < tier.localReadableStart()) {
-                    yield readRemote(request, tier, request.offset(), stableLimit);
+                    yield readRemote(request, tier, offset, stableLimit);
                 }
                 int preferred = preferredReadReplica(request.watch(), offset);
                 long visibleLimit = request.kind() == FetchWatch.ReadRequest.Kind.CONSUMER
@@ -213,11 +213,12 @@ final class PartitionReader implements IdleReplicaSweeper.Part {
 
     /** Null while the validation waits for the remote log. */
     private @Nullable FetchValidation validateConsumer(FetchWatch.ReadRequest request, @Nullable PartitionTier tier) {
-        boolean anyReplica = request.watch().rack() != null && !replica.defersToLeaderAt(request.offset());
+        long offset = replica.resumeOffset(request.offset(), partition.logStartOffset());
+        boolean anyReplica = request.watch().rack() != null && !replica.defersToLeaderAt(offset);
         return tier == null
-                ? replica.consumerFetch(request.leaderEpoch(), request.lastFetchedEpoch(), request.offset(), anyReplica)
+                ? replica.consumerFetch(request.leaderEpoch(), request.lastFetchedEpoch(), offset, anyReplica)
                 : TieredFetchValidator.validate(
-                        tier, request.leaderEpoch(), request.lastFetchedEpoch(), request.offset(), anyReplica, watches);
+                        tier, request.leaderEpoch(), request.lastFetchedEpoch(), offset, anyReplica, watches);
     }
 
     /** A miss is a result, not an exception, because the fetch's other partitions must not wait for it. */

@@ -286,6 +286,16 @@ public final class PartitionReplica {
         return fetch(error, lastFetchedEpoch, offset, highWatermark);
     }
 
+    /**
+     * Where a consumer at {@code offset} continues. A position below the partition's first offset is that of a lost namesake. While no record
+     * has been deleted, it leads to the first one; OFFSET_OUT_OF_RANGE would trigger {@code auto.offset.reset}, which skips to the end.
+     */
+    public long resumeOffset(long offset, long logStart) {
+        return offset >= 0 && offset < logStart && applied != null && logStart == applied.firstOffset()
+                ? logStart
+                : offset;
+    }
+
     /** Whether no other replica can have more committed records than this one. */
     public boolean isConfirmedLeader() {
         return leaderState != null && eligibility.hasLease();

@@ -29,6 +29,7 @@ public final class LogStore {
     public static final class OpenRequest {
         private final UUID assigned;
         private final boolean isNew;
+        private final long firstOffset;
 
         /** Its directory as far as the controller has been told. */
         private UUID reported;
@@ -39,8 +40,10 @@ public final class LogStore {
         /**
          * @param assigned its directory according to the metadata
          * @param isNew whether this broker has never hosted it before
+         * @param firstOffset where the log starts if it has to be created
          */
-        public OpenRequest(UUID assigned, boolean isNew) {
+        public OpenRequest(UUID assigned, boolean isNew, long firstOffset) {
+            this.firstOffset = firstOffset;
             this.assigned = assigned;
             this.reported = assigned;
             this.isNew = isNew;
@@ -313,7 +316,7 @@ public final class LogStore {
         switch (assignments.find(topicPartition, request.assigned, request.isNew)) {
             case LogDirAssignments.Location.Online(LogDirectory directory) -> {
                 reports.setActual(key, directory.id(), request.reported);
-                open(directory, topicPartition, key.topicId(), config, replace, request.isNew && !replace, done);
+                open(directory, topicPartition, key.topicId(), config, request, replace, done);
             }
             case LogDirAssignments.Location.Offline(UUID id) -> {
                 reports.setActual(key, id, request.reported);
@@ -337,9 +340,10 @@ public final class LogStore {
             Partition topicPartition,
             UUID topicId,
             LogConfig config,
+            OpenRequest request,
             boolean replace,
-            boolean isNew,
             Consumer<LogOpenResult> done) {
+        boolean isNew = request.isNew && !replace;
         @Nullable LogOpenResult ready = recovered.take(topicPartition, topicId);
         if (ready != null) {
             done.accept(ready);
@@ -370,7 +374,7 @@ public final class LogStore {
                         topicPartition,
                         topicId,
                         config,
-                        empty,
+                        empty.startingAt(request.firstOffset),
                         afterCreation(directory, topicPartition, isNew).andThen(finish)));
             }
         };

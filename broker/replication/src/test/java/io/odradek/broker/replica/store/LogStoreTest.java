@@ -98,7 +98,7 @@ class LogStoreTest {
     void aThousandNewLogsLeaveThreadsForFlushes() {
         stalled = true;
         for (int i = 0; i < 1_000; i++) {
-            open(new PartitionKey(NEW.topicId(), i), new LogStore.OpenRequest(PartitionImage.UNASSIGNED, true));
+            open(new PartitionKey(NEW.topicId(), i), new LogStore.OpenRequest(PartitionImage.UNASSIGNED, true, 0));
         }
         assertEquals(4, waiting.size());
     }
@@ -123,7 +123,7 @@ class LogStoreTest {
                 new PartitionKey(new UUID(1, topic.hashCode()), partition),
                 topic,
                 LogConfig.DEFAULT,
-                new LogStore.OpenRequest(PartitionImage.UNASSIGNED, false),
+                new LogStore.OpenRequest(PartitionImage.UNASSIGNED, false, 0),
                 opened::add);
         control.run();
     }
@@ -209,7 +209,7 @@ class LogStoreTest {
     void theJournalIsKeptForALogThatCannotBeOpened() throws Exception {
         var config = new JournalConfig(1 << 20, 1);
         store.startup().start(config, Durability.SYNC);
-        open(OLD, new LogStore.OpenRequest(PartitionImage.UNASSIGNED, true));
+        open(OLD, new LogStore.OpenRequest(PartitionImage.UNASSIGNED, true, 0));
         PartitionLog written = ((LogOpenResult.Ready) opened.getFirst()).log();
         for (int i = 0; i < 3; i++) {
             written.appendAsLeader(new BatchBuilder().add(1, null, null).build(), 0, 0);
@@ -249,11 +249,11 @@ class LogStoreTest {
 
     @Test
     void partitionRemovedBeforeItsLogWasOpenedDoesNotBlockItsSuccessor() {
-        LogStore.OpenRequest old = new LogStore.OpenRequest(PartitionImage.UNASSIGNED, true);
+        LogStore.OpenRequest old = new LogStore.OpenRequest(PartitionImage.UNASSIGNED, true, 0);
         LogStore.Removal removal = store.beginRemoval(OLD, TOPIC);
         open(OLD, old);
         assertEquals(List.of(), opened);
-        open(NEW, new LogStore.OpenRequest(PartitionImage.UNASSIGNED, true));
+        open(NEW, new LogStore.OpenRequest(PartitionImage.UNASSIGNED, true, 0));
         assertEquals(List.of(), opened);
         store.abandon(removal, old);
         control.run();
@@ -264,12 +264,12 @@ class LogStoreTest {
 
     @Test
     void existingLogOfAnAbandonedOpenIsDeleted() throws Exception {
-        open(OLD, new LogStore.OpenRequest(PartitionImage.UNASSIGNED, true));
+        open(OLD, new LogStore.OpenRequest(PartitionImage.UNASSIGNED, true, 0));
         ((LogOpenResult.Ready) opened.getFirst()).log().close(true);
         store = restarted();
         store.startup().start(NO_JOURNAL, Durability.SYNC);
         control.run();
-        LogStore.OpenRequest request = new LogStore.OpenRequest(PartitionImage.UNASSIGNED, true);
+        LogStore.OpenRequest request = new LogStore.OpenRequest(PartitionImage.UNASSIGNED, true, 0);
         LogStore.Removal removal = store.beginRemoval(OLD, TOPIC);
         open(OLD, request);
         store.abandon(removal, request);
@@ -281,12 +281,12 @@ class LogStoreTest {
 
     @Test
     void newPartitionInheritsNoCheckpointsOfItsNameEvenAfterACrash() throws Exception {
-        open(OLD, new LogStore.OpenRequest(PartitionImage.UNASSIGNED, true));
+        open(OLD, new LogStore.OpenRequest(PartitionImage.UNASSIGNED, true, 0));
         store.checkpoints().update(List.of(new LogCheckpoint(TOPIC, 0, 10, 10, 5, 7)));
         store.delete(store.beginRemoval(OLD, TOPIC));
         control.run();
         store = restarted();
-        open(NEW, new LogStore.OpenRequest(PartitionImage.UNASSIGNED, true));
+        open(NEW, new LogStore.OpenRequest(PartitionImage.UNASSIGNED, true, 0));
         assertEquals(0, ((LogOpenResult.Ready) opened.getLast()).highWatermark());
 
         LogDirectory afterACrash = LogDirectory.scan(disk, directory, ID);
@@ -300,7 +300,7 @@ class LogStoreTest {
     /** Two concurrent writers of one file would remove each other's temporary file, which looks like a disk failure. */
     @Test
     void theLastCheckpointWaitsForTheOneThatIsBeingWritten() throws Exception {
-        open(OLD, new LogStore.OpenRequest(PartitionImage.UNASSIGNED, true));
+        open(OLD, new LogStore.OpenRequest(PartitionImage.UNASSIGNED, true, 0));
         stalled = true;
         store.checkpoints().update(List.of(new LogCheckpoint(TOPIC, 0, 10, 10, 0, 0)));
         boolean[] ended = {false};
@@ -330,7 +330,7 @@ class LogStoreTest {
                     OLD,
                     name,
                     LogConfig.DEFAULT,
-                    new LogStore.OpenRequest(PartitionImage.UNASSIGNED, true),
+                    new LogStore.OpenRequest(PartitionImage.UNASSIGNED, true, 0),
                     opened::add);
             control.run();
             assertInstanceOf(LogOpenResult.Failed.class, opened.getLast());
@@ -343,11 +343,11 @@ class LogStoreTest {
 
     @Test
     void openThatHasStartedIsNotAbandoned() {
-        LogStore.OpenRequest request = new LogStore.OpenRequest(PartitionImage.UNASSIGNED, true);
+        LogStore.OpenRequest request = new LogStore.OpenRequest(PartitionImage.UNASSIGNED, true, 0);
         open(OLD, request);
         LogStore.Removal removal = store.beginRemoval(OLD, TOPIC);
         store.abandon(removal, request);
-        open(NEW, new LogStore.OpenRequest(PartitionImage.UNASSIGNED, true));
+        open(NEW, new LogStore.OpenRequest(PartitionImage.UNASSIGNED, true, 0));
         assertEquals(1, opened.size(), "the new one waits until the old one is deleted");
         store.delete(removal);
         control.run();
@@ -357,9 +357,9 @@ class LogStoreTest {
     /** Deleting a log that is still being flushed would stop the broker. */
     @Test
     void secondRemovalDoesNotDeleteALogThatIsStillInUse() {
-        open(OLD, new LogStore.OpenRequest(PartitionImage.UNASSIGNED, true));
+        open(OLD, new LogStore.OpenRequest(PartitionImage.UNASSIGNED, true, 0));
         LogStore.Removal first = store.beginRemoval(OLD, TOPIC);
-        LogStore.OpenRequest again = new LogStore.OpenRequest(PartitionImage.UNASSIGNED, true);
+        LogStore.OpenRequest again = new LogStore.OpenRequest(PartitionImage.UNASSIGNED, true, 0);
         open(OLD, again);
         LogStore.Removal second = store.beginRemoval(OLD, TOPIC);
         store.abandon(second, again);
@@ -368,7 +368,7 @@ class LogStoreTest {
         store.delete(first);
         control.run();
         assertFalse(Files.exists(log()));
-        open(NEW, new LogStore.OpenRequest(PartitionImage.UNASSIGNED, true));
+        open(NEW, new LogStore.OpenRequest(PartitionImage.UNASSIGNED, true, 0));
         assertEquals(2, opened.size());
     }
 }
