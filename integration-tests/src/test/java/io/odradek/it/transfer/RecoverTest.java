@@ -31,6 +31,7 @@ import io.odradek.log.io.NioDisk;
 import io.odradek.log.io.WrappedDisk;
 import io.odradek.log.partition.CheckpointFile;
 import io.odradek.log.partition.CheckpointFile.Partition;
+import io.odradek.log.partition.CleanShutdownMarker;
 import io.odradek.log.partition.PartitionMetadata;
 import io.odradek.tools.cli.Launcher;
 import io.odradek.tools.recovery.QuorumRecovery;
@@ -59,6 +60,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Recovers quorums from small directories in the states that incidents leave, and interrupts that at every step. */
 final class RecoverTest {
@@ -254,6 +257,7 @@ final class RecoverTest {
                                         "1",
                                         "listener.name.x.ssl.key.password",
                                         "hush"))));
+        CleanShutdownMarker.leave(DISK, one.path("a"), 1);
         Files.writeString(two.path("a/.metadata-copy"), "corrupt");
         one.log("a/kept-0", "kept", 1000, 3);
         three.log("a/gone-0", "gone", 1000, 3);
@@ -278,6 +282,19 @@ final class RecoverTest {
                 image().access().credentials().keySet().stream()
                         .map(AccessImage.ScramUser::user)
                         .collect(Collectors.toSet()));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false,true,true", "true,true,false", "false,false,false"})
+    void aLoneCopyDeletesRecordsOnlyIfItsBrokerOutlivedTheQuorum(boolean fenced, boolean shutDown, boolean current)
+            throws IOException {
+        one.metadataCopy(30, metadata(topic("t", List.of(1), List.of(1)), List.of(one.registration(fenced))));
+        one.log("a/t-0", "t", 1000, 3);
+        if (shutDown) {
+            CleanShutdownMarker.leave(DISK, one.path("a"), 1);
+        }
+        assertOutput(recover(all), 0, current ? "the copy on broker 1" : "changes to configs, ACLs, users and quotas");
+        assertEquals(current ? Map.of("retention.ms", "1000") : SUSPENDED, configs("t"));
     }
 
     @Test
@@ -312,6 +329,7 @@ final class RecoverTest {
                 "allow.everyone.if.no.acl.found = TRUE \r\noffsets.topic.num.partitions=5\nmin.insync.replicas=2",
                 StandardOpenOption.APPEND);
         one.log("a/__consumer_offsets-1", "offsets", 1000, 0);
+        one.log("a/_schemas-0", "schemas", 1000, 0);
         one.log("a/t-0", "t", 1000, 0);
         one.log("b/t-20250101", "t", 1000, 0);
         one.watermark("t", 2, 0);
@@ -326,12 +344,13 @@ final class RecoverTest {
         assertOutput(recover(all, ALL, "--accept-loss"), 0, "rebuilt from the partition directories", "t-20250101");
         ClusterImage image = image();
         assertEquals(
-                Map.of("__consumer_offsets", 5, "t", 3, "u", 1),
+                Map.of("__consumer_offsets", 5, "_schemas", 1, "t", 3, "u", 1),
                 image.topics().values().stream()
                         .collect(Collectors.toMap(
                                 topic -> topic.name(),
                                 topic -> topic.partitions().size())));
         assertEquals("compact", configs("__consumer_offsets").get("cleanup.policy"));
+        assertEquals(Map.of("cleanup.policy", "compact"), configs("_schemas"));
         assertEquals(SUSPENDED, configs("t"));
         assertEquals(List.of(3), partition("u", 0).eligibleLeaderReplicas());
         assertEquals(6, image.access().acls().size());

@@ -16,6 +16,11 @@ public final class CleanShutdownMarker {
 
     private CleanShutdownMarker() {}
 
+    /** For a tool that leaves the directory as it is. */
+    public static boolean exists(Disk disk, Path logDirectory) throws IOException {
+        return disk.exists(logDirectory.resolve(NAME));
+    }
+
     /** Returns whether the last shutdown was clean, and durably removes the marker. Call it before any write. */
     public static boolean take(Disk disk, Path logDirectory) throws IOException {
         Path path = logDirectory.resolve(NAME);

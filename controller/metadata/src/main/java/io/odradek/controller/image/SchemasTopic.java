@@ -15,6 +15,13 @@ public final class SchemasTopic {
         return !TopicKeys.CLEANUP_POLICY.key().in(configs).contains("delete");
     }
 
+    /** Like {@link #isOnlyCompacted}, but also true for a topic whose retention is switched off, as an import may leave it. */
+    public static boolean keepsSchemas(Map<String, String> configs) {
+        return isOnlyCompacted(configs)
+                || (TopicKeys.RETENTION_MS.key().in(configs) < 0
+                        && TopicKeys.RETENTION_BYTES.key().in(configs) < 0);
+    }
+
     /** Whether a deleted topic of this name can still be restored. */
     public static boolean isRestorable(ClusterImage image) {
         return image.deletedTopics().formerlyNamed(NAME).stream().anyMatch(topic -> !topic.isRestored());

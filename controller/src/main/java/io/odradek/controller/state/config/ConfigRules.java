@@ -127,11 +127,12 @@ public final class ConfigRules {
     public static List<MetadataRecord> validateTopic(
             CommandContext context, ClusterImage image, String topic, Map<String, String> configs)
             throws ItemRejectedException {
+        Map<String, String> before = image.configsOf(ConfigResource.topic(topic));
         if (topic.equals(SchemasTopic.NAME)
-                && SchemasTopic.isOnlyCompacted(image.configsOf(ConfigResource.topic(topic)))
-                && !SchemasTopic.isOnlyCompacted(configs)) {
+                && ((SchemasTopic.isOnlyCompacted(before) && !SchemasTopic.isOnlyCompacted(configs))
+                        || (SchemasTopic.keepsSchemas(before) && !SchemasTopic.keepsSchemas(configs)))) {
             throw invalid("The cleanup.policy of " + topic
-                    + " must stay compact: retention would delete schemas that records still need.");
+                    + " must be compact: retention would delete schemas that records still need.");
         }
         List<MetadataRecord> features = new ArrayList<>(TieredTopicRules.validate(context, image, topic, configs));
         features.addAll(SchemaValidationFeature.validateTopic(context, image, topic, configs));

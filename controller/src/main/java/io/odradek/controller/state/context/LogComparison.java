@@ -109,7 +109,7 @@ public record LogComparison(
     /**
      * What other replicas have deleted and {@code leader} has not. The metadata lacks what retention or a leader of an earlier release has
      * deleted. A damaged log proves nothing, because it may have lost its first segments; nor does one from before an unclean election,
-     * whose offsets may have been used again.
+     * whose offsets may have been used again, nor a new one that starts at the partition's first offset.
      */
     public List<DeletedPrefix> deletionsMissedBy(int leader, PartitionImage partition) {
         long start = reports.containsKey(leader) ? report(leader).logStartOffset() : 0;
@@ -118,8 +118,9 @@ public record LogComparison(
                 .filter(id ->
                         unclean == 0 || candidates.contains(id) || report(id).lastEpoch() >= unclean)
                 .map(this::report)
-                .filter(report ->
-                        report.logStartOffset() > start && !report.condition().isAtLeast(LogCondition.SUSPECT))
+                .filter(report -> report.logStartOffset() > start
+                        && report.logStartOffset() != partition.firstOffset()
+                        && !report.condition().isAtLeast(LogCondition.SUSPECT))
                 .map(report -> new DeletedPrefix(
                         report.logStartOffset(), report.lastEpoch() < 0 ? partition.leaderEpoch() : report.lastEpoch()))
                 .toList();

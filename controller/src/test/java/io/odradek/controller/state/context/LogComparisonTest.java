@@ -62,7 +62,7 @@ final class LogComparisonTest {
                 new ReplicaReport(new UUID(1, 1), 0, 9, condition, 10, 10, 0, Map.of(lastEpoch, 10L), false, start));
     }
 
-    private List<DeletedPrefix> missedByTheFirst(int uncleanLeaderEpoch) {
+    private List<DeletedPrefix> missedByTheFirst(int uncleanLeaderEpoch, long firstOffset) {
         List<Integer> none = List.of();
         var partition = new PartitionImage(
                 0,
@@ -81,7 +81,7 @@ final class LogComparisonTest {
                 0,
                 List.of(),
                 List.of(),
-                0);
+                firstOffset);
         return now(List.of(3)).deletionsMissedBy(1, partition);
     }
 
@@ -90,11 +90,12 @@ final class LogComparisonTest {
         reportStart(1, UNVERIFIED, 2, 4);
         reportStart(2, UNVERIFIED, 6, 4);
         reportStart(3, UNVERIFIED, 2, 4);
-        assertEquals(List.of(new DeletedPrefix(6, 4)), missedByTheFirst(0));
-        assertEquals(List.of(), missedByTheFirst(5), "its offsets may have been used again");
+        assertEquals(List.of(new DeletedPrefix(6, 4)), missedByTheFirst(0, 0));
+        assertEquals(List.of(), missedByTheFirst(5, 0), "its offsets may have been used again");
+        assertEquals(List.of(), missedByTheFirst(0, 6), "it was created there");
 
         reportStart(2, LogCondition.SUSPECT, 6, 4);
-        assertEquals(List.of(), missedByTheFirst(0), "it may have lost its first segment");
+        assertEquals(List.of(), missedByTheFirst(0, 0), "it may have lost its first segment");
     }
 
     @Test

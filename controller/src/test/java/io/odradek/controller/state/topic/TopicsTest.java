@@ -6,20 +6,25 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.common.id.KafkaUuid;
+import io.odradek.common.id.ReservedTopics;
 import io.odradek.controller.image.ConfigResource;
 import io.odradek.controller.image.PartitionImage;
+import io.odradek.controller.image.TopicImage;
 import io.odradek.controller.image.Uuids;
 import io.odradek.controller.image.config.ConfigSource;
+import io.odradek.controller.state.AlterConfigs;
 import io.odradek.controller.state.ControllerHarness;
 import io.odradek.controller.state.ControllerState;
 import io.odradek.controller.state.context.ApiError;
 import io.odradek.controller.state.context.ConfigValue;
 import io.odradek.wire.api.ErrorCode;
+import io.odradek.wire.offline.RecoveryGeneration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -322,5 +327,46 @@ final class TopicsTest {
             assertFalse(KafkaUuid.print(result.id()).startsWith("-"));
             assertEquals(22, KafkaUuid.print(result.id()).length());
         }
+    }
+
+    private static CreateTopics.NewTopic plain(String name, Map<String, String> configs) {
+        return new CreateTopics.NewTopic(name, 1, 1, List.of(), new HashMap<>(configs));
+    }
+
+    @Test
+    void afterARestoreOnlyPartitionsThatClientsWriteStartAboveTheLostOffsets() {
+        harness.create("before", 1);
+        harness.offset = RecoveryGeneration.firstOffset(2);
+        harness.create("after", 1);
+        harness.create(ReservedTopics.GROUPS, 1);
+        harness.create(ReservedTopics.SCHEMAS, 1);
+        var _ = harness.run(ControllerState.createTopics(CreateTopics.byMirror(List.of(plain("copy", Map.of())))));
+        assertEquals(
+                Map.of("after", 20_000_000_000_000L),
+                harness.image().topics().values().stream()
+                        .filter(topic -> topic.partitions().getFirst().firstOffset() != 0)
+                        .collect(Collectors.toMap(
+                                TopicImage::name,
+                                topic -> topic.partitions().getFirst().firstOffset())));
+    }
+
+    @Test
+    void noChangeLetsRetentionDeleteSchemas() {
+        var _ = harness.run(ControllerState.createTopics(
+                new CreateTopics(List.of(plain(ReservedTopics.SCHEMAS, Map.of("retention.ms", "-1"))), false)));
+        ConfigResource schemas = ConfigResource.topic(ReservedTopics.SCHEMAS);
+        assertEquals(
+                ErrorCode.INVALID_CONFIG,
+                harness.alterConfig(schemas, "retention.ms", AlterConfigs.Kind.DELETE, null)
+                        .code());
+        assertEquals(
+                ErrorCode.INVALID_CONFIG,
+                harness.alterConfig(schemas, "retention.bytes", AlterConfigs.Kind.SET, "9")
+                        .code());
+        assertEquals(ApiError.NONE, harness.alterConfig(schemas, "cleanup.policy", AlterConfigs.Kind.SET, "compact"));
+        assertEquals(
+                ErrorCode.INVALID_CONFIG,
+                harness.alterConfig(schemas, "cleanup.policy", AlterConfigs.Kind.DELETE, null)
+                        .code());
     }
 }

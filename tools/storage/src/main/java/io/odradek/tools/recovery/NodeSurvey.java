@@ -9,6 +9,7 @@ import io.odradek.log.dir.TransferFiles;
 import io.odradek.log.io.Disk;
 import io.odradek.log.io.WholeFile;
 import io.odradek.log.partition.CheckpointFile.Partition;
+import io.odradek.log.partition.CleanShutdownMarker;
 import io.odradek.tools.cli.CommandException;
 import io.odradek.tools.overlay.OverlayDisk;
 import io.odradek.tools.recovery.plan.RecoveryPlan;
@@ -188,7 +189,10 @@ record NodeSurvey(Disk disk, StoppedNode node, OfflineController controller, Off
         boolean otherHistory =
                 !surveyed.getHistoryId().isEmpty() && !surveyed.getHistoryId().equals(copy.getHistoryId());
         boolean outdated = surveyed.getServedOffset() > copy.getOffset() && (lagMs > MAX_COPY_LAG_MS || otherHistory);
-        inventory.addSources(source(copy).setCopy(true).setOutdated(outdated));
+        inventory.addSources(source(copy)
+                .setCopy(true)
+                .setOutdated(outdated)
+                .setShutDown(CleanShutdownMarker.exists(disk, directory)));
     }
 
     private static MetadataSource.Builder source(MetadataCopy content) {

@@ -38,6 +38,8 @@ record BaseMetadata(
         COMPLETE,
         /** At most what a broker had not written to its copy yet. */
         RECENT,
+        /** As {@link #RECENT}, unless the brokers with copies had stopped while the others went on. */
+        UNCONFIRMED,
         UNKNOWN
     }
 
@@ -49,6 +51,11 @@ record BaseMetadata(
 
     boolean isCurrent() {
         return freshness != Freshness.UNKNOWN;
+    }
+
+    /** Whether its configs may delete records, and its ACLs leave resources open. The directories cannot correct these. */
+    boolean hasCurrentSettings() {
+        return isCurrent() && freshness != Freshness.UNCONFIRMED;
     }
 
     /** Builds a new map. */
@@ -70,6 +77,10 @@ record BaseMetadata(
 
     /** Builds a new map, sorted by broker id. */
     Map<Integer, BrokerRegistrationRecord> brokers() {
+        return brokersIn(records);
+    }
+
+    static Map<Integer, BrokerRegistrationRecord> brokersIn(List<MetadataRecord> records) {
         Map<Integer, BrokerRegistrationRecord> brokers = new TreeMap<>();
         records.stream()
                 .filter(MetadataRecord::hasBrokerRegistration)

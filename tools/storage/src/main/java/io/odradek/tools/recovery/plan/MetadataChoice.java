@@ -4,6 +4,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import io.odradek.tools.cli.CommandException;
 import io.odradek.tools.recovery.plan.BaseMetadata.Freshness;
 import io.odradek.tools.transfer.plan.TransferFindings;
+import io.odradek.wire.control.metadata.BrokerRegistrationRecord;
 import io.odradek.wire.control.metadata.MetadataRecord;
 import io.odradek.wire.control.metadata.Uuid;
 import io.odradek.wire.control.recovery.MetadataCopy;
@@ -13,6 +14,7 @@ import io.odradek.wire.control.recovery.RecoveryInventory;
 import io.odradek.wire.offline.OfflineQuorum;
 import io.odradek.wire.offline.RecoveryGeneration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -23,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Chooses among the controllers' logs and the brokers' copies. Blank controllers may have begun another history, with
@@ -93,7 +96,7 @@ final class MetadataChoice {
                 "%s, as of offset %d".formatted(newest.describe(), newest.metadata.getOffset()),
                 newest.history(),
                 newest.metadata.getOffset(),
-                freshness(sources, newest, voters),
+                freshness(sources, newest, records, voters),
                 voters,
                 sources.stream()
                         .flatMap(source -> source.metadata.getTopicIdsList().stream())
@@ -158,7 +161,8 @@ final class MetadataChoice {
         return Collections.unmodifiableList(found);
     }
 
-    private Freshness freshness(List<Source> sources, Source newest, List<Integer> dynamicVoters) {
+    private Freshness freshness(
+            List<Source> sources, Source newest, List<MetadataRecord> records, List<Integer> dynamicVoters) {
         int generation = RecoveryGeneration.ofHistory(newest.history());
         if (dataHistories.stream()
                 .anyMatch(history -> !history.equals(newest.history())
@@ -166,31 +170,56 @@ final class MetadataChoice {
                         && RecoveryGeneration.ofHistory(history) >= generation)) {
             return Freshness.UNKNOWN;
         }
-        List<Integer> copies = sources.stream()
+        List<Source> copies = sources.stream()
                 .filter(source -> !source.isLog() && !source.metadata.getOutdated())
-                .map(Source::node)
                 .toList();
+        List<Source> logs = sources.stream().filter(Source::isLog).toList();
+        List<Source> ofVoters = Stream.concat(logs.stream(), copies.stream()).toList();
+        Freshness ofCopies = hasMajority(ofVoters, newest.node(), dynamicVoters) || lastedToTheEnd(copies, records)
+                ? Freshness.RECENT
+                : Freshness.UNCONFIRMED;
         List<Integer> servedLater = cluster.nodes().stream()
                 .filter(node -> node.getDirectoriesList().stream()
                         .anyMatch(directory -> directory.getServedOffset() > newest.metadata.getOffset()))
                 .map(RecoveryInventory::getNodeId)
                 .toList();
         if (!servedLater.isEmpty()) {
-            return Collections.disjoint(servedLater, copies) ? Freshness.UNKNOWN : Freshness.RECENT;
+            return copies.stream().map(Source::node).noneMatch(servedLater::contains) ? Freshness.UNKNOWN : ofCopies;
         }
-        if (newest.isLog() && hasMajority(sources, newest.node(), dynamicVoters)) {
+        if (newest.isLog() && hasMajority(logs, newest.node(), dynamicVoters)) {
             return Freshness.COMPLETE;
         }
-        return copies.isEmpty() ? Freshness.UNKNOWN : Freshness.RECENT;
+        return copies.isEmpty() ? Freshness.UNKNOWN : ofCopies;
     }
 
-    /** A static quorum's list may have been shortened for this recovery, so a single log proves nothing. */
-    private boolean hasMajority(List<Source> sources, int controller, List<Integer> dynamicVoters) {
-        List<Integer> voters =
-                dynamicVoters.isEmpty() ? cluster.node(controller).getStaticVotersList() : dynamicVoters;
-        long logs = sources.stream()
-                .filter(source -> source.isLog() && voters.contains(source.node()))
+    /**
+     * Whether the cluster cannot have gone on without these copies' brokers: they are most of those that last ran, or one was shut down
+     * when no controller could record that any more.
+     */
+    private static boolean lastedToTheEnd(List<Source> copies, List<MetadataRecord> records) {
+        Collection<BrokerRegistrationRecord> brokers =
+                BaseMetadata.brokersIn(records).values();
+        Set<Integer> running = brokers.stream()
+                .filter(broker -> !broker.getFenced() && !broker.getInControlledShutdown())
+                .map(BrokerRegistrationRecord::getBrokerId)
+                .collect(Collectors.toSet());
+        if (running.isEmpty()) {
+            return 2 * copies.stream().map(Source::node).distinct().count() > brokers.size();
+        }
+        List<Source> witnesses =
+                copies.stream().filter(copy -> running.contains(copy.node())).toList();
+        return 2 * witnesses.stream().map(Source::node).distinct().count() > running.size()
+                || witnesses.stream().anyMatch(copy -> copy.metadata.getShutDown());
+    }
+
+    /** A static quorum's list may have been shortened for this recovery, so a single node proves nothing. */
+    private boolean hasMajority(List<Source> sources, int node, List<Integer> dynamicVoters) {
+        List<Integer> voters = dynamicVoters.isEmpty() ? cluster.node(node).getStaticVotersList() : dynamicVoters;
+        long nodes = sources.stream()
+                .map(Source::node)
+                .filter(voters::contains)
+                .distinct()
                 .count();
-        return 2 * logs > voters.size() && (logs > 1 || !dynamicVoters.isEmpty());
+        return 2 * nodes > voters.size() && (nodes > 1 || !dynamicVoters.isEmpty());
     }
 }

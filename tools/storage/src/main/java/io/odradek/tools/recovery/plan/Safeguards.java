@@ -1,5 +1,6 @@
 package io.odradek.tools.recovery.plan;
 
+import io.odradek.common.id.ReservedTopics;
 import io.odradek.tools.transfer.plan.MetadataRecordFactory;
 import io.odradek.tools.transfer.plan.RetentionDefaults;
 import io.odradek.tools.transfer.plan.TransferFindings;
@@ -49,10 +50,10 @@ record Safeguards(SurveyedCluster cluster, BaseMetadata base, TransferFindings f
                     "",
                     MIN_ISR,
                     Integer.toString(cluster.highestSetting(MIN_ISR).orElse(1))));
-        } else if (!base.isCurrent()) {
+        } else if (!base.hasCurrentSettings()) {
             findings.skipped()
                     .add(
-                            "changes to configs, ACLs, users and quotas after offset %d: no broker has a current copy of the metadata"
+                            "changes to configs, ACLs, users and quotas after offset %d: no copy of the metadata is known to be current"
                                     .formatted(base.offset()));
         }
         topicConfigs(topics, records);
@@ -72,15 +73,16 @@ record Safeguards(SurveyedCluster cluster, BaseMetadata base, TransferFindings f
                         Collectors.mapping(
                                 config -> config.getKey() + "=" + config.getValue(), Collectors.joining(" "))));
         for (RecoveredTopic topic : topics) {
-            Optional<InternalTopic> internal = InternalTopic.named(topic.name());
-            if (topic.hasConfigs() && (base.isCurrent() || internal.isPresent())) {
+            Optional<Map<String, String>> known = topic.name().equals(ReservedTopics.SCHEMAS)
+                    ? Optional.of(Map.of("cleanup.policy", "compact"))
+                    : InternalTopic.named(topic.name()).map(kind -> kind.configs(cluster));
+            if (topic.hasConfigs() && (base.hasCurrentSettings() || known.isPresent())) {
                 continue;
             }
-            internal.map(kind -> kind.configs(cluster))
-                    .orElse(KEEP_EVERYTHING)
+            known.orElse(KEEP_EVERYTHING)
                     .forEach((key, value) -> records.add(
                             MetadataRecordFactory.config(MetadataRecordFactory.TOPIC, topic.name(), key, value)));
-            if (internal.isEmpty()) {
+            if (known.isEmpty()) {
                 String hint = topic.hasConfigs()
                         ? "; the metadata had " + overridden.getOrDefault(topic.name(), "the defaults")
                         : wasCompacted(topic) ? "; it has been compacted before" : "";
@@ -99,7 +101,7 @@ record Safeguards(SurveyedCluster cluster, BaseMetadata base, TransferFindings f
 
     private void placeholderAcls(List<RecoveredTopic> topics, List<MetadataRecord> records) {
         int before = records.size();
-        if (base.isCurrent()) {
+        if (base.hasCurrentSettings()) {
             topics.stream()
                     .filter(topic -> !topic.hasConfigs())
                     .forEach(topic -> records.add(placeholder(ACL_TOPIC, topic.name())));
