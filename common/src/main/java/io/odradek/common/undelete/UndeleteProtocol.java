@@ -20,6 +20,9 @@ public final class UndeleteProtocol {
     /** In the listing, if present: why deleted topics are not retained although that is configured. */
     public static final String WARNING = "warning";
 
+    /** In the listing, if present: the bucket directories of earlier clusters that no purge reaches, separated by commas. */
+    public static final String RESTORED_FROM = "restored.from";
+
     /** The address of the deleted topic to restore. Other configs of the request override those that it had. */
     public static final String RESTORE_FROM = "undelete.from";
 

@@ -32,6 +32,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -219,6 +221,7 @@ final class RestoreIT {
                 .with("share.coordinator.state.topic.replication.factor", "2")
                 .with("log.cleaner.backoff.ms", "200")
                 .with("log.retention.hours", "17520")
+                .with("deleted.topic.retention.ms", "3600000")
                 .with(REGISTRY, "127.0.0.1:{port+1}");
         Map<String, String> compacted = Map.of("cleanup.policy", "compact", "max.compaction.lag.ms", "200");
         var both = new HashMap<>(compacted);
@@ -310,6 +313,21 @@ final class RestoreIT {
                 awaitBackup(name, () -> {});
             }
             checkLogsWithAGap(cluster, partitions);
+
+            cluster.admin().deleteTopics(List.of("both")).all().get();
+            Await.until("the purge names the old cluster's copy", TIMEOUT, () -> {
+                Command.Result purge = Command.tool(
+                                cluster.distribution(),
+                                "kafka-topics.sh",
+                                "--bootstrap-server",
+                                cluster.bootstrap(),
+                                "--purge",
+                                "--topic",
+                                "both")
+                        .run();
+                Matcher left = Pattern.compile("If the bucket has (\\S+),").matcher(purge.err());
+                return left.find() && Files.isDirectory(bucket.resolve(left.group(1)));
+            });
         }
     }
 

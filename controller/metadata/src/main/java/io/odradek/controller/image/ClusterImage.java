@@ -19,6 +19,7 @@ import org.pcollections.PMap;
  * @param epoch Raft term of that batch
  * @param configs dynamic configs only; absent keys fall back to the broker's static configs
  * @param nextProducerId the first producer id not yet allocated in a block
+ * @param restoredFrom the bucket directories of earlier clusters, which may have copies of its records that it never deletes
  */
 public record ClusterImage(
         long offset,
@@ -34,7 +35,8 @@ public record ClusterImage(
         DeletedTopics deletedTopics,
         TieringImage tiering,
         MirrorImage mirrors,
-        TableImage tables) {
+        TableImage tables,
+        List<String> restoredFrom) {
 
     public static final ClusterImage EMPTY = new ClusterImage(
             -1,
@@ -74,7 +76,8 @@ public record ClusterImage(
                 DeletedTopics.EMPTY,
                 TieringImage.EMPTY,
                 MirrorImage.EMPTY,
-                TableImage.EMPTY);
+                TableImage.EMPTY,
+                List.of());
     }
 
     public Optional<TopicImage> topic(String name) {

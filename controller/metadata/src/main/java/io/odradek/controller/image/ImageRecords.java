@@ -54,7 +54,9 @@ public final class ImageRecords {
         List<MetadataRecord> records = new ArrayList<>();
         if (!image.clusterId().isEmpty()) {
             records.add(MetadataRecord.newBuilder()
-                    .setCluster(ClusterRecord.newBuilder().setClusterId(image.clusterId()))
+                    .setCluster(ClusterRecord.newBuilder()
+                            .setClusterId(image.clusterId())
+                            .addAllRestoredFrom(image.restoredFrom()))
                     .build());
         }
         new TreeMap<>(image.features()).forEach((name, level) -> records.add(feature(name, level)));

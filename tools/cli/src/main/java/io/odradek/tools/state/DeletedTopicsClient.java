@@ -35,8 +35,10 @@ public final class DeletedTopicsClient {
      * @param retentionMs how long a topic that is deleted now is retained; 0 if it is not
      * @param warning why deleted topics are not retained although that is configured; empty otherwise
      * @param topics by name, and the most recently deleted first
+     * @param restoredFrom the bucket directories of earlier clusters, which no purge reaches
      */
-    public record Listing(long retentionMs, String warning, List<DeletedTopicSummary> topics) {}
+    public record Listing(
+            long retentionMs, String warning, List<DeletedTopicSummary> topics, List<String> restoredFrom) {}
 
     public DeletedTopicsClient(Admin admin) {
         this.admin = admin;
@@ -48,8 +50,8 @@ public final class DeletedTopicsClient {
         return future(admin.describeConfigs(List.of(resource)).all())
                 .thenApply(all -> listing(Objects.requireNonNull(all.get(resource))))
                 .exceptionallyCompose(failure -> isUnsupported(failure)
-                        ? CompletableFuture.completedFuture(
-                                new Listing(0, "The broker that responded cannot retain deleted topics.", List.of()))
+                        ? CompletableFuture.completedFuture(new Listing(
+                                0, "The broker that responded cannot retain deleted topics.", List.of(), List.of()))
                         : CompletableFuture.failedFuture(failure));
     }
 
@@ -68,10 +70,12 @@ public final class DeletedTopicsClient {
                 .toList();
         ConfigEntry retention = config.get(UndeleteProtocol.RETENTION_MS);
         ConfigEntry warning = config.get(UndeleteProtocol.WARNING);
+        ConfigEntry restoredFrom = config.get(UndeleteProtocol.RESTORED_FROM);
         return new Listing(
                 retention == null ? 0 : Long.parseLong(retention.value()),
                 warning == null ? "" : warning.value(),
-                topics);
+                topics,
+                restoredFrom == null ? List.of() : List.of(restoredFrom.value().split(",")));
     }
 
     /**

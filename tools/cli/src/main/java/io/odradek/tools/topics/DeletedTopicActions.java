@@ -113,7 +113,7 @@ final class DeletedTopicActions {
      */
     void restore(Selection selection, @Nullable String newName, Map<String, String> configs, boolean acceptDataLoss)
             throws Exception {
-        Map<String, List<DeletedTopicSummary>> byName = find(selection, false).stream()
+        Map<String, List<DeletedTopicSummary>> byName = find(client.list().get(), selection, false).stream()
                 .collect(Collectors.groupingBy(DeletedTopicSummary::name, TreeMap::new, Collectors.toList()));
         if (newName != null && byName.size() > 1) {
             throw new CommandException(
@@ -170,7 +170,8 @@ final class DeletedTopicActions {
     }
 
     void purge(Selection selection, boolean ifExists) throws Exception {
-        List<DeletedTopicSummary> found = find(selection, ifExists);
+        DeletedTopicsClient.Listing listing = client.list().get();
+        List<DeletedTopicSummary> found = find(listing, selection, ifExists);
         if (found.isEmpty()) {
             return;
         }
@@ -178,6 +179,11 @@ final class DeletedTopicActions {
         client.purge(found.stream().map(DeletedTopicSummary::address).toList()).get();
         found.forEach(topic -> out.printf("Purged topic %s with id %s.%n", topic.name(), KafkaUuid.print(topic.id())));
         pendingErasures(brokers, logDirs(brokers)).forEach(err::println);
+        for (String source : listing.restoredFrom()) {
+            found.forEach(topic -> err.printf(
+                    "This cluster never deletes the objects of the one that it was restored from. If the bucket has %stopics/%s/, delete that yourself.%n",
+                    source, KafkaUuid.print(topic.id())));
+        }
     }
 
     /** The purge has happened, so a broker that does not respond must not fail the command. */
@@ -212,8 +218,8 @@ final class DeletedTopicActions {
         return lines;
     }
 
-    private List<DeletedTopicSummary> find(Selection selection, boolean mayBeEmpty) throws Exception {
-        DeletedTopicsClient.Listing listing = client.list().get();
+    private static List<DeletedTopicSummary> find(
+            DeletedTopicsClient.Listing listing, Selection selection, boolean mayBeEmpty) {
         List<DeletedTopicSummary> found = selection.filter(listing.topics());
         if (found.isEmpty() && !mayBeEmpty) {
             throw new CommandException("There is no deleted topic%s; see --list-deleted.%s"

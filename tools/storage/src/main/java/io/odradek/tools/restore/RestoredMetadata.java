@@ -68,8 +68,9 @@ final class RestoredMetadata {
 
     private void addCluster() {
         metadata.accept(MetadataRecord.newBuilder()
-                .setCluster(
-                        ClusterRecord.newBuilder().setClusterId(plan.options().clusterId()))
+                .setCluster(ClusterRecord.newBuilder()
+                        .setClusterId(plan.options().clusterId())
+                        .addAllRestoredFrom(SourceHandover.leftBehind(plan.backup(), plan.options())))
                 .build());
         List<MetadataRecord> old = plan.backup().index().getRecordsList();
         old.stream().filter(MetadataRecord::hasFeature).forEach(metadata::accept);

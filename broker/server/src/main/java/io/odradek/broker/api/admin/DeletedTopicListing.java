@@ -40,6 +40,9 @@ final class DeletedTopicListing {
                     DeletedTopicKeys.RETENTION_MS.name()
                             + " is set on this broker, but the active controller decides."));
         }
+        if (!image.restoredFrom().isEmpty()) {
+            entries.add(entry(UndeleteProtocol.RESTORED_FROM, String.join(",", image.restoredFrom())));
+        }
         for (DeletedTopic topic : image.deletedTopics().allRetained()) {
             DeletedTopicSummary summary = summary(image, topic);
             entries.add(entry(summary.address().toString(), summary.encode()));

@@ -117,7 +117,11 @@ public final class RecoveryPlan {
 
     private void addCluster(OfflineController.Replay metadata, OfflineQuorum quorum) {
         metadata.accept(MetadataRecord.newBuilder()
-                .setCluster(ClusterRecord.newBuilder().setClusterId(clusterId))
+                .setCluster(ClusterRecord.newBuilder()
+                        .setClusterId(clusterId)
+                        .addAllRestoredFrom(base.records().stream()
+                                .flatMap(record -> record.getCluster().getRestoredFromList().stream())
+                                .toList()))
                 .build());
         (base.exists() ? base.records() : quorum.defaultFeatures())
                 .stream().filter(MetadataRecord::hasFeature).forEach(metadata::accept);
