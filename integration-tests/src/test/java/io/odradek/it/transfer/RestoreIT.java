@@ -10,6 +10,7 @@ import io.odradek.it.cluster.Await;
 import io.odradek.it.cluster.ClusterSpec;
 import io.odradek.it.cluster.Command;
 import io.odradek.it.cluster.ProcessCluster;
+import io.odradek.it.cluster.Tools;
 import io.odradek.it.oracle.TopicReader;
 import io.odradek.it.queue.Workers;
 import io.odradek.it.schemas.RegisteredSchemas;
@@ -329,6 +330,64 @@ final class RestoreIT {
                 return left.find() && Files.isDirectory(bucket.resolve(left.group(1)));
             });
         }
+    }
+
+    @Test
+    void aStandbyKeepsWhatItsSourceHasLostAndCopiesItsNewTopics() throws Exception {
+        var untiered = new TopicPartition("untiered", 0);
+        var empty = new TopicPartition("new-empty", 0);
+        var written = new TopicPartition("new-written", 0);
+        try (ProcessCluster source =
+                        ProcessCluster.start(spec("restore-mirrored", 1).with("authorizer.class.name", ""));
+                ProcessCluster standby = ProcessCluster.start(ClusterSpec.combined("restore-standby", 1))) {
+            source.createTopic("tiered", 1, 1, TIERED);
+            source.createTopic(untiered.topic(), 1, 1, Map.of());
+            write(source, List.of(untiered), "lost");
+            Path config = Files.writeString(
+                    standby.node(1).config().dir().resolve("mirror.properties"),
+                    "bootstrap.servers=" + source.bootstrap());
+            var _ = mirrors(standby, "--create", "--mirror-config=" + config);
+            var _ = mirrors(standby, "--start", "--topics=untiered");
+            Await.until(
+                    "the standby has the records",
+                    TIMEOUT,
+                    () -> DrillClients.values(standby, untiered.topic()).size() == RECORDS);
+            awaitBackup(source.clusterId(), () -> {});
+            source.killAll();
+            source.nodes().forEach(ProcessCluster::wipe);
+            Command.script(
+                            source.distribution(),
+                            "kafka-storage.sh",
+                            "restore",
+                            "-c",
+                            config(source, 1),
+                            "-t",
+                            source.clusterId())
+                    .run()
+                    .ok();
+            TransferSteps.start(source);
+
+            source.createTopic(empty.topic(), 1, 1, Map.of());
+            source.createTopic(written.topic(), 1, 1, Map.of());
+            write(source, List.of(untiered, written), "new");
+            var _ = mirrors(standby, "--start", "--topics=new-.*");
+            var _ = mirrors(standby, "--stop", "--topics=new-.*", "--timeout-ms=40000");
+            assertEquals(Collections.nCopies(RECORDS, "new"), DrillClients.values(standby, written.topic()));
+            try (Stream<Path> files = Files.list(standby.node(1).config().dir().resolve("data/" + empty))) {
+                assertTrue(files.count() < 50, "the unused offsets take few segments");
+            }
+            Await.until(
+                    "the mirror reports the lost offsets",
+                    TIMEOUT,
+                    () -> mirrors(standby, "--describe").contains("FAILED"));
+            assertEquals(Collections.nCopies(RECORDS, "lost"), DrillClients.values(standby, untiered.topic()));
+        }
+    }
+
+    private static String mirrors(ProcessCluster cluster, String... action) {
+        String[] line =
+                Stream.concat(Stream.of("--mirror=m"), Stream.of(action)).toArray(String[]::new);
+        return Tools.of(cluster).command("kafka-cluster-mirrors.sh", line).run().ok();
     }
 
     /** Share groups, compaction, a recall, a new replica and log recovery all cross the unused offsets. */

@@ -299,7 +299,15 @@ final class MirroredPartition {
         }
         try {
             switch (ErrorCode.forCode(data.errorCode())) {
-                case NONE -> onRecords(open, data, records);
+                case NONE -> {
+                    // A restored source serves a lower offset from its log start, although this copy may have the only
+                    // records before it.
+                    if (data.logStartOffset() > fetchOffset()) {
+                        onOutOfRange(open);
+                    } else {
+                        onRecords(open, data, records);
+                    }
+                }
                 case OFFSET_OUT_OF_RANGE -> onOutOfRange(open);
                 case TOPIC_AUTHORIZATION_FAILED -> throw MirrorFetcher.denied();
                 default -> MirrorException.check(data.errorCode(), "fetch from the source");
