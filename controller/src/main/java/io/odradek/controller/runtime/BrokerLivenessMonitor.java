@@ -5,6 +5,7 @@ import io.odradek.controller.state.context.Witnesses;
 import io.odradek.log.shard.Shard;
 import io.odradek.wire.control.HealthReport;
 import io.odradek.wire.control.HealthVerdict;
+import io.odradek.wire.control.Register;
 import io.odradek.wire.control.UsageReport;
 import java.util.HashSet;
 import java.util.Map;
@@ -245,11 +246,14 @@ public final class BrokerLivenessMonitor implements ControllerLoop.LeadershipLis
         }
     }
 
-    /** @param rules those in the {@code server.properties} of a broker that has registered */
-    public void rackRulesReported(int brokerId, Map<String, String> rules) {
+    /** Notes what a broker that has registered has in its {@code server.properties}. */
+    public void settingsReported(int brokerId, Register register) {
         @Nullable ControllerState state = loop.state();
         if (state != null) {
-            state.rackRulesReported(brokerId, rules);
+            if (register.hasOpenWithoutAcls()) {
+                state.sessions().reportOpenWithoutAcls(brokerId, register.getOpenWithoutAcls());
+            }
+            state.rackRulesReported(brokerId, register.getRackRulesMap());
             reviewRackRules();
         }
     }

@@ -18,12 +18,12 @@ import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.control.HealthReport;
 import io.odradek.wire.control.HeartbeatAck;
 import io.odradek.wire.control.Refused;
+import io.odradek.wire.control.Register;
 import io.odradek.wire.control.Registered;
 import io.odradek.wire.control.SessionRequest;
 import io.odradek.wire.control.SessionResponse;
 import io.odradek.wire.control.WitnessRequest;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -107,8 +107,7 @@ final class BrokerSessionStream implements StreamObserver<SessionRequest> {
                                 request.getRegister().getRackRulesMap()),
                         decision -> decision.records().isEmpty()
                                 && !decision.reply().error().isError(),
-                        result -> onRegistrationResult(
-                                result, request.getRegister().getRackRulesMap()));
+                        result -> onRegistrationResult(result, request.getRegister()));
                 livenessMonitor.fenceExpired();
             }
             case HEARTBEAT -> {
@@ -144,7 +143,7 @@ final class BrokerSessionStream implements StreamObserver<SessionRequest> {
         }
     }
 
-    private void onRegistrationResult(CommandResult<BrokerRegistration.Reply> result, Map<String, String> rackRules) {
+    private void onRegistrationResult(CommandResult<BrokerRegistration.Reply> result, Register register) {
         if (!(result instanceof CommandResult.Done<BrokerRegistration.Reply>(BrokerRegistration.Reply reply))) {
             onFailure(result);
         } else if (reply.error().isError()) {
@@ -162,7 +161,7 @@ final class BrokerSessionStream implements StreamObserver<SessionRequest> {
                             .setHistoryId(MetadataHistory.of(loop.committed()))
                             .addAllWarnings(reply.warnings()))
                     .build());
-            livenessMonitor.rackRulesReported(brokerId, rackRules);
+            livenessMonitor.settingsReported(brokerId, register);
         }
     }
 

@@ -18,6 +18,7 @@ import java.util.UUID;
  * @param registrationTimeoutMs how long startup may wait for a controller
  * @param hasObjectStore whether the broker supports tiered storage
  * @param rackRules those in its {@code server.properties}
+ * @param openWithoutAcls its {@code allow.everyone.if.no.acl.found}
  */
 public record BrokerSessionSettings(
         String clusterId,
@@ -35,4 +36,5 @@ public record BrokerSessionSettings(
         long registrationTimeoutMs,
         long retryMs,
         boolean hasObjectStore,
-        Map<String, String> rackRules) {}
+        Map<String, String> rackRules,
+        boolean openWithoutAcls) {}

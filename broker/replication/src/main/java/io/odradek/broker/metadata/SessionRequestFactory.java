@@ -67,6 +67,7 @@ final class SessionRequestFactory {
                 .setTieredStorageVersion(settings.hasObjectStore() ? TieringImage.LEVEL : 0)
                 .addAllFeatures(BrokerFeature.NAMES)
                 .putAllRackRules(settings.rackRules())
+                .setOpenWithoutAcls(settings.openWithoutAcls())
                 .setPreviousBrokerEpoch(brokerEpoch);
         for (BrokerImage.Endpoint endpoint : settings.endpoints()) {
             register.addEndpoints(Endpoint.newBuilder()

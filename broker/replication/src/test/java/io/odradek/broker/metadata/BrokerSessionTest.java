@@ -54,7 +54,8 @@ final class BrokerSessionTest {
                     60_000,
                     RETRY_MS,
                     false,
-                    Map.of("min.insync.racks", "2")),
+                    Map.of("min.insync.racks", "2"),
+                    false),
             _ -> {});
 
     /** A store whose writes complete when the test says so. */

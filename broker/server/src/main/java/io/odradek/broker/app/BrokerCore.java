@@ -90,6 +90,7 @@ import io.odradek.config.TieredStorageKeys;
 import io.odradek.config.node.BrokerConfig;
 import io.odradek.config.node.ConfiguredLogDirs;
 import io.odradek.config.node.NodeTopology;
+import io.odradek.config.security.SecurityKeys;
 import io.odradek.controller.image.BrokerImage;
 import io.odradek.controller.image.CoordinatorTopics;
 import io.odradek.controller.image.config.TopicConfigs;
@@ -603,7 +604,8 @@ public final class BrokerCore {
                 config.get(NodeKeys.REGISTRATION_TIMEOUT_MS),
                 config.get(NodeKeys.QUORUM_BACKOFF_MS),
                 tier != null,
-                RackKeys.rulesIn(config.given()));
+                RackKeys.rulesIn(config.given()),
+                config.get(SecurityKeys.ALLOW_EVERYONE));
     }
 
     /** Completes when the controller unfences this broker; fails if it never will. */

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedSet;
@@ -34,6 +35,7 @@ public final class BrokerSessionTracker {
     private static final long PAUSE_MS = 300;
 
     private final Map<Integer, TrackedSession> byBroker = new TreeMap<>();
+    private final Map<Integer, Boolean> openWithoutAcls = new TreeMap<>();
     private final ReportedReplicas reported = new ReportedReplicas();
     private final BrokerHealth health = new BrokerHealth();
     private final Witnesses witnesses = new Witnesses();
@@ -106,6 +108,15 @@ public final class BrokerSessionTracker {
         session.onHeartbeat(nowMs);
         session.metadataOffset = Math.max(session.metadataOffset, metadataOffset);
         return true;
+    }
+
+    public void reportOpenWithoutAcls(int brokerId, boolean open) {
+        openWithoutAcls.put(brokerId, open);
+    }
+
+    /** The broker's {@code allow.everyone.if.no.acl.found}; empty unless it has reported that to this leader. */
+    public Optional<Boolean> openWithoutAcls(int brokerId) {
+        return Optional.ofNullable(openWithoutAcls.get(brokerId));
     }
 
     /** Replaces the broker's set of cordoned log directories. */

@@ -53,7 +53,7 @@ public final class DeletedTopicRetention {
             return records;
         }
         long expiresMs = wallMs + Math.min(retentionMs, Long.MAX_VALUE - wallMs);
-        var readers = new TopicReaders(image, context.settings().staticConfigs()).toStore(topic.name());
+        var readers = new TopicReaders(image, context).toStore(topic.name());
         List<MetadataRecord> records =
                 DeletedTopicRecords.retain(image, topic, readers, wallMs, expiresMs, context.nextOffset());
         if (topic.partitions().size() > maxPartitions(context)

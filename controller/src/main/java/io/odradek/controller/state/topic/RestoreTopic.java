@@ -128,7 +128,7 @@ public final class RestoreTopic {
     }
 
     private void validateReaders() throws ItemRejectedException {
-        var readers = new TopicReaders(image, context.settings().staticConfigs());
+        var readers = new TopicReaders(image, context);
         refuse(readers.newReader(deleted.name(), request.name()), "may not read '%s'");
         refuse(
                 readers.newReaderSince(deleted.readers(), deleted.name(), request.name()),

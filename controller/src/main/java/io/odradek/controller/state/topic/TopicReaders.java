@@ -5,6 +5,7 @@ import io.odradek.config.security.SecurityKeys;
 import io.odradek.controller.image.AccessImage;
 import io.odradek.controller.image.AclFilter;
 import io.odradek.controller.image.ClusterImage;
+import io.odradek.controller.state.context.CommandContext;
 import io.odradek.wire.control.metadata.TopicReadersRecord;
 import io.odradek.wire.control.metadata.TopicReadersRecord.Client;
 import java.security.MessageDigest;
@@ -41,9 +42,14 @@ final class TopicReaders {
     private final boolean openWithoutAcls;
     private final List<String> superUsers;
 
-    TopicReaders(ClusterImage image, Map<String, String> staticConfigs) {
+    TopicReaders(ClusterImage image, CommandContext context) {
+        Map<String, String> staticConfigs = context.settings().staticConfigs();
         this.acls = image.access().acls().values();
-        this.openWithoutAcls = SecurityKeys.ALLOW_EVERYONE.in(staticConfigs);
+        // The brokers authorize reads, and a dedicated controller's file may differ from theirs.
+        this.openWithoutAcls = image.brokers().keySet().stream()
+                .flatMap(id -> context.sessions().openWithoutAcls(id).stream())
+                .reduce(Boolean::logicalOr)
+                .orElseGet(() -> SecurityKeys.ALLOW_EVERYONE.in(staticConfigs));
         this.superUsers = SecurityKeys.SUPER_USERS.in(staticConfigs);
     }
 

@@ -384,6 +384,14 @@ final class DeletedTopicsTest {
     }
 
     @Test
+    void aBrokerThatAdmitsEveryoneWithoutAclsCountsAlthoughTheControllerDoesNot() {
+        harness.state.sessions().reportOpenWithoutAcls(1, false);
+        harness.state.sessions().reportOpenWithoutAcls(2, true);
+        addAcls("+ anna t");
+        assertEquals(ErrorCode.POLICY_VIOLATION, restore(createAndDelete("t"), "t-restored", Map.of()));
+    }
+
+    @Test
     void aTopicWhoseReadersWereNotRecordedIsShownToNobodyNew() {
         DeletedTopicAddress topic = createAndDelete("t");
         harness.run((_, _, _) -> Decision.of(List.of(withoutReaders(topic)), true));
