@@ -23,6 +23,9 @@ public final class UndeleteProtocol {
     /** In the listing, if present: the bucket directories of earlier clusters that no purge reaches, separated by commas. */
     public static final String RESTORED_FROM = "restored.from";
 
+    /** In the listing, if present: the ids of the backups that never expire, separated by commas. */
+    public static final String HELD_BACKUPS = "held.backups";
+
     /** The address of the deleted topic to restore. Other configs of the request override those that it had. */
     public static final String RESTORE_FROM = "undelete.from";
 

@@ -1,5 +1,6 @@
 package io.odradek.tools.state;
 
+import org.jspecify.annotations.Nullable;
 import io.odradek.common.undelete.DeletedTopicAddress;
 import io.odradek.common.undelete.DeletedTopicSummary;
 import io.odradek.common.undelete.UndeleteProtocol;
@@ -36,9 +37,10 @@ public final class DeletedTopicsClient {
      * @param warning why deleted topics are not retained although that is configured; empty otherwise
      * @param topics by name, and the most recently deleted first
      * @param restoredFrom the bucket directories of earlier clusters, which no purge reaches
+     * @param heldBackups the ids of the backups that keep their objects until they are dropped
      */
     public record Listing(
-            long retentionMs, String warning, List<DeletedTopicSummary> topics, List<String> restoredFrom) {}
+            long retentionMs, String warning, List<DeletedTopicSummary> topics, List<String> restoredFrom, List<String> heldBackups) {}
 
     public DeletedTopicsClient(Admin admin) {
         this.admin = admin;
@@ -51,7 +53,7 @@ public final class DeletedTopicsClient {
                 .thenApply(all -> listing(Objects.requireNonNull(all.get(resource))))
                 .exceptionallyCompose(failure -> isUnsupported(failure)
                         ? CompletableFuture.completedFuture(new Listing(
-                                0, "The broker that responded cannot retain deleted topics.", List.of(), List.of()))
+                                0, "The broker that responded cannot retain deleted topics.", List.of(), List.of(), List.of()))
                         : CompletableFuture.failedFuture(failure));
     }
 
@@ -70,12 +72,15 @@ public final class DeletedTopicsClient {
                 .toList();
         ConfigEntry retention = config.get(UndeleteProtocol.RETENTION_MS);
         ConfigEntry warning = config.get(UndeleteProtocol.WARNING);
-        ConfigEntry restoredFrom = config.get(UndeleteProtocol.RESTORED_FROM);
         return new Listing(
                 retention == null ? 0 : Long.parseLong(retention.value()),
                 warning == null ? "" : warning.value(),
                 topics,
-                restoredFrom == null ? List.of() : List.of(restoredFrom.value().split(",")));
+                items(config.get(UndeleteProtocol.RESTORED_FROM)), items(config.get(UndeleteProtocol.HELD_BACKUPS)));
+    }
+
+    private static List<String> items(@Nullable ConfigEntry list) {
+        return list == null ? List.of() : List.of(list.value().split(","));
     }
 
     /**

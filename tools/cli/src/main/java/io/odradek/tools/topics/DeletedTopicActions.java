@@ -179,6 +179,11 @@ final class DeletedTopicActions {
         client.purge(found.stream().map(DeletedTopicSummary::address).toList()).get();
         found.forEach(topic -> out.printf("Purged topic %s with id %s.%n", topic.name(), KafkaUuid.print(topic.id())));
         pendingErasures(brokers, logDirs(brokers)).forEach(err::println);
+        if (!listing.heldBackups().isEmpty()) {
+            err.printf(
+                    "The backups %s are held since a data loss, and keep their copies until you drop them with kafka-storage.sh backup --drop.%n",
+                    listing.heldBackups());
+        }
         for (String source : listing.restoredFrom()) {
             found.forEach(topic -> err.printf(
                     "This cluster never deletes the objects of the one that it was restored from. If the bucket has %stopics/%s/, delete that yourself.%n",

@@ -1,5 +1,7 @@
 package io.odradek.broker.api.admin;
 
+import java.util.stream.Collectors;
+import io.odradek.controller.image.tiering.BackupPin;
 import io.odradek.common.undelete.DeletedTopicSummary;
 import io.odradek.common.undelete.UndeleteProtocol;
 import io.odradek.config.DeletedTopicKeys;
@@ -39,6 +41,10 @@ final class DeletedTopicListing {
                     UndeleteProtocol.WARNING,
                     DeletedTopicKeys.RETENTION_MS.name()
                             + " is set on this broker, but the active controller decides."));
+        }
+        @Nullable BackupPin backup = image.tiering().backup();
+        if (backup != null && !backup.held().isEmpty()) {
+            entries.add(entry(UndeleteProtocol.HELD_BACKUPS, backup.held().stream().map(String::valueOf).collect(Collectors.joining(","))));
         }
         if (!image.restoredFrom().isEmpty()) {
             entries.add(entry(UndeleteProtocol.RESTORED_FROM, String.join(",", image.restoredFrom())));
