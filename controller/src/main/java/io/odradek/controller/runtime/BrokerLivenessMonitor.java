@@ -205,7 +205,7 @@ public final class BrokerLivenessMonitor implements ControllerLoop.LeadershipLis
         boolean due = state.reviewHealth(loop.nowMs());
         loop.events().demotionsReviewed(state.sessions().health().demotionCauses());
         if (due) {
-            loop.submit(ControllerState.moveOffDemotedBrokers(), _ -> {});
+            loop.submit(ControllerState.moveOffDemotedBrokers());
         }
     }
 
@@ -213,7 +213,7 @@ public final class BrokerLivenessMonitor implements ControllerLoop.LeadershipLis
     public void recoverReplicas() {
         @Nullable ControllerState state = loop.state();
         if (state != null && state.recoveryDue(loop.nowMs())) {
-            loop.submit(ControllerState.recoverReplicas(), _ -> {});
+            loop.submit(ControllerState.recoverReplicas());
         }
     }
 
@@ -222,7 +222,7 @@ public final class BrokerLivenessMonitor implements ControllerLoop.LeadershipLis
         @Nullable ControllerState state = loop.state();
         if (state != null && state.hasExpired(loop.nowMs())) {
             // If Raft is too busy to accept the batch, the next tick retries.
-            loop.submit(ControllerState.fenceExpiredGradually(), _ -> {});
+            loop.submit(ControllerState.fenceExpiredGradually());
         }
     }
 
@@ -230,7 +230,7 @@ public final class BrokerLivenessMonitor implements ControllerLoop.LeadershipLis
     private void electMissingLeaders() {
         @Nullable ControllerState state = loop.state();
         if (state != null && state.electionsDue()) {
-            loop.submit(ControllerState.electMissingLeaders(), _ -> {});
+            loop.submit(ControllerState.electMissingLeaders());
         }
     }
 

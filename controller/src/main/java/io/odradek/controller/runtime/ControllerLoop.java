@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -234,7 +235,17 @@ public final class ControllerLoop implements StateMachine {
 
     /** Evaluates {@code command} now; {@code callback} runs on the event loop once the outcome is final. */
     public <R> void submit(Command<R> command, Consumer<CommandResult<R>> callback) {
-        admit(command, _ -> List.of(), _ -> false, callback);
+        submit(command, () -> false, callback);
+    }
+
+    /** For a command whose result nobody needs. */
+    public <R> void submit(Command<R> command) {
+        submit(command, () -> true, _ -> {});
+    }
+
+    /** @param abandoned whether the caller has gone, so that {@code callback} need not be called */
+    public <R> void submit(Command<R> command, BooleanSupplier abandoned, Consumer<CommandResult<R>> callback) {
+        admit(command, _ -> List.of(), _ -> false, abandoned, callback);
     }
 
     /**
@@ -242,12 +253,17 @@ public final class ControllerLoop implements StateMachine {
      * that broker, so that a slow metadata log does not hold up its heartbeats.
      */
     public <R> void submitForSession(
-            int brokerId, Command<R> command, Predicate<Decision<R>> isRoutine, Consumer<CommandResult<R>> callback) {
+            int brokerId,
+            Command<R> command,
+            Predicate<Decision<R>> isRoutine,
+            BooleanSupplier abandoned,
+            Consumer<CommandResult<R>> callback) {
         var unanswered = new AtomicReference<>(callback);
         admit(
                 command,
                 _ -> List.of(),
                 decision -> state != null && state.isSteady(brokerId, committed.offset()) && isRoutine.test(decision),
+                abandoned,
                 result -> unanswered.getAndSet(_ -> {}).accept(result));
     }
 
@@ -256,13 +272,14 @@ public final class ControllerLoop implements StateMachine {
             Command<R> command,
             Function<R, List<Answered>> responsesToPersist,
             Predicate<Decision<R>> isFinal,
+            BooleanSupplier abandoned,
             Consumer<CommandResult<R>> callback) {
         if (state != null
                 && !settings.imported().isEmpty()
                 && state.image().clusterId().isEmpty()) {
             callback.accept(new CommandResult.Busy<>());
         } else {
-            submit(command, responsesToPersist, isFinal, callback);
+            submit(command, responsesToPersist, isFinal, abandoned, callback);
         }
     }
 
@@ -290,6 +307,7 @@ public final class ControllerLoop implements StateMachine {
                         .setAnswer(toCachedResponse.apply(reply))
                         .build()),
                 _ -> false,
+                () -> false,
                 outcome -> {
                     // First, so that a failing callback cannot block a retry.
                     deduplicator.complete(attempt.id(), outcome.map(toCachedResponse));
@@ -310,6 +328,7 @@ public final class ControllerLoop implements StateMachine {
             Command<R> command,
             Function<R, List<Answered>> responsesToPersist,
             Predicate<Decision<R>> isFinal,
+            BooleanSupplier abandoned,
             Consumer<CommandResult<R>> callback) {
         @Nullable ControllerState current = state;
         if (current == null) {
@@ -335,14 +354,15 @@ public final class ControllerLoop implements StateMachine {
         @Nullable Command<R> continuation = ControllerState.continuation(decision);
         if (decision.records().isEmpty() && continuation != null) {
             current.accept(decision);
-            submit(continuation, responsesToPersist, isFinal, callback);
+            submit(continuation, responsesToPersist, isFinal, abandoned, callback);
             return;
         }
         Waiter waiter = continuation != null
                 ? Waiter.NONE
                 : new Waiter(
                         () -> callback.accept(new CommandResult.Done<>(decision.reply())),
-                        leader -> callback.accept(new CommandResult.NotLeader<>(leader, leaderTerm)));
+                        leader -> callback.accept(new CommandResult.NotLeader<>(leader, leaderTerm)),
+                        abandoned);
         if (decision.records().isEmpty()) {
             current.accept(decision);
             // The reply may reflect uncommitted decisions, so it waits for them.
@@ -356,7 +376,7 @@ public final class ControllerLoop implements StateMachine {
         }
         if (continuation != null) {
             // Immediately, so that no other command runs between the batches of this one.
-            submit(continuation, responsesToPersist, isFinal, callback);
+            submit(continuation, responsesToPersist, isFinal, abandoned, callback);
         } else if (isFinal.test(decision)) {
             waiter.onCommit().run();
         }
@@ -504,7 +524,7 @@ public final class ControllerLoop implements StateMachine {
     }
 
     private void bootstrap() {
-        submit(ControllerState.bootstrap(), _ -> List.of(), _ -> false, this::bootstrapped);
+        submit(ControllerState.bootstrap(), _ -> List.of(), _ -> false, () -> false, this::bootstrapped);
     }
 
     private void bootstrapped(CommandResult<Boolean> callback) {

@@ -40,13 +40,13 @@ public final class DeletedTopicExpiry implements ControllerLoop.LeadershipListen
 
     private void check() {
         next = shard.schedule(this::check, CHECK_NANOS);
-        loop.submit(ControllerState.Command.of(DeletedTopicRetention::publishRetention), _ -> {});
+        loop.submit(ControllerState.Command.of(DeletedTopicRetention::publishRetention));
         if (DeletedTopicRetention.needsExpiry(loop.committed().deletedTopics())) {
             purge();
         }
         mayHaveOrphans = mayHaveOrphans && OrphanedUntieredStarts.existIn(loop.committed());
         if (mayHaveOrphans) {
-            loop.submit(ControllerState.Command.of(OrphanedUntieredStarts::remove), _ -> {});
+            loop.submit(ControllerState.Command.of(OrphanedUntieredStarts::remove));
         }
     }
 

@@ -5,6 +5,7 @@ import io.odradek.wire.control.metadata.MetadataBatch;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -13,11 +14,17 @@ import org.jspecify.annotations.Nullable;
  * limit on uncommitted entries. Confined to its event loop.
  */
 final class PendingBatches {
+    private static final int SWEEP_EVERY = 16;
+
     private final ArrayDeque<Batch> batches = new ArrayDeque<>();
 
-    /** Callbacks for the batch's commit and for the loss of leadership. */
-    record Waiter(Runnable onCommit, IntConsumer onLeadershipLost) {
-        static final Waiter NONE = new Waiter(() -> {}, _ -> {});
+    /**
+     * Callbacks for the batch's commit and for the loss of leadership.
+     *
+     * @param abandoned whether nobody needs them any more
+     */
+    record Waiter(Runnable onCommit, IntConsumer onLeadershipLost, BooleanSupplier abandoned) {
+        static final Waiter NONE = new Waiter(() -> {}, _ -> {}, () -> true);
     }
 
     /**
@@ -38,6 +45,10 @@ final class PendingBatches {
         @Nullable Batch last = batches.peekLast();
         if (last == null) {
             return false;
+        }
+        // While a commit is stalled, callers give up and ask again.
+        if (last.waiters().size() % SWEEP_EVERY == 0) {
+            last.waiters().removeIf(earlier -> earlier.abandoned().getAsBoolean());
         }
         last.waiters().add(waiter);
         return true;

@@ -107,6 +107,7 @@ final class BrokerSessionStream implements StreamObserver<SessionRequest> {
                                 request.getRegister().getRackRulesMap()),
                         decision -> decision.records().isEmpty()
                                 && !decision.reply().error().isError(),
+                        () -> ended,
                         result -> onRegistrationResult(result, request.getRegister()));
                 livenessMonitor.fenceExpired();
             }
@@ -120,6 +121,7 @@ final class BrokerSessionStream implements StreamObserver<SessionRequest> {
                         brokerId,
                         ControllerState.heartbeat(heartbeat),
                         decision -> !decision.reply().error().isError(),
+                        () -> ended,
                         result -> onHeartbeatResult(result, health));
                 if (brokerId != NONE) {
                     livenessMonitor.testimonyReported(

@@ -217,7 +217,10 @@ final class ControlService extends ControlServiceGrpc.ControlServiceImplBase
 
     private <R, P> void call(StreamObserver<P> replies, Command<R> command, Function<CommandResult<R>, P> encode) {
         Consumer<P> respond = respondTo(replies);
-        shard.execute(() -> loop.submit(command, a -> respond.accept(encode.apply(a))));
+        shard.execute(() -> loop.submit(
+                command,
+                () -> replies instanceof ServerCallStreamObserver<P> call && call.isCancelled(),
+                a -> respond.accept(encode.apply(a))));
     }
 
     @Override

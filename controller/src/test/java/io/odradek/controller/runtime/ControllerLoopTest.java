@@ -21,6 +21,7 @@ import io.odradek.controller.state.replica.BrokerHeartbeat;
 import io.odradek.controller.state.replica.BrokerRegistration;
 import io.odradek.controller.state.topic.CreateTopics;
 import io.odradek.wire.api.BrokerFeature;
+import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.control.metadata.MetadataBatch;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -98,6 +99,7 @@ final class ControllerLoopTest {
                 ControllerState.heartbeat(new BrokerHeartbeat(
                         id, stream, broker(id).epoch(), loop.committed().offset(), false, false, List.of())),
                 _ -> true,
+                () -> false,
                 results::add);
         return results;
     }
@@ -119,6 +121,21 @@ final class ControllerLoopTest {
 
     private BrokerImage broker(int id) {
         return Objects.requireNonNull(loop.committed().brokers().get(id));
+    }
+
+    @Test
+    void callersThatHaveGoneDoNotPileUpBehindAStalledCommit() {
+        join(1);
+        var created = submit(create("t", 1));
+        var waiting = submit(create("t", 1));
+        List<CommandResult<List<CreateTopics.Result>>> gone = new ArrayList<>();
+        for (int i = 0; i < 1_000; i++) {
+            loop.submit(create("t", 1), () -> true, gone::add);
+        }
+        assertEquals(ErrorCode.NONE, done(created).getFirst().error().code());
+        assertEquals(
+                ErrorCode.TOPIC_ALREADY_EXISTS, done(waiting).getFirst().error().code());
+        assertTrue(gone.size() < 20, () -> gone.size() + " were kept");
     }
 
     @Test

@@ -9,6 +9,7 @@ import io.odradek.it.cluster.Await;
 import io.odradek.it.cluster.ClusterSpec;
 import io.odradek.it.cluster.NodeProcess;
 import io.odradek.it.cluster.ProcessCluster;
+import io.odradek.it.cluster.Tools;
 import io.odradek.it.migrate.MigrationDataSet;
 import io.odradek.tools.cli.Launcher;
 import io.odradek.tools.storage.StorageCommand;
@@ -55,6 +56,7 @@ final class TieredRecoveryIT {
     @Test
     void theBackupsFromBeforeARecoveryAreHeld() throws Exception {
         try (var cluster = ProcessCluster.start(ClusterSpec.combined("held-backups", 1)
+                .with("deleted.topic.retention.ms", "3600000")
                 .with("metadata.log.dir", "{dir}/meta")
                 .with("remote.log.storage.system.enable", "true")
                 .with("remote.log.storage.url", bucket.toString())
@@ -73,6 +75,15 @@ final class TieredRecoveryIT {
                 seen.addAll(objects("complete"));
                 return seen.size() >= before.size() + 4;
             });
+            cluster.admin().deleteTopics(List.of(KEPT)).all().get();
+            Await.until(
+                    "the purge names the held backups",
+                    TIMEOUT,
+                    () -> Tools.of(cluster)
+                            .command("kafka-topics.sh", "--purge", "--topic", KEPT)
+                            .run()
+                            .err()
+                            .contains("backup --drop"));
             node.stop(TIMEOUT);
             assertTrue(objects("complete").containsAll(before));
             node.awaitLog("Backups from before a data loss are kept");
