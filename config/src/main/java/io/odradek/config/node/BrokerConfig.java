@@ -29,9 +29,9 @@ import org.jspecify.annotations.Nullable;
  * {@link NodeTopology} derives the settings that depend on several keys.
  */
 public final class BrokerConfig {
-    /** Names such as {@code CN=Broker #1} have none. */
     private static final Pattern QUOTED = Pattern.compile("([\"']).*\\1");
 
+    /** Names such as {@code CN=Broker #1} have none. */
     private static final Pattern COMMENT = Pattern.compile("\\s#(?!\\d)");
 
     private static final Pattern INVISIBLE = Pattern.compile("[\\p{Z}\\p{Cf}]");

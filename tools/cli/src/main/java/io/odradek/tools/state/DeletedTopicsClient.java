@@ -1,6 +1,5 @@
 package io.odradek.tools.state;
 
-import org.jspecify.annotations.Nullable;
 import io.odradek.common.undelete.DeletedTopicAddress;
 import io.odradek.common.undelete.DeletedTopicSummary;
 import io.odradek.common.undelete.UndeleteProtocol;
@@ -22,6 +21,7 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.InvalidTopicException;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Lists, restores and purges deleted topics through an admin client; see {@link UndeleteProtocol}. The futures fail with
@@ -40,7 +40,11 @@ public final class DeletedTopicsClient {
      * @param heldBackups the ids of the backups that keep their objects until they are dropped
      */
     public record Listing(
-            long retentionMs, String warning, List<DeletedTopicSummary> topics, List<String> restoredFrom, List<String> heldBackups) {}
+            long retentionMs,
+            String warning,
+            List<DeletedTopicSummary> topics,
+            List<String> restoredFrom,
+            List<String> heldBackups) {}
 
     public DeletedTopicsClient(Admin admin) {
         this.admin = admin;
@@ -53,7 +57,11 @@ public final class DeletedTopicsClient {
                 .thenApply(all -> listing(Objects.requireNonNull(all.get(resource))))
                 .exceptionallyCompose(failure -> isUnsupported(failure)
                         ? CompletableFuture.completedFuture(new Listing(
-                                0, "The broker that responded cannot retain deleted topics.", List.of(), List.of(), List.of()))
+                                0,
+                                "The broker that responded cannot retain deleted topics.",
+                                List.of(),
+                                List.of(),
+                                List.of()))
                         : CompletableFuture.failedFuture(failure));
     }
 
@@ -76,7 +84,8 @@ public final class DeletedTopicsClient {
                 retention == null ? 0 : Long.parseLong(retention.value()),
                 warning == null ? "" : warning.value(),
                 topics,
-                items(config.get(UndeleteProtocol.RESTORED_FROM)), items(config.get(UndeleteProtocol.HELD_BACKUPS)));
+                items(config.get(UndeleteProtocol.RESTORED_FROM)),
+                items(config.get(UndeleteProtocol.HELD_BACKUPS)));
     }
 
     private static List<String> items(@Nullable ConfigEntry list) {

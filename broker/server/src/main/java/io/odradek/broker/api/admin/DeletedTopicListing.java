@@ -1,7 +1,5 @@
 package io.odradek.broker.api.admin;
 
-import java.util.stream.Collectors;
-import io.odradek.controller.image.tiering.BackupPin;
 import io.odradek.common.undelete.DeletedTopicSummary;
 import io.odradek.common.undelete.UndeleteProtocol;
 import io.odradek.config.DeletedTopicKeys;
@@ -13,12 +11,14 @@ import io.odradek.controller.image.DeletedTopics;
 import io.odradek.controller.image.PartitionImage;
 import io.odradek.controller.image.config.ConfigSource;
 import io.odradek.controller.image.config.TopicConfigs;
+import io.odradek.controller.image.tiering.BackupPin;
 import io.odradek.controller.image.tiering.RemoteLogHead;
 import io.odradek.wire.api.BrokerFeature;
 import io.odradek.wire.message.DescribeConfigsResponse.DescribeConfigsResourceResult;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Builds the response to DescribeConfigs of {@link UndeleteProtocol#LISTING}. The authorizer filters it afterwards. */
@@ -44,7 +44,9 @@ final class DeletedTopicListing {
         }
         @Nullable BackupPin backup = image.tiering().backup();
         if (backup != null && !backup.held().isEmpty()) {
-            entries.add(entry(UndeleteProtocol.HELD_BACKUPS, backup.held().stream().map(String::valueOf).collect(Collectors.joining(","))));
+            entries.add(entry(
+                    UndeleteProtocol.HELD_BACKUPS,
+                    backup.held().stream().map(String::valueOf).collect(Collectors.joining(","))));
         }
         if (!image.restoredFrom().isEmpty()) {
             entries.add(entry(UndeleteProtocol.RESTORED_FROM, String.join(",", image.restoredFrom())));
