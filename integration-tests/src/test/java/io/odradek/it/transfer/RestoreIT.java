@@ -376,11 +376,13 @@ final class RestoreIT {
             try (Stream<Path> files = Files.list(standby.node(1).config().dir().resolve("data/" + empty))) {
                 assertTrue(files.count() < 50, "the unused offsets take few segments");
             }
+            List<String> all = Stream.of("lost", "new")
+                    .flatMap(value -> Collections.nCopies(RECORDS, value).stream())
+                    .toList();
             Await.until(
-                    "the mirror reports the lost offsets",
+                    "the standby has the lost and the new records",
                     TIMEOUT,
-                    () -> mirrors(standby, "--describe").contains("FAILED"));
-            assertEquals(Collections.nCopies(RECORDS, "lost"), DrillClients.values(standby, untiered.topic()));
+                    () -> DrillClients.values(standby, untiered.topic()).equals(all));
         }
     }
 

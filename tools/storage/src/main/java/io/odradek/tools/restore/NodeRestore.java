@@ -198,19 +198,15 @@ record NodeRestore(Disk disk, TargetNode node) {
             RestorePlan plan)
             throws IOException {
         long timeMs = plan.backup().index().getTimeMs();
-        PartitionLog log = PartitionLog.create(
-                disk,
-                directory,
-                topic.id(),
-                LogConfig.DEFAULT,
-                OpenInfo.UNKNOWN.startingAt(plan.firstOffset(topic, partition)),
-                timeMs);
+        PartitionLog log =
+                PartitionLog.create(disk, directory, topic.id(), LogConfig.DEFAULT, OpenInfo.UNKNOWN, timeMs);
         try {
             long start = topic.localStartOffset(partition);
             if (start > 0) {
                 log.restartAt(start, BatchFormat.NO_LEADER_EPOCH, new ProducerTracker());
             }
-            if (plan.hasGap(topic, partition)) {
+            if (!topic.isInternal()) {
+                // Not a higher log start, which a standby would follow by deleting the only copy of the lost records.
                 for (ByteBuffer batch : BatchBuilder.gap(start, plan.firstNewOffset(), plan.leaderEpoch())) {
                     append(log, batch, directory, timeMs);
                 }

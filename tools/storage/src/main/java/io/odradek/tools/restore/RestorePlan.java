@@ -186,17 +186,6 @@ final class RestorePlan {
         return firstNewOffset;
     }
 
-    /** Whether unused offsets precede the partition's new records. The registry would take a log start above 0 for lost schemas. */
-    boolean hasGap(Topic topic, int partition) {
-        return !topic.isInternal()
-                && (topic.logs().containsKey(partition) || topic.name().equals(ReservedTopics.SCHEMAS));
-    }
-
-    /** Where a new log of the partition starts. */
-    long firstOffset(Topic topic, int partition) {
-        return topic.isInternal() || hasGap(topic, partition) ? 0 : firstNewOffset;
-    }
-
     /** The dynamic configs of a topic or broker in the backup. */
     Map<String, String> configs(int resourceType, String name) {
         return configs.getOrDefault(List.of(resourceType, name), Map.of());

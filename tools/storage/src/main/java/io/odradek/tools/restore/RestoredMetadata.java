@@ -105,7 +105,6 @@ final class RestoredMetadata {
                             .addAllEligibleLeaderReplicas(replicas)
                             .addAllLastKnownElr(replicas)
                             .setLeader(-1)
-                            .setFirstOffset(plan.firstOffset(topic, index))
                             .setLeaderEpoch(plan.leaderEpoch()))
                     .build());
         }

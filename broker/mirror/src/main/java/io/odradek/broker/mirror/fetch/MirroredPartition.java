@@ -300,8 +300,7 @@ final class MirroredPartition {
         try {
             switch (ErrorCode.forCode(data.errorCode())) {
                 case NONE -> {
-                    // A restored source serves a lower offset from its log start, although this copy may have the only
-                    // records before it.
+                    // A new partition of a restored source serves a lower offset from its log start.
                     if (data.logStartOffset() > fetchOffset()) {
                         onOutOfRange(open);
                     } else {
