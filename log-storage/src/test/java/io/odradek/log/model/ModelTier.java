@@ -256,10 +256,11 @@ final class ModelTier {
         for (ObjectEntry object : objects()) {
             remaining -= object.summary().bytes();
             long writtenMs = object.summary().retentionTimestamp();
-            long dueMs = object.summary().dueMs(delivery);
+            long dueMs = Math.max(
+                    writtenMs + delivery.delayMs(),
+                    Math.min(object.summary().deliveryTimestamp(), writtenMs + delivery.headerMaxMs()));
             boolean fresh = dueMs > writtenMs && writtenMs - 60_000 < nowMs && nowMs - 60_000 < dueMs;
-            if ((fresh || !retention.exceedsSize(remaining))
-                    && !retention.isTooOld(object.summary().dueMs(delivery), nowMs)) {
+            if ((fresh || !retention.exceedsSize(remaining)) && !retention.isTooOld(dueMs, nowMs)) {
                 break;
             }
             expected = object.endOffset();

@@ -66,8 +66,10 @@ record TopicSettings(
             // Every replica must know when a record is due, so a delivery delay implies LogAppendTime.
             long delayMs = value(image, topic, TopicKeys.DELIVERY_DELAY_MS);
             long headerMaxMs = value(image, topic, TopicKeys.DELIVERY_TIME_MAX_MS);
-            boolean deletesByTime =
-                    compacted || (cleanup.contains("delete") && value(image, topic, TopicKeys.RETENTION_MS) >= 0);
+            boolean deletes = compacted
+                    || (cleanup.contains("delete")
+                            && (value(image, topic, TopicKeys.RETENTION_MS) >= 0
+                                    || value(image, topic, TopicKeys.RETENTION_BYTES) >= 0));
             BatchRules rules = new BatchRules(
                     value(image, topic, TopicKeys.MESSAGE_BYTES),
                     delayMs > 0 || value(image, topic, TopicKeys.TIMESTAMP_TYPE).equals("LogAppendTime")
@@ -76,7 +78,7 @@ record TopicSettings(
                     value(image, topic, TopicKeys.TIMESTAMP_BEFORE_MAX_MS),
                     value(image, topic, TopicKeys.TIMESTAMP_AFTER_MAX_MS),
                     compacted,
-                    deletesByTime && headerMaxMs > 0 ? headerMaxMs : Long.MAX_VALUE);
+                    deletes && headerMaxMs > 0 ? headerMaxMs : Long.MAX_VALUE);
             LogConfig log = new LogConfig(
                     configs.segmentBytes(image, topic),
                     value(image, topic, TopicKeys.SEGMENT_MS),

@@ -83,11 +83,23 @@ final class StoredConfigsTest {
         "delivery.time.max.ms, 0, 9223372036854775807",
         "retention.ms, -1, 9223372036854775807"
     })
-    void onlyATopicThatDeletesByTimeLimitsDeliveryTimes(String key, String value, long limitMs) {
+    void onlyATopicThatDeletesLimitsDeliveryTimes(String key, String value, long limitMs) {
         ClusterImage image =
                 ClusterImage.EMPTY.apply(1, 1, List.of(ImageRecords.config(ConfigResource.topic("t"), key, value)));
         TopicSettings settings = new TopicSettings.Source(TopicConfigs.ofBroker(Map.of(), 1)).of(image, "t");
         assertEquals(limitMs, settings.log().rules().deliveryDelayMaxMs());
+    }
+
+    @Test
+    void aSizeLimitAloneLimitsDeliveryTimes() {
+        var configs = TopicConfigs.ofBroker(Map.of("log.retention.ms", "-1", "log.retention.bytes", "1000000"), 1);
+        assertEquals(
+                604_800_000,
+                new TopicSettings.Source(configs)
+                        .of(ClusterImage.EMPTY, "t")
+                        .log()
+                        .rules()
+                        .deliveryDelayMaxMs());
     }
 
     @Test
