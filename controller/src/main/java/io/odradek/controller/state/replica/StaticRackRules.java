@@ -30,6 +30,9 @@ final class StaticRackRules {
     private static final Cause CAUSE = CauseCode.RACK_RULES.because(
             "a node's server.properties has rack rules, and the cluster had no defaults for them");
 
+    /** No properties file yields a value with a leading space. */
+    private static final String UNKNOWN_RACK = " unknown";
+
     private final Map<String, String> ofController;
     private final Map<Integer, Map<String, String>> ofBrokers = new TreeMap<>();
 
@@ -103,10 +106,15 @@ final class StaticRackRules {
         }
         IntFunction<String> rackOf = id -> id == broker.brokerId() ? broker.rack() : image.rackOf(id);
         String formerRack = image.rackOf(broker.brokerId());
-        Optional<String> byRack = formerRack.isEmpty() || formerRack.equals(broker.rack())
+        // A broker that was unregistered may have had a rack of its own.
+        IntFunction<String> before =
+                id -> id == broker.brokerId() && formerRack.isEmpty() ? UNKNOWN_RACK : image.rackOf(id);
+        Optional<String> byRack = formerRack.equals(broker.rack())
                 ? Optional.empty()
-                : RackAssignments.obstacleToRacks(context, rackOf)
-                        .map(reason -> "in another rack than %s. %s".formatted(formerRack, reason));
+                : RackAssignments.obstacleToRacks(context, before, rackOf)
+                        .map(reason -> formerRack.isEmpty()
+                                ? "in rack %s. %s".formatted(broker.rack(), reason)
+                                : "in another rack than %s. %s".formatted(formerRack, reason));
         Map<String, String> rules = RackKeys.rulesIn(configs);
         rules.keySet().removeAll(image.configsOf(ConfigResource.brokerDefault()).keySet());
         return byRack.or(() -> rules.isEmpty()

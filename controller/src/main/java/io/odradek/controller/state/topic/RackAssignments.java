@@ -68,14 +68,14 @@ public final class RackAssignments {
     }
 
     /** Why brokers must not get the racks of {@code rackOf}, if a topic that has enough racks now would have too few. */
-    public static Optional<String> obstacleToRacks(CommandContext context, IntFunction<String> rackOf) {
+    public static Optional<String> obstacleToRacks(
+            CommandContext context, IntFunction<String> before, IntFunction<String> rackOf) {
         return context.image().topics().values().stream()
                 .sorted(Comparator.comparing(TopicImage::name))
                 .flatMap(topic -> {
                     ReplicationRules rules = context.configs().replicationRules(topic.name());
                     return obstacleIn(rackOf, topic, rules)
-                            .filter(_ -> obstacleIn(context.image()::rackOf, topic, rules)
-                                    .isEmpty())
+                            .filter(_ -> obstacleIn(before, topic, rules).isEmpty())
                             .stream();
                 })
                 .findFirst();

@@ -300,6 +300,16 @@ final class RackRulesTest {
     }
 
     @Test
+    void anUnregisteredBrokerDoesNotReturnInARackThatBlocksAPartition() {
+        set(ConfigResource.brokerDefault(), MIN_RACKS, "2");
+        harness.create("t", 1, 3);
+        kill(3);
+        assertEquals(ApiError.NONE, harness.run(ControllerState.unregisterBroker(new UnregisterBroker(3))));
+        assertTrue(startWithRule(3, "a").message().contains("t-0"));
+        assertFalse(startWithRule(3, "c").message().contains("t-0"));
+    }
+
+    @Test
     void aTopicIsNotRestoredIntoTooFewRacks() {
         set(ConfigResource.brokerDefault(), "deleted.topic.retention.ms", "60000");
         harness.create("t", 1, 2);
