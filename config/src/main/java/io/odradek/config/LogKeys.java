@@ -41,7 +41,7 @@ public final class LogKeys {
                     "",
                     ValueRule.list(),
                     "Log directories that accept no new replicas, or * for all. A broker whose"
-                            + " directories are all cordoned gets no new replicas. It has no cluster-wide value.")
+                            + " directories are all cordoned gets no new replicas. It cannot be set cluster-wide.")
             .dynamic();
     public static final ConfigKey<FlushPolicy> FLUSH_POLICY = key(
             "log.flush.policy",
