@@ -1,5 +1,6 @@
 package io.odradek.tools.explain;
 
+import io.odradek.common.id.ReservedTopics;
 import io.odradek.tools.explain.facts.ClusterFacts;
 import io.odradek.tools.explain.facts.NextRecord;
 import io.odradek.tools.explain.facts.TieringFacts;
@@ -10,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
@@ -41,6 +43,7 @@ record ObjectStoreRules(ClusterFacts facts, SuggestedCommands commands) {
         unreportedReadFailure(wanted).ifPresent(findings::add);
         if (clusterWide && stores.isEmpty()) {
             backup(others).ifPresent(findings::add);
+            untieredState().ifPresent(findings::add);
         }
         return findings;
     }
@@ -272,5 +275,23 @@ record ObjectStoreRules(ClusterFacts facts, SuggestedCommands commands) {
                                                                         FindingFormat.withFullStop(problem.message())))
                                                         .orElse("")),
                                 "Fix the other findings: a backup waits for the leaders and uploads of the tiered partitions. Otherwise read the server.log of the running broker with the lowest id."));
+    }
+
+    private Optional<Finding> untieredState() {
+        List<String> topics = facts.topics().entrySet().stream()
+                .filter(topic -> topic.getValue().list("cleanup.policy").contains("compact")
+                        && !topic.getValue().text("remote.storage.enable").equals("true"))
+                .map(Map.Entry::getKey)
+                .filter(topic -> !ReservedTopics.isOfCluster(topic))
+                .sorted()
+                .toList();
+        return topics.isEmpty() || tiering().newestBackup().isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        Finding.warning(
+                                "backup-lacks-state",
+                                "The backups lack the compacted topics %s, because they are not tiered. After a restore, source connectors would repeat their records, and Kafka Streams applications would have empty stores."
+                                        .formatted(FindingFormat.abbreviated(topics)),
+                                "Set remote.storage.enable=true on each. The bucket then has their records, including any passwords in Kafka Connect's configs."));
     }
 }

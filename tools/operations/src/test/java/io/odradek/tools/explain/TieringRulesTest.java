@@ -175,6 +175,18 @@ final class TieringRulesTest {
     }
 
     @Test
+    void compactedTopicsThatTheBackupsLackAreNamed() {
+        for (String name : List.of("connect-offsets", "_schemas", "__consumer_offsets")) {
+            fixture.topics.put(name, new ConfigView(Map.of("cleanup.policy", "compact"), Set.of()));
+        }
+        fixture.topics.put(
+                "table",
+                new ConfigView(Map.of("cleanup.policy", "compact", "remote.storage.enable", "true"), Set.of()));
+        assertEquals("backup-lacks-state", alarms(rules().cluster()));
+        assertMentions(rules().cluster(), "topics connect-offsets, because");
+    }
+
+    @Test
     void aMissingMarkerIsAWrongBucketOrAnUnsharedDirectory() {
         rejections.put(2, "it lacks the marker");
         problem(1, Kind.REPLICA_UNVERIFIED, partition, 60_000);

@@ -1,5 +1,6 @@
 package io.odradek.tools.balance.run;
 
+import io.odradek.common.id.ReservedTopics;
 import io.odradek.tools.cli.CommandException;
 import io.odradek.tools.cli.Json;
 import java.util.Optional;
@@ -14,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * considered dead.
  */
 public final class BalanceJournal {
-    public static final String TOPIC = "__balance_journal";
+    public static final String TOPIC = ReservedTopics.BALANCE_JOURNAL;
 
     static final long LEASE_MS = 10_000;
     private static final long RENEWAL_MS = 1_000;

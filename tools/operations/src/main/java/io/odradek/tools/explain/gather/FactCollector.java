@@ -288,8 +288,10 @@ public final class FactCollector {
                 .collect(Collectors.toSet());
         Map<TopicPartition, FutureTimestamp> future = targeted ? Map.of() : logs.future(before);
         Map<String, ConfigView> settings = topics.settings(partitions.stream()
-                .filter(one ->
-                        !one.outOfSync().isEmpty() || lagging.contains(one.id()) || future.containsKey(one.id())));
+                .filter(one -> !one.outOfSync().isEmpty()
+                        || lagging.contains(one.id())
+                        || future.containsKey(one.id())
+                        || (tiering.newestBackup().isPresent() && !tiering.isTiered(one.topic()))));
         LogFacts ages = logs.ages(lagging, settings, before);
         DeadlineWaits.sleepUntil(before.atMs()
                 + (mayBeStuck(before, ages, targeted) ? timing.groupWindow() : timing.window()).toMillis());
