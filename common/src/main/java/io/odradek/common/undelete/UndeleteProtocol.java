@@ -20,11 +20,8 @@ public final class UndeleteProtocol {
     /** In the listing, if present: why deleted topics are not retained although that is configured. */
     public static final String WARNING = "warning";
 
-    /** In the listing, if present: the bucket directories of earlier clusters that no purge reaches, separated by commas. */
-    public static final String RESTORED_FROM = "restored.from";
-
-    /** In the listing, if present: the ids of the backups that never expire, separated by commas. */
-    public static final String HELD_BACKUPS = "held.backups";
+    /** In the listing, if present: the cluster was restored or recovered, so the bucket may have a predecessor's directory. */
+    public static final String HAS_PREDECESSOR = "has.predecessor";
 
     /** The address of the deleted topic to restore. Other configs of the request override those that it had. */
     public static final String RESTORE_FROM = "undelete.from";

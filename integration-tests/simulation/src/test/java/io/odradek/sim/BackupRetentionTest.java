@@ -3,6 +3,7 @@ package io.odradek.sim;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.odradek.common.undelete.DeletedTopicAddress;
 import io.odradek.controller.image.BucketLayout;
 import io.odradek.log.io.ObjectState;
 import io.odradek.log.remote.RemoteKey;
@@ -14,6 +15,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -101,6 +103,40 @@ final class BackupRetentionTest {
         script.awaitNoOrphans();
         assertEquals(List.of(), held());
         assertEquals(List.of(), script.bucket.keys(RemoteKey.directoryOf(key.toString())));
+    }
+
+    @Test
+    void aPurgeTakesItsTopicOutOfAHeldBackupAndLeavesTheOthers() {
+        script.configureBrokers(Map.of("deleted.topic.retention.ms", "3600000"));
+        ScriptedPartition topic = script.createTopic("t", Map.of());
+        ScriptedPartition lost = script.createTopic(
+                        "lost", List.of(List.of(4)), Map.of("remote.storage.enable", "false"))
+                .getFirst();
+        ScriptedPartition purged = script.createTopic("purged", Map.of());
+        purged.fill(5);
+        lost.fill(5);
+        churn(topic, 10);
+        script.wipe(4);
+        script.start(4);
+        lost.elect(true);
+        script.await("a backup is held", () -> !held().isEmpty());
+        String directory = purged.head().directory();
+        Set<String> needed = new RestoredBackup(
+                        script.bucket,
+                        listed().stream()
+                                .filter(one -> held().contains(one.id()))
+                                .findFirst()
+                                .orElseThrow()
+                                .toString())
+                .keys();
+        assertTrue(needed.stream().anyMatch(key -> key.startsWith(directory)));
+
+        var address = new DeletedTopicAddress("purged", purged.topicId());
+        script.deleteTopic("purged");
+        script.deleteTopic(address.toString());
+        script.await("its objects are gone", () -> script.bucket.keys(directory).isEmpty());
+        assertEquals(1, held().size());
+        assertTrue(needed.stream().filter(key -> !key.startsWith(directory)).allMatch(script.bucket::contains));
     }
 
     @Test

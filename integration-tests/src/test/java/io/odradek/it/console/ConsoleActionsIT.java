@@ -499,6 +499,7 @@ final class ConsoleActionsIT {
         press(page, "Purge");
         field(page, "The topic's name").fill("ledger-old");
         confirm("Purge topic");
+        page.getByText("Running brokers erase their copies within a minute.").waitFor();
         await(
                 "the purge",
                 () -> new DeletedTopicsClient(kafka).list().get().topics().isEmpty());

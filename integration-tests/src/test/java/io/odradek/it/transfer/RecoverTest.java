@@ -12,6 +12,7 @@ import com.google.protobuf.ByteString;
 import io.odradek.common.id.KafkaUuid;
 import io.odradek.controller.OfflineMetadataReader;
 import io.odradek.controller.image.AccessImage;
+import io.odradek.controller.image.AccessRecords;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.ConfigResource;
 import io.odradek.controller.image.DeletedTopic;
@@ -62,6 +63,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Recovers quorums from small directories in the states that incidents leave, and interrupts that at every step. */
 final class RecoverTest {
@@ -231,7 +233,7 @@ final class RecoverTest {
         };
         List<Path> configs = all.stream().map(LostQuorumNode::config).toList();
         new QuorumRecovery(ignoringCase, configs, List.of(), new PrintWriter(new StringWriter()))
-                .run(new QuorumRecovery.Options(null, List.of(1, 2, 3), List.of(), false, false));
+                .run(new QuorumRecovery.Options(null, List.of(1, 2, 3), List.of(), false, false, false));
         assertEquals(Set.of("Orders", "orders"), image().topicIds().keySet());
         assertEquals(directoryId(one.path("a")), partition("orders", 0).directory(1));
     }
@@ -295,6 +297,67 @@ final class RecoverTest {
         }
         assertOutput(recover(all), 0, current ? "the copy on broker 1" : "changes to configs, ACLs, users and quotas");
         assertEquals(current ? Map.of("retention.ms", "1000") : SUSPENDED, configs("t"));
+    }
+
+    @Test
+    void outdatedMetadataGrantsNoAccessUnlessItIsTrusted() throws IOException {
+        var acl = new AccessImage.Acl(2, "t", 3, "User:anna", "*", 3, 3);
+        MetadataRecord token =
+                MetadataRecordFactory.config(MetadataRecordFactory.BROKER, "delegation-token/a", "token", "");
+        three.metadataLog(
+                HISTORY,
+                20,
+                metadata(
+                        topic("t", List.of(3), List.of(3)),
+                        topic("_schemas", List.of(3), List.of(3)),
+                        user("anna", "a"),
+                        List.of(AccessRecords.acl(new UUID(1, 1), acl), token)));
+        three.log("a/t-0", "t", 1000, 3);
+        three.log("a/_schemas-0", "_schemas", 1000, 3);
+        var before = liveFiles();
+        assertOutput(recover(all, ALL), 1, "user anna: they may have been revoked", "--trust-metadata");
+        assertEquals(before, liveFiles());
+
+        assertOutput(recover(all, ALL, "--accept-loss"), 0, "--remove --deny-principal 'User:*'");
+        assertEquals(Map.of(), image().access().credentials());
+        assertTrue(stored().getRecordsList().stream().noneMatch(MetadataRecordFactory::isToken));
+        assertTrue(image().access().acls().containsValue(new AccessImage.Acl(2, "*", 3, "User:*", "*", 2, 2)));
+        assertEquals(7, image().access().acls().size(), "hers, and one for each type of resource");
+        assertEquals("compact", configs("_schemas").get("cleanup.policy"));
+
+        assertOutput(recover(all, ALL, "--trust-metadata"), 0, "Node 1 is recovered");
+        assertEquals(List.of(acl), List.copyOf(image().access().acls().values()));
+        assertEquals(1, image().access().credentials().size());
+        assertTrue(stored().getRecordsList().stream().anyMatch(MetadataRecordFactory::isToken));
+        assertEquals(Map.of("retention.ms", "1000"), configs("t"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void offsetsAreSkippedOnlyWhereRecordsMayBeLost(boolean current) throws IOException {
+        one.metadataCopy(
+                30,
+                metadata(
+                        topic("whole", List.of(1), List.of(1)),
+                        topic("shared", List.of(1, 3), List.of(1, 3)),
+                        topic("waiting", List.of(3), List.of(3)),
+                        topic("short", List.of(1), List.of(1)),
+                        topic("_schemas", List.of(3), List.of(3))));
+        for (String name : List.of("whole", "shared", "short")) {
+            one.log("a/" + name + "-0", name, 1000, 3);
+        }
+        one.watermark("short", 0, 50);
+        if (current) {
+            CleanShutdownMarker.leave(DISK, one.path("a"), 1);
+        }
+        assertOutput(recover(List.of(one, two), "--nodes=1,2", "--accept-loss"), 0);
+        long far = 10_000_000_000_000L;
+        assertEquals(
+                Map.of("whole", 0L, "shared", current ? 0 : far, "waiting", far, "short", far, "_schemas", 0L),
+                image().topics().values().stream()
+                        .collect(Collectors.toMap(
+                                topic -> topic.name(),
+                                topic -> topic.partitions().getFirst().unusedOffset())));
     }
 
     @Test
@@ -532,7 +595,8 @@ final class RecoverTest {
 
     private void recoverOn(Disk disk) throws IOException {
         new QuorumRecovery(disk, List.of(one.config(), two.config()), List.of(), new PrintWriter(new StringWriter()))
-                .run(new QuorumRecovery.Options(null, List.of(1, 2), List.of(topicId("original")), false, false));
+                .run(new QuorumRecovery.Options(
+                        null, List.of(1, 2), List.of(topicId("original")), false, false, false));
     }
 
     /** All files except temporary ones, locks and backups. */

@@ -21,17 +21,26 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.QuorumInfo;
 import org.apache.kafka.clients.admin.ScramCredentialInfo;
 import org.apache.kafka.clients.admin.ScramMechanism;
 import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.ElectionType;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.serialization.StringDeserializer;
+import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -218,6 +227,64 @@ final class RecoveryDrillIT {
         assertNotEquals(0, broker.waitForExit(TIMEOUT));
         broker.awaitLog("Stop the controllers that did not take part in the recovery");
         assertTrue(Files.isDirectory(broker.config().dataDir().resolve("new-0")));
+    }
+
+    @Test
+    void noOffsetOfALostPartitionIsUsedAgain() throws Exception {
+        start(ClusterSpec.combined("recover-offsets", 3).with("log.cleaner.backoff.ms", "200"));
+        var partition = new TopicPartition("t", 0);
+        cluster.admin()
+                .createTopics(List.of(
+                        new NewTopic("t", Map.of(0, List.of(1, 2))).configs(Map.of("cleanup.policy", "compact"))))
+                .all()
+                .get();
+        writeInTransaction("old", 5);
+        awaitCopy(cluster.node(3), "__transaction_state");
+        long position = cluster.admin()
+                .listOffsets(Map.of(partition, OffsetSpec.latest()))
+                .partitionResult(partition)
+                .get()
+                .offset();
+        cluster.killAll();
+        ProcessCluster.wipe(cluster.node(1));
+        ProcessCluster.wipe(cluster.node(2));
+        manual.run(manual.commands(ONE_MACHINE).getLast());
+        cluster.nodes().forEach(NodeProcess::start);
+        Await.until("the partition has a leader", TIMEOUT, () -> {
+            var _ = cluster.admin()
+                    .electLeaders(ElectionType.UNCLEAN, null)
+                    .partitions()
+                    .get();
+            return cluster.admin().describeTopics(List.of("t")).allTopicNames().get().values().stream()
+                    .allMatch(topic -> topic.partitions().getFirst().isr().size() == 2);
+        });
+
+        writeInTransaction("new", 8);
+        try (var consumer = new KafkaConsumer<>(
+                cluster.client(Map.of("isolation.level", "read_committed")),
+                new StringDeserializer(),
+                new StringDeserializer())) {
+            consumer.assign(List.of(partition));
+            consumer.seek(partition, position);
+            List<String> read = new ArrayList<>();
+            Await.until("a stored offset leads to the last new record", TIMEOUT, () -> {
+                consumer.poll(Duration.ofMillis(200)).forEach(record -> read.add(record.key()));
+                return read.contains("new7");
+            });
+            assertEquals(8, read.size(), read::toString);
+        }
+    }
+
+    private void writeInTransaction(String prefix, int records) {
+        try (var producer = new KafkaProducer<>(
+                cluster.client(Map.of("transactional.id", prefix)), new StringSerializer(), new StringSerializer())) {
+            producer.initTransactions();
+            producer.beginTransaction();
+            for (int i = 0; i < records; i++) {
+                var _ = producer.send(new ProducerRecord<>("t", prefix + i, "value"));
+            }
+            producer.commitTransaction();
+        }
     }
 
     private static void awaitCopy(NodeProcess broker, String text) {

@@ -33,8 +33,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -285,6 +283,7 @@ final class RestoreIT {
                     name,
                     "--source",
                     cluster.clusterId(),
+                    "--without-state",
                     "--backup",
                     backup
                 };
@@ -315,8 +314,16 @@ final class RestoreIT {
             }
             checkLogsWithAGap(cluster, partitions);
 
+            var purged = cluster.admin()
+                    .describeTopics(List.of("both"))
+                    .topicNameValues()
+                    .values()
+                    .iterator()
+                    .next()
+                    .get()
+                    .topicId();
             cluster.admin().deleteTopics(List.of("both")).all().get();
-            Await.until("the purge names the old cluster's copy", TIMEOUT, () -> {
+            Await.until("the purge says how to erase the old cluster's copy", TIMEOUT, () -> {
                 Command.Result purge = Command.tool(
                                 cluster.distribution(),
                                 "kafka-topics.sh",
@@ -326,8 +333,7 @@ final class RestoreIT {
                                 "--topic",
                                 "both")
                         .run();
-                Matcher left = Pattern.compile("If the bucket has (\\S+),").matcher(purge.err());
-                return left.find() && Files.isDirectory(bucket.resolve(left.group(1)));
+                return purge.err().contains("--erase=" + purged);
             });
         }
     }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
+import io.odradek.common.id.KafkaUuid;
 import io.odradek.common.objectstore.ObjectStore;
 import io.odradek.common.objectstore.runtime.ObjectStores;
 import io.odradek.controller.OfflineMetadataReader;
@@ -485,6 +486,64 @@ final class RestoreTest {
         assertRefused("--racks has 6=b, but the broker.rack of", "--brokers=5,6,7", "--racks=5=a,6=b,7=b");
         var _ = restore(0, "Backup 20 ", "--brokers=5,6,7", "--racks=5=a, 6=a, 7=b");
         assertEquals(List.of(6, 7), image(5).partition(TOPIC, 0).orElseThrow().replicas());
+    }
+
+    @Test
+    void racksThatAreListedAreUsedWithoutARule() throws IOException {
+        BackupIndex.Builder index = index(20, 2);
+        index.getRecordsBuilder(2).getPartitionBuilder().clearReplicas().addAllReplicas(List.of(2, 1));
+        publish(index, BackupKey.COMPLETE);
+        configure("broker.rack=a");
+        var _ = restore(0, "Backup 20 ", "--brokers=5,6,7", "--racks=7=b");
+        assertEquals(List.of(6, 7), image(5).partition(TOPIC, 0).orElseThrow().replicas());
+    }
+
+    @Test
+    void anApplicationsStateDoesNotComeBackEmptyUnasked() throws IOException {
+        BackupIndex.Builder index = index(20, 2).putRetentionDefaults("log.cleanup.policy", "compact");
+        for (String name : List.of("__balance_journal", "_schemas", "connect-offsets", "events", "windows")) {
+            Uuid id = MetadataRecordFactory.id(MetadataRecordFactory.derived(name));
+            index.addRecords(MetadataRecordFactory.topic(name, id))
+                    .addRecordsBuilder()
+                    .getPartitionBuilder()
+                    .setTopicId(id)
+                    .addReplicas(1);
+        }
+        index.addRecords(
+                        MetadataRecordFactory.config(MetadataRecordFactory.TOPIC, "events", "cleanup.policy", "delete"))
+                .addRecords(MetadataRecordFactory.config(
+                        MetadataRecordFactory.TOPIC, "windows", "cleanup.policy", "compact,delete"));
+        publish(index, BackupKey.COMPLETE);
+        configure("log.cleanup.policy=compact");
+        assertRefused("The compacted topics [connect-offsets, windows] were not tiered");
+        var _ = restore(0, "Node 6 is restored", "--without-state");
+    }
+
+    @Test
+    void aPurgedTopicIsErasedOnlyFromANamedClusterAndWhileNoRunningOneHasIt() {
+        String erase = "--erase=" + KafkaUuid.print(TOPIC);
+        String other = OLD.remoteLog(new UUID(8, 8), 0, 0) + "kept";
+        put(other, ByteBuffer.allocate(1));
+        BucketLayout clone = BucketLayout.of("clone", "store");
+        put(clone.marker(), ByteBuffer.allocate(1));
+        BackupIndex.Builder running = index(30, 2).setRoot(clone.root()).setTimeMs(System.currentTimeMillis());
+        String key = new BackupKey(clone.backups(), 30, BackupKey.COMPLETE).toString();
+        put(key, BackupFormat.encode(running.build()));
+        backup(1, "clone-store may still run, and had the topic t", erase, "--source=old-store");
+
+        put(
+                new BackupKey(clone.backups(), 40, BackupKey.COMPLETE).toString(),
+                BackupFormat.encode(running.setId(40).clearRecords().build()));
+        backup(1, "The clusters [old-store] have objects", erase);
+        backup(1, "The clusters [old-store] have objects", erase, "--source=clone-store");
+        assertFalse(store.list(OLD.topic(TOPIC), "").join().entries().isEmpty());
+        backup(0, "Erased", erase, "--source=old-store");
+        assertEquals(
+                List.of(other),
+                store.list(OLD.root() + "topics/", "").join().entries().stream()
+                        .map(ObjectStore.Entry::key)
+                        .toList());
+        backup(1, "--erase needs the topic id", "--erase=t");
     }
 
     @Test

@@ -19,7 +19,6 @@ import org.pcollections.PMap;
  * @param epoch Raft term of that batch
  * @param configs dynamic configs only; absent keys fall back to the broker's static configs
  * @param nextProducerId the first producer id not yet allocated in a block
- * @param restoredFrom the bucket directories of earlier clusters, which may have copies of its records that it never deletes
  */
 public record ClusterImage(
         long offset,
@@ -35,8 +34,7 @@ public record ClusterImage(
         DeletedTopics deletedTopics,
         TieringImage tiering,
         MirrorImage mirrors,
-        TableImage tables,
-        List<String> restoredFrom) {
+        TableImage tables) {
 
     public static final ClusterImage EMPTY = new ClusterImage(
             -1,
@@ -76,8 +74,7 @@ public record ClusterImage(
                 DeletedTopics.EMPTY,
                 TieringImage.EMPTY,
                 MirrorImage.EMPTY,
-                TableImage.EMPTY,
-                List.of());
+                TableImage.EMPTY);
     }
 
     public Optional<TopicImage> topic(String name) {

@@ -34,7 +34,6 @@ public final class ImageBuilder {
     private final ImageChangeTracker changes = new ImageChangeTracker();
     private final PartitionRecordReplay partitionReplay = new PartitionRecordReplay();
     private String clusterId;
-    private List<String> restoredFrom;
     private PMap<Integer, BrokerImage> brokers;
     private PMap<UUID, TopicImage> topics;
 
@@ -56,7 +55,6 @@ public final class ImageBuilder {
     public ImageBuilder(ClusterImage before) {
         this.before = before;
         this.clusterId = before.clusterId();
-        this.restoredFrom = before.restoredFrom();
         this.brokers = before.brokers();
         this.topics = before.topics();
         this.topicIds = before.topicIds();
@@ -87,10 +85,7 @@ public final class ImageBuilder {
 
     public ImageBuilder replay(MetadataRecord record) {
         switch (record.getRecordCase()) {
-            case CLUSTER -> {
-                clusterId = record.getCluster().getClusterId();
-                restoredFrom = List.copyOf(record.getCluster().getRestoredFromList());
-            }
+            case CLUSTER -> clusterId = record.getCluster().getClusterId();
             case FEATURE -> feature(record.getFeature());
             case BROKER_REGISTRATION -> register(record.getBrokerRegistration());
             case BROKER_CHANGE -> change(record.getBrokerChange());
@@ -318,8 +313,7 @@ public final class ImageBuilder {
                 deletedTopics,
                 tiering == null ? before.tiering() : tiering.build(),
                 mirrors,
-                tables,
-                restoredFrom);
+                tables);
     }
 
     /** The changes between the initial image and {@code after}, which this builder built. */

@@ -54,9 +54,7 @@ public final class ImageRecords {
         List<MetadataRecord> records = new ArrayList<>();
         if (!image.clusterId().isEmpty()) {
             records.add(MetadataRecord.newBuilder()
-                    .setCluster(ClusterRecord.newBuilder()
-                            .setClusterId(image.clusterId())
-                            .addAllRestoredFrom(image.restoredFrom()))
+                    .setCluster(ClusterRecord.newBuilder().setClusterId(image.clusterId()))
                     .build());
         }
         new TreeMap<>(image.features()).forEach((name, level) -> records.add(feature(name, level)));
@@ -141,6 +139,7 @@ public final class ImageRecords {
                 .addAllExcusedRacks(partition.excusedRacks())
                 .addAllDeletedPrefixes(DeletedPrefix.toProto(partition.deletedPrefixes()))
                 .setFirstOffset(partition.firstOffset())
+                .setUnusedOffset(partition.unusedOffset())
                 .addAllDirectories(toProto(partition.directories()));
         if (partition.unverifiedLeaderEpoch() > 0) {
             record.setUnverifiedLeaderEpoch(partition.unverifiedLeaderEpoch());

@@ -18,6 +18,7 @@ import java.util.stream.Stream;
  * @param excusedRacks racks that are out, and count for {@code min.insync.racks} until they are in the ISR again
  * @param deletedPrefixes what DeleteRecords has removed; a tiered partition has that in its head
  * @param firstOffset where a new log of it starts: 0, or above the offsets of a namesake that a restore or recovery may have lost
+ * @param unusedOffset no new record gets a lower offset: 0, or above the offsets that a restore or recovery may have lost
  */
 public record PartitionImage(
         int partition,
@@ -36,7 +37,8 @@ public record PartitionImage(
         int unverifiedLeaderEpoch,
         List<String> excusedRacks,
         List<DeletedPrefix> deletedPrefixes,
-        long firstOffset) {
+        long firstOffset,
+        long unusedOffset) {
 
     public static final int NO_LEADER = -1;
 
@@ -77,6 +79,7 @@ public record PartitionImage(
                 0,
                 List.of(),
                 List.of(),
+                0,
                 0);
     }
 

@@ -37,7 +37,8 @@ final class PartitionRecordReplay {
                 record.getUnverifiedLeaderEpoch(),
                 racks(record.getExcusedRacksList()),
                 DeletedPrefix.fromProto(record.getDeletedPrefixesList()),
-                record.getFirstOffset());
+                record.getFirstOffset(),
+                record.getUnusedOffset());
     }
 
     PartitionImage change(PartitionImage old, PartitionChangeRecord change) {
@@ -66,7 +67,8 @@ final class PartitionRecordReplay {
                 change.hasDeletedPrefixes()
                         ? DeletedPrefix.fromProto(change.getDeletedPrefixes().getPrefixesList())
                         : old.deletedPrefixes(),
-                old.firstOffset());
+                old.firstOffset(),
+                old.unusedOffset());
     }
 
     private List<Integer> or(boolean present, IntList changed, List<Integer> old) {

@@ -100,6 +100,7 @@ public final class TieringRecords {
                         .setCreatedMs(task.createdMs())
                         .setMetadataOffset(task.metadataOffset())
                         .addAllInheritedDirectories(task.inheritedDirectories())
+                        .setOverridesHolds(task.overridesHolds())
                         .build()));
     }
 

@@ -117,7 +117,11 @@ final class TieringReplay {
     private static PurgeTask purgeTask(ConfigRecord record) throws InvalidProtocolBufferException {
         PurgeTaskRecord value = PurgeTaskRecord.parseFrom(bytes(record));
         return new PurgeTask(
-                record.getKey(), value.getCreatedMs(), value.getMetadataOffset(), value.getInheritedDirectoriesList());
+                record.getKey(),
+                value.getCreatedMs(),
+                value.getMetadataOffset(),
+                value.getInheritedDirectoriesList(),
+                value.getOverridesHolds());
     }
 
     private static StoreVerification verification(ConfigRecord record) throws InvalidProtocolBufferException {

@@ -86,7 +86,7 @@ public final class DeletedTopicReports {
         List<DeferredMarker> markers = new ArrayList<>(topic.markers().getOrDefault(report.getProducerId(), List.of()));
         if (markers.isEmpty() && topic.markers().size() >= PRODUCERS_MAX) {
             return Decision.of(
-                            DeletedTopicRetention.remove(context, context.image(), topic, topic.deletedMs()),
+                            DeletedTopicRetention.remove(context, context.image(), topic, topic.deletedMs(), false),
                             ApiError.NONE)
                     .because(CauseCode.EXPIRED.because("it had over " + PRODUCERS_MAX + " open transactions"));
         }

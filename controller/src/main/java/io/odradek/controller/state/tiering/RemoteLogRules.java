@@ -148,7 +148,7 @@ public final class RemoteLogRules {
                 TieringRecords.untieredStart(
                         topic.id(), partition.partition(), untieredStart(current, request.getRecalled())),
                 TieringRecords.purgeTask(
-                        new PurgeTask(current.directory(), wallMs, offset, current.inheritedDirectories())),
+                        new PurgeTask(current.directory(), wallMs, offset, current.inheritedDirectories(), false)),
                 endLeaderEpoch(current));
     }
 
@@ -174,7 +174,8 @@ public final class RemoteLogRules {
     }
 
     /** Forgets a topic that can never be restored, and replaces its heads by one purge task. */
-    public static List<MetadataRecord> onFinalDeletion(ClusterImage image, UUID topicId, long wallMs, long offset) {
+    public static List<MetadataRecord> onFinalDeletion(
+            ClusterImage image, UUID topicId, long wallMs, long offset, boolean overridesHolds) {
         List<MetadataRecord> records = new ArrayList<>();
         Set<String> inherited = new TreeSet<>();
         new TreeMap<>(image.tiering().headsOf(topicId)).forEach((index, head) -> {
@@ -182,8 +183,8 @@ public final class RemoteLogRules {
             head.inheritedDirectories().forEach(directory -> inherited.add(parent(directory)));
         });
         if (!records.isEmpty()) {
-            records.add(TieringRecords.purgeTask(
-                    new PurgeTask(BucketLayout.of(image).topic(topicId), wallMs, offset, List.copyOf(inherited))));
+            records.add(TieringRecords.purgeTask(new PurgeTask(
+                    BucketLayout.of(image).topic(topicId), wallMs, offset, List.copyOf(inherited), overridesHolds)));
         }
         records.addAll(removeUntieredStarts(image, topicId));
         return records;

@@ -276,7 +276,9 @@ public record CreateTopics(List<NewTopic> topics, boolean validateOnly, long wal
         List<Integer> isr = replicas.stream().filter(context::isActive).toList();
         // A restore or recovery may have lost a partition of this name, whose consumers still have their positions.
         int generation = RecoveryGeneration.ofOffset(context.nextOffset());
-        boolean fromZero = byMirror || CoordinatorTopics.contains(topic) || topic.equals(ReservedTopics.SCHEMAS);
+        long firstOffset = byMirror || ReservedTopics.contains(topic)
+                ? 0
+                : generation * RecoveryGeneration.RECORD_OFFSETS_PER_GENERATION;
         return new PartitionImage(
                 partition,
                 replicas,
@@ -296,7 +298,8 @@ public record CreateTopics(List<NewTopic> topics, boolean validateOnly, long wal
                 0,
                 List.of(),
                 List.of(),
-                fromZero ? 0 : generation * RecoveryGeneration.RECORD_OFFSETS_PER_GENERATION);
+                firstOffset,
+                firstOffset);
     }
 
     /** Generates an id as Kafka does: version 4, and not starting with a dash, which tools would parse as an option. */

@@ -114,7 +114,7 @@ public record DeleteTopics(List<Target> topics, long wallMs) {
         if (topic.isEmpty()) {
             return RestoreTopic.notFound(address).error();
         }
-        draftBatch.addAll(DeletedTopicRetention.remove(context, draftBatch.image(), topic.get(), wallMs));
+        draftBatch.addAll(DeletedTopicRetention.remove(context, draftBatch.image(), topic.get(), wallMs, true));
         return ApiError.NONE;
     }
 }

@@ -49,7 +49,7 @@ public final class DeletedTopicRetention {
             @Nullable DeletedTopic restored = image.deletedTopics().byId().get(topic.id());
             List<MetadataRecord> records =
                     new ArrayList<>(restored == null ? List.of() : DeletedTopicRecords.remove(restored));
-            records.addAll(onFinalDeletion(context, image, topic.id(), wallMs));
+            records.addAll(onFinalDeletion(context, image, topic.id(), wallMs, false));
             return records;
         }
         long expiresMs = wallMs + Math.min(retentionMs, Long.MAX_VALUE - wallMs);
@@ -69,20 +69,24 @@ public final class DeletedTopicRetention {
         return records;
     }
 
-    /** Purges a deleted topic with its remote logs, or forgets that a restored one was deleted. */
+    /**
+     * Purges a deleted topic with its remote logs, or forgets that a restored one was deleted.
+     *
+     * @param requested whether an operator has asked for this purge
+     */
     public static List<MetadataRecord> remove(
-            CommandContext context, ClusterImage image, DeletedTopic topic, long wallMs) {
+            CommandContext context, ClusterImage image, DeletedTopic topic, long wallMs, boolean requested) {
         List<MetadataRecord> records = new ArrayList<>(DeletedTopicRecords.remove(topic));
         if (!topic.isRestored()) {
-            records.addAll(onFinalDeletion(context, image, topic.id(), wallMs));
+            records.addAll(onFinalDeletion(context, image, topic.id(), wallMs, requested));
         }
         return records;
     }
 
     private static List<MetadataRecord> onFinalDeletion(
-            CommandContext context, ClusterImage image, UUID id, long wallMs) {
+            CommandContext context, ClusterImage image, UUID id, long wallMs, boolean requested) {
         List<MetadataRecord> records =
-                new ArrayList<>(RemoteLogRules.onFinalDeletion(image, id, wallMs, context.nextOffset()));
+                new ArrayList<>(RemoteLogRules.onFinalDeletion(image, id, wallMs, context.nextOffset(), requested));
         records.add(DeletedTopicRecords.purged(id, wallMs));
         return records;
     }
@@ -138,7 +142,7 @@ public final class DeletedTopicRetention {
             DeletedTopic topic = all.get(i);
             boolean expired = topic.isRestored() ? isSettled(context, topic, wallMs) : wallMs >= topic.expiresMs();
             if (expired || (excess > 0 && !topic.isRestored())) {
-                remove(context, context.image(), topic, wallMs).forEach(batch::add);
+                remove(context, context.image(), topic, wallMs, false).forEach(batch::add);
                 excess -= topic.isRestored() ? 0 : topic.partitions().size();
                 overLimit |= !expired;
             }

@@ -230,7 +230,8 @@ public final class RestoreTopic {
                 old.unverifiedLeaderEpoch(),
                 List.of(),
                 old.deletedPrefixes(),
-                old.firstOffset());
+                old.firstOffset(),
+                old.unusedOffset());
     }
 
     /** An older copy can lead only if no complete replica is left. Otherwise the replica waits for its original disk. */

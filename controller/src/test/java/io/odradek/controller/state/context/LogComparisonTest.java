@@ -81,6 +81,7 @@ final class LogComparisonTest {
                 0,
                 List.of(),
                 List.of(),
+                firstOffset,
                 firstOffset);
         return now(List.of(3)).deletionsMissedBy(1, partition);
     }

@@ -157,7 +157,7 @@ final class AlterTieringTest {
         assertEquals(ErrorCode.NONE, cluster.send(1, removal));
         assertEquals(2, controller.partition("t").leaderEpoch());
         assertEquals(
-                Map.of(directory, new PurgeTask(directory, WALL_MS, controller.offset, List.of())),
+                Map.of(directory, new PurgeTask(directory, WALL_MS, controller.offset, List.of(), false)),
                 cluster.tiering().purgeTasks());
 
         cluster.set("t", ENABLE, "true");

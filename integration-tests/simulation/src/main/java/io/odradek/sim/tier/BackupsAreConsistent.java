@@ -2,12 +2,14 @@ package io.odradek.sim.tier;
 
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.tiering.BackupPin;
+import io.odradek.controller.image.tiering.PurgeTask;
 import io.odradek.log.io.SimBucket;
 import io.odradek.sim.check.ClusterChecker.Violation;
 import io.odradek.sim.client.RecordId;
 import io.odradek.sim.client.SimPartition;
 import io.odradek.sim.client.TransactionAttempt;
 import io.odradek.sim.client.TransactionalProducer;
+import io.odradek.wire.backup.BackupKey;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -18,7 +20,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Restores each pinned backup in memory. No transaction may be half visible in it, a group's offset must be that of the
- * last visible transaction, and none of its objects may be deleted for as long as it is listed.
+ * last visible transaction, and none of its objects may be deleted for as long as it is listed. Only an
+ * operator's purge takes a topic out of a held backup.
  */
 public final class BackupsAreConsistent {
 
@@ -29,6 +32,8 @@ public final class BackupsAreConsistent {
 
     /** By the key of the index. */
     private final Map<String, Set<String>> listed = new HashMap<>();
+
+    private final Set<String> purgedDirectories = new HashSet<>();
 
     private long backups;
 
@@ -43,6 +48,9 @@ public final class BackupsAreConsistent {
 
     /** @param image the newest committed metadata */
     public void onMetadata(ClusterImage image) {
+        image.tiering().purgeTasks().values().stream()
+                .filter(PurgeTask::overridesHolds)
+                .forEach(task -> purgedDirectories.add(task.directory()));
         @Nullable BackupPin newest = image.tiering().backup();
         if (Objects.equals(newest, pin)) {
             return;
@@ -62,10 +70,16 @@ public final class BackupsAreConsistent {
             throw violation(key + " is deleted");
         }
         listed.forEach((index, keys) -> {
-            if (keys.contains(key) && bucket.contains(index)) {
+            if (keys.contains(key) && bucket.contains(index) && !isPurgedFromHeld(index, key)) {
                 throw violation(key + " is deleted, but is part of " + index);
             }
         });
+    }
+
+    private boolean isPurgedFromHeld(String index, String key) {
+        return pin != null
+                && pin.held().contains(BackupKey.parse(index).orElseThrow().id())
+                && purgedDirectories.stream().anyMatch(key::startsWith);
     }
 
     /** A partition that is not uploaded by choice, or that has discarded records, is outside of the cut. */

@@ -21,7 +21,6 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.InvalidTopicException;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Lists, restores and purges deleted topics through an admin client; see {@link UndeleteProtocol}. The futures fail with
@@ -36,15 +35,9 @@ public final class DeletedTopicsClient {
      * @param retentionMs how long a topic that is deleted now is retained; 0 if it is not
      * @param warning why deleted topics are not retained although that is configured; empty otherwise
      * @param topics by name, and the most recently deleted first
-     * @param restoredFrom the bucket directories of earlier clusters, which no purge reaches
-     * @param heldBackups the ids of the backups that keep their objects until they are dropped
+     * @param hasPredecessor whether the bucket may have the directory of a cluster that this one has replaced
      */
-    public record Listing(
-            long retentionMs,
-            String warning,
-            List<DeletedTopicSummary> topics,
-            List<String> restoredFrom,
-            List<String> heldBackups) {}
+    public record Listing(long retentionMs, String warning, List<DeletedTopicSummary> topics, boolean hasPredecessor) {}
 
     public DeletedTopicsClient(Admin admin) {
         this.admin = admin;
@@ -57,11 +50,7 @@ public final class DeletedTopicsClient {
                 .thenApply(all -> listing(Objects.requireNonNull(all.get(resource))))
                 .exceptionallyCompose(failure -> isUnsupported(failure)
                         ? CompletableFuture.completedFuture(new Listing(
-                                0,
-                                "The broker that responded cannot retain deleted topics.",
-                                List.of(),
-                                List.of(),
-                                List.of()))
+                                0, "The broker that responded cannot retain deleted topics.", List.of(), false))
                         : CompletableFuture.failedFuture(failure));
     }
 
@@ -84,12 +73,7 @@ public final class DeletedTopicsClient {
                 retention == null ? 0 : Long.parseLong(retention.value()),
                 warning == null ? "" : warning.value(),
                 topics,
-                items(config.get(UndeleteProtocol.RESTORED_FROM)),
-                items(config.get(UndeleteProtocol.HELD_BACKUPS)));
-    }
-
-    private static List<String> items(@Nullable ConfigEntry list) {
-        return list == null ? List.of() : List.of(list.value().split(","));
+                config.get(UndeleteProtocol.HAS_PREDECESSOR) != null);
     }
 
     /**

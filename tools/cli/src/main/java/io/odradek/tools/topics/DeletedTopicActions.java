@@ -6,14 +6,11 @@ import io.odradek.tools.cli.CommandException;
 import io.odradek.tools.cli.Launcher;
 import io.odradek.tools.cli.TablePrinter;
 import io.odradek.tools.cli.TopicPattern;
-import io.odradek.tools.state.ClusterReader;
 import io.odradek.tools.state.DeletedTopicsClient;
-import io.odradek.tools.state.LogDirView;
+import io.odradek.tools.state.TopicPurger;
 import java.io.PrintWriter;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,8 +20,6 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.common.KafkaException;
-import org.apache.kafka.common.Node;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.TopicExistsException;
 import org.jspecify.annotations.Nullable;
@@ -35,13 +30,13 @@ final class DeletedTopicActions {
             List.of("TOPIC", "TOPIC-ID", "PARTITIONS", "BYTES", "DELETED", "EXPIRES", "STATUS");
 
     private final DeletedTopicsClient client;
-    private final ClusterReader cluster;
+    private final TopicPurger purges;
     private final PrintWriter out;
     private final PrintWriter err;
 
     DeletedTopicActions(Admin admin, PrintWriter out, PrintWriter err) {
         this.client = new DeletedTopicsClient(admin);
-        this.cluster = new ClusterReader(admin);
+        this.purges = new TopicPurger(admin);
         this.out = out;
         this.err = err;
     }
@@ -113,7 +108,7 @@ final class DeletedTopicActions {
      */
     void restore(Selection selection, @Nullable String newName, Map<String, String> configs, boolean acceptDataLoss)
             throws Exception {
-        Map<String, List<DeletedTopicSummary>> byName = find(client.list().get(), selection, false).stream()
+        Map<String, List<DeletedTopicSummary>> byName = find(selection, false).stream()
                 .collect(Collectors.groupingBy(DeletedTopicSummary::name, TreeMap::new, Collectors.toList()));
         if (newName != null && byName.size() > 1) {
             throw new CommandException(
@@ -170,61 +165,18 @@ final class DeletedTopicActions {
     }
 
     void purge(Selection selection, boolean ifExists) throws Exception {
-        DeletedTopicsClient.Listing listing = client.list().get();
-        List<DeletedTopicSummary> found = find(listing, selection, ifExists);
+        List<DeletedTopicSummary> found = find(selection, ifExists);
         if (found.isEmpty()) {
             return;
         }
-        Collection<Node> brokers = cluster.registeredBrokers();
-        client.purge(found.stream().map(DeletedTopicSummary::address).toList()).get();
+        List<String> pending =
+                purges.purge(found.stream().map(DeletedTopicSummary::address).toList());
         found.forEach(topic -> out.printf("Purged topic %s with id %s.%n", topic.name(), KafkaUuid.print(topic.id())));
-        pendingErasures(brokers, logDirs(brokers)).forEach(err::println);
-        if (!listing.heldBackups().isEmpty()) {
-            err.printf(
-                    "The backups %s are held since a data loss, and keep their copies until you drop them with kafka-storage.sh backup --drop.%n",
-                    listing.heldBackups());
-        }
-        for (String source : listing.restoredFrom()) {
-            found.forEach(topic -> err.printf(
-                    "This cluster never deletes the objects of the one that it was restored from. If the bucket has %stopics/%s/, delete that yourself.%n",
-                    source, KafkaUuid.print(topic.id())));
-        }
+        pending.forEach(err::println);
     }
 
-    /** The purge has happened, so a broker that does not respond must not fail the command. */
-    private Map<Integer, List<LogDirView>> logDirs(Collection<Node> brokers) {
-        try {
-            return cluster.logDirs(brokers.stream()
-                    .filter(broker -> !broker.isFenced())
-                    .map(Node::id)
-                    .toList());
-        } catch (KafkaException e) {
-            err.println("Failed to check for offline log directories, which keep their copies: " + e.getMessage());
-            return Map.of();
-        }
-    }
-
-    /** Where copies remain immediately after a purge, and until when. */
-    static List<String> pendingErasures(Collection<Node> brokers, Map<Integer, List<LogDirView>> logDirs) {
-        List<String> lines = new ArrayList<>(List.of("Running brokers erase their copies within a minute."));
-        brokers.stream()
-                .filter(Node::isFenced)
-                .map(Node::id)
-                .sorted()
-                .forEach(id -> lines.add("Broker %d is down, and keeps its copies until it returns.".formatted(id)));
-        new TreeMap<>(logDirs)
-                .forEach((id, directories) -> directories.stream()
-                        .filter(LogDirView::failed)
-                        .forEach(directory ->
-                                lines.add("Broker %d keeps its copies in %s until that directory is online again."
-                                        .formatted(id, directory.path()))));
-        lines.add(
-                "Copies in a bucket remain until the backups that need them have expired and remote.log.delete.grace.ms has passed.");
-        return lines;
-    }
-
-    private static List<DeletedTopicSummary> find(
-            DeletedTopicsClient.Listing listing, Selection selection, boolean mayBeEmpty) {
+    private List<DeletedTopicSummary> find(Selection selection, boolean mayBeEmpty) throws Exception {
+        DeletedTopicsClient.Listing listing = client.list().get();
         List<DeletedTopicSummary> found = selection.filter(listing.topics());
         if (found.isEmpty() && !mayBeEmpty) {
             throw new CommandException("There is no deleted topic%s; see --list-deleted.%s"

@@ -189,8 +189,7 @@ final class MetadataDumpTest {
                 .setCause(BatchCause.newBuilder().setCode("admin-request").setPrincipal("User:x\n| offset: 8"))
                 .build();
         List<String> lines = dump(batch.toByteString().asReadOnlyByteBuffer(), false);
-        String payload =
-                " payload: {\"type\":\"CLUSTER_RECORD\",\"version\":0,\"data\":{\"clusterId\":\"a\\nb\",\"restoredFrom\":[]}}";
+        String payload = " payload: {\"type\":\"CLUSTER_RECORD\",\"version\":0,\"data\":{\"clusterId\":\"a\\nb\"}}";
         assertEquals(2, lines.size(), lines::toString);
         assertTrue(lines.getFirst().startsWith("baseOffset: 7 lastOffset: 7 count: 1 "), lines::toString);
         assertTrue(lines.getFirst().contains(" isvalid: true cause: {\"code\":\"admin-request\""), lines::toString);

@@ -51,7 +51,7 @@ public record TransferReport(PrintWriter out, List<MetadataRecord> records) {
     }
 
     void summary(NodeLogTransfer logs, TransferFindings findings) {
-        long tokens = count(record -> record.getConfig().getResourceName().startsWith("delegation-token/"));
+        long tokens = count(MetadataRecordFactory::isToken);
         section(
                 "Transferred",
                 List.of(

@@ -35,9 +35,15 @@ public final class QuorumRecovery {
      * @param inventories null if all nodes are on this machine
      * @param nodes the nodes that take part; empty for all nodes in the metadata
      * @param adopted topics to recover even if they look deleted
+     * @param trustMetadata whether to use configs, ACLs and users that may be outdated
      */
     public record Options(
-            @Nullable Path inventories, List<Integer> nodes, List<UUID> adopted, boolean dryRun, boolean acceptLoss) {}
+            @Nullable Path inventories,
+            List<Integer> nodes,
+            List<UUID> adopted,
+            boolean trustMetadata,
+            boolean dryRun,
+            boolean acceptLoss) {}
 
     private final Disk disk;
     private final List<StoppedNode> nodes;
@@ -107,7 +113,7 @@ public final class QuorumRecovery {
             SortedMap<Integer, RecoveryInventory> participants = participants(inventories(local), options);
             RecoveryPlan plan = new RecoveryPlan(
                     participants,
-                    new RecoveryPlan.Options(!options.nodes().isEmpty(), options.adopted()),
+                    new RecoveryPlan.Options(!options.nodes().isEmpty(), options.adopted(), options.trustMetadata()),
                     controller,
                     quorum);
             new RecoveryReport(out, plan).print(participants.keySet(), options.dryRun());
@@ -117,6 +123,10 @@ public final class QuorumRecovery {
                                 .formatted(plan.backupAdvice()
                                         .map(advice -> advice + " ")
                                         .orElse("")));
+            }
+            if (plan.withholdsCredentials() && !options.acceptLoss()) {
+                throw new CommandException(
+                        "The surviving credentials may have been revoked, so nothing was changed. Leave them out with --accept-loss, or keep them with --trust-metadata if you know that no config, ACL or user has changed.");
             }
             if (options.dryRun()) {
                 out.println("This was a dry run: nothing was changed.");

@@ -7,18 +7,21 @@ import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
-/** Audits and deletes one cluster's backups, with or without the cluster. Blocks. */
+/** Audits and deletes backups, with or without the cluster. Blocks. */
 public final class BackupMaintenance implements AutoCloseable {
+    private final TargetNode node;
     private final BackupCatalog catalog;
     private final String source;
     private final PrintWriter out;
 
     /** @param source as for {@link BackupCatalog#backupsOf} */
     public BackupMaintenance(Path config, String source, PrintWriter out) {
-        this.catalog = new BackupCatalog(TargetNode.of(config).openStore(out));
+        this.node = TargetNode.of(config);
+        this.catalog = new BackupCatalog(node.openStore(out));
         this.source = source;
         this.out = out;
     }
@@ -62,6 +65,11 @@ public final class BackupMaintenance implements AutoCloseable {
             catalog.store().delete(List.of(key.toString())).join();
             out.printf("Deleted backup %d. The cluster deletes its objects after the next backup.%n", id);
         });
+    }
+
+    public void erase(UUID topicId) {
+        explainFailures(() -> new AbandonedCopies(catalog, out)
+                .erase(topicId, source.strip().replaceFirst("/$", ""), node.get("remote.log.backup.interval.ms")));
     }
 
     private static Optional<BackupKey> newestComplete(List<BackupKey> backups) {

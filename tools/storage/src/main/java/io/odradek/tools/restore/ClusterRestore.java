@@ -104,6 +104,7 @@ public final class ClusterRestore implements AutoCloseable {
         unfilled(local, plan.identity()).forEach(node -> retention.check(node.node()));
         new RestoreReport(out, plan, groups, !secrets.isEmpty()).print(notes, Instant.now());
         out.flush();
+        requireState(plan);
         if (options.dryRun()) {
             out.println("This was a dry run: nothing was changed.");
             return;
@@ -190,6 +191,18 @@ public final class ClusterRestore implements AutoCloseable {
                         "The old cluster had %s, but %s has no authorizer.class.name, so every client could do everything: set it and super.users, or pass --without-authorizer."
                                 .formatted(hasAcls ? "ACLs" : "an authorizer", node.config()));
             }
+        }
+    }
+
+    /** An application takes an empty topic for its first start, although the rest of its work is restored. */
+    private static void requireState(RestorePlan plan) {
+        List<String> lost = plan.lostState();
+        if (!lost.isEmpty() && !plan.options().withoutState()) {
+            throw new CommandException(
+                    ("The compacted topics %s were not tiered and would come back empty, so nothing was changed. A source connector would repeat"
+                                    + " the restored records, and a Kafka Streams application would continue with empty stores. Pass --without-state,"
+                                    + " and before you start them, set each connector's offsets and reset each application.")
+                            .formatted(lost));
         }
     }
 

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param brokers all brokers of the new cluster; empty if they are all on this machine
  * @param racks by broker; those on this machine may be missing
  * @param controllers the voters of a dynamic quorum as {@code id@host:port}; empty if they are all on this machine
+ * @param withoutState whether compacted topics may come back empty
  * @param force whether to take the source over without checking that it has stopped
  * @param join whether other nodes of the new cluster may already be running
  */
@@ -27,6 +28,7 @@ public record RestoreOptions(
         boolean allowPartial,
         boolean withoutSecrets,
         boolean withoutAuthorizer,
+        boolean withoutState,
         boolean copy,
         boolean takeOver,
         boolean force,

@@ -5,6 +5,7 @@ import io.odradek.common.id.ReservedTopics;
 import io.odradek.common.id.UnusedRange;
 import io.odradek.tools.recovery.plan.RecoveryCounters;
 import io.odradek.tools.transfer.plan.MetadataRecordFactory;
+import io.odradek.tools.transfer.plan.RetentionDefaults;
 import io.odradek.wire.control.metadata.ConfigRecord;
 import io.odradek.wire.control.metadata.MetadataRecord;
 import io.odradek.wire.control.metadata.PartitionRecord;
@@ -189,6 +190,20 @@ final class RestorePlan {
     /** The dynamic configs of a topic or broker in the backup. */
     Map<String, String> configs(int resourceType, String name) {
         return configs.getOrDefault(List.of(resourceType, name), Map.of());
+    }
+
+    /** The applications' compacted topics that come back empty. */
+    List<String> lostState() {
+        String byDefault = new RetentionDefaults(
+                        List.of(backup.index().getRetentionDefaultsMap(), configs(MetadataRecordFactory.BROKER, "")))
+                .value(RetentionDefaults.CLEANUP_POLICY);
+        return topics.values().stream()
+                .filter(topic -> topic.logs.isEmpty() && !ReservedTopics.isOfCluster(topic.name))
+                .map(Topic::name)
+                .filter(name -> configs(MetadataRecordFactory.TOPIC, name)
+                        .getOrDefault("cleanup.policy", byDefault)
+                        .contains("compact"))
+                .toList();
     }
 
     /** A restore counts as a quorum recovery, so that the new cluster's metadata offsets are above the source's. */

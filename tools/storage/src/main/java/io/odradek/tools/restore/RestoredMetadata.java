@@ -68,9 +68,8 @@ final class RestoredMetadata {
 
     private void addCluster() {
         metadata.accept(MetadataRecord.newBuilder()
-                .setCluster(ClusterRecord.newBuilder()
-                        .setClusterId(plan.options().clusterId())
-                        .addAllRestoredFrom(SourceHandover.leftBehind(plan.backup(), plan.options())))
+                .setCluster(
+                        ClusterRecord.newBuilder().setClusterId(plan.options().clusterId()))
                 .build());
         List<MetadataRecord> old = plan.backup().index().getRecordsList();
         old.stream().filter(MetadataRecord::hasFeature).forEach(metadata::accept);

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  * Assigns the restored partitions to the new cluster's brokers.
  *
  * @param before the old cluster's brokers, sorted
- * @param racks by broker; empty unless the backup has a {@code min.insync.racks}, so that only then must all nodes know them
+ * @param racks by broker; empty unless the operator lists them, or the backup has a {@code min.insync.racks}
  */
 record RestoredPlacement(List<Integer> before, List<Integer> brokers, SortedMap<Integer, String> racks) {
 
@@ -33,7 +33,7 @@ record RestoredPlacement(List<Integer> before, List<Integer> brokers, SortedMap<
         return new RestoredPlacement(
                 index.getBrokersList(),
                 cluster.brokers(),
-                needed > 1 ? racks(needed, cluster, local, options) : new TreeMap<>());
+                needed > 1 || !options.racks().isEmpty() ? racks(needed, cluster, local, options) : new TreeMap<>());
     }
 
     private static SortedMap<Integer, String> racks(
@@ -49,7 +49,7 @@ record RestoredPlacement(List<Integer> before, List<Integer> brokers, SortedMap<
         }
         if (!List.copyOf(racks.keySet()).equals(cluster.brokers())) {
             throw new CommandException(
-                    "The backup has min.insync.racks, so its replicas must be spread over racks. List those of the brokers %s with --racks ID=RACK,..., the same on every node. Known here: %s."
+                    "To spread the replicas, as min.insync.racks and --racks ask, list the racks of all brokers %s with --racks ID=RACK,..., the same on every node. Known here: %s."
                             .formatted(cluster.brokers(), racks));
         }
         if (racks.containsValue("") || racks.values().stream().distinct().count() < needed) {

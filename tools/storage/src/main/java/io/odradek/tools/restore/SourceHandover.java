@@ -23,17 +23,6 @@ final class SourceHandover {
         return Stream.concat(Stream.of(head.getDirectory()), head.getInheritedDirectoriesList().stream());
     }
 
-    /** The clusters whose objects the new one never deletes. */
-    static List<String> leftBehind(VerifiedBackup backup, RestoreOptions options) {
-        return Stream.concat(
-                        backup.index().getRecordsList().stream()
-                                .flatMap(record -> record.getCluster().getRestoredFromList().stream()),
-                        options.takeOver()
-                                ? Stream.empty()
-                                : Stream.of(backup.index().getRoot()))
-                .toList();
-    }
-
     /** The directories that the new cluster deletes once it has a backup of its own. */
     static Set<String> purged(BackupCatalog catalog, VerifiedBackup backup, RestoreOptions options) {
         Set<String> purged = new TreeSet<>();

@@ -1,9 +1,11 @@
 package io.odradek.tools.storage;
 
+import io.odradek.common.id.KafkaUuid;
 import io.odradek.tools.cli.Tool;
 import io.odradek.tools.restore.BackupMaintenance;
 import java.nio.file.Path;
 import java.util.Objects;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -27,6 +29,14 @@ final class BackupCommand extends Tool {
                 required = true,
                 description = "Delete the backup. The cluster then deletes its objects.")
         private boolean drop;
+
+        @Option(
+                names = "--erase",
+                required = true,
+                paramLabel = "<topic-id>",
+                description =
+                        "Erase a purged topic from the directory and backups of the stopped cluster that --source names. Fails while any stopped cluster has a copy.")
+        private @Nullable String erase;
     }
 
     @Option(
@@ -56,13 +66,27 @@ final class BackupCommand extends Tool {
         if (action.drop && backup == null) {
             throw usage("Name the backup to delete with --backup");
         }
+        if (action.erase != null && backup != null) {
+            throw usage("--erase applies to all backups: omit --backup");
+        }
         try (var backups = new BackupMaintenance(config, source, out())) {
-            if (action.audit) {
+            if (action.erase != null) {
+                backups.erase(topicId(action.erase));
+            } else if (action.audit) {
                 backups.audit(backup);
             } else {
                 backups.drop(Objects.requireNonNull(backup));
             }
         }
         return 0;
+    }
+
+    private UUID topicId(String text) {
+        try {
+            return KafkaUuid.parse(text.strip());
+        } catch (IllegalArgumentException e) {
+            throw usage("--erase needs the topic id that kafka-topics.sh --purge has printed, and not '%s'"
+                    .formatted(text));
+        }
     }
 }

@@ -62,7 +62,12 @@ final class RecoverCommand extends Tool {
             description = "A SCRAM user to add, as for format. With --inventories, give it with --survey on one node.")
     private final List<String> scram = new ArrayList<>();
 
-    @Option(names = "--accept-loss", description = "Continue even if acknowledged records may be lost.")
+    @Option(
+            names = "--trust-metadata",
+            description = "Use the surviving configs, ACLs and users as they are, although they may be outdated.")
+    private boolean trustMetadata;
+
+    @Option(names = "--accept-loss", description = "Continue even if acknowledged records or credentials may be lost.")
     private boolean acceptLoss;
 
     @Override
@@ -83,7 +88,7 @@ final class RecoverCommand extends Tool {
             if (survey && directory != null) {
                 recovery.survey(directory);
             } else {
-                recovery.run(new QuorumRecovery.Options(directory, nodes, topics, dryRun, acceptLoss));
+                recovery.run(new QuorumRecovery.Options(directory, nodes, topics, trustMetadata, dryRun, acceptLoss));
             }
         } catch (IOException e) {
             throw FileFailures.explain(e);

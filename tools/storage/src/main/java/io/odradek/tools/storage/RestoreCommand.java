@@ -67,7 +67,7 @@ final class RestoreCommand extends Tool {
             splitSynopsisLabel = ",",
             paramLabel = "<id=rack>",
             description =
-                    "For nodes on several machines, if the backup has min.insync.racks: the racks of all brokers.")
+                    "The racks of all brokers, over which the replicas are spread. Needed on several machines if the backup has min.insync.racks.")
     private final Map<Integer, String> racks = new TreeMap<>();
 
     @Option(
@@ -96,6 +96,11 @@ final class RestoreCommand extends Tool {
             names = "--without-authorizer",
             description = "Continue although a node would not enforce the backup's ACLs.")
     private boolean withoutAuthorizer;
+
+    @Option(
+            names = "--without-state",
+            description = "Continue although compacted topics were not tiered, and come back empty.")
+    private boolean withoutState;
 
     @Option(
             names = "--copy",
@@ -159,6 +164,7 @@ final class RestoreCommand extends Tool {
                 allowPartial,
                 withoutSecrets,
                 withoutAuthorizer,
+                withoutState,
                 copy,
                 takeOver,
                 force,

@@ -13,6 +13,7 @@ import io.odradek.broker.replica.schedule.ManagedReplica;
 import io.odradek.broker.replica.stats.TopicTraffic;
 import io.odradek.controller.image.mirror.MirrorTopic;
 import io.odradek.controller.image.owner.TopicOwners;
+import io.odradek.log.batch.BatchBuilder;
 import io.odradek.log.batch.BatchCursor;
 import io.odradek.log.batch.BatchFormat;
 import io.odradek.log.batch.RecordBatchView;
@@ -208,6 +209,7 @@ public final class LeaderAppender implements IdleReplicaSweeper.Part {
             return;
         }
         try {
+            skipUsedOffsets();
             switch (context.disk()
                     .isolate(() -> log.appendAsLeader(
                             item.records(),
@@ -242,6 +244,19 @@ public final class LeaderAppender implements IdleReplicaSweeper.Part {
         } catch (LogException e) {
             reject(batch, item, errorResult(ErrorCode.KAFKA_STORAGE_ERROR));
             context.disk().logFailed(access, e);
+        }
+    }
+
+    /** Consumers may have positions beyond the log's end. The gap is left only now, so that an idle partition shows no lag. */
+    private void skipUsedOffsets() throws LogException {
+        if (log.logEndOffset() + 1 >= replica.unusedOffset()) {
+            return;
+        }
+        for (ByteBuffer empty : BatchBuilder.gap(log.logEndOffset(), replica.unusedOffset(), replica.leaderEpoch())) {
+            switch (context.disk().isolate(() -> log.appendAsFollower(empty, context.wallClockMs()))) {
+                case AppendOutcome.Appended appended -> onLeaderAppend(appended.firstOffset(), empty.remaining());
+                case AppendOutcome refused -> throw new IllegalStateException("A gap was not appended: " + refused);
+            }
         }
     }
 

@@ -296,6 +296,11 @@ public final class PartitionReplica {
                 : offset;
     }
 
+    /** The lowest offset that a new record may get. */
+    public long unusedOffset() {
+        return applied == null ? 0 : applied.unusedOffset();
+    }
+
     /** Whether no other replica can have more committed records than this one. */
     public boolean isConfirmedLeader() {
         return leaderState != null && eligibility.hasLease();

@@ -3,6 +3,7 @@ package io.odradek.broker.api.admin;
 import io.odradek.common.undelete.DeletedTopicSummary;
 import io.odradek.common.undelete.UndeleteProtocol;
 import io.odradek.config.DeletedTopicKeys;
+import io.odradek.config.TieredStorageKeys;
 import io.odradek.controller.image.BrokerImage;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.ConfigResource;
@@ -11,14 +12,13 @@ import io.odradek.controller.image.DeletedTopics;
 import io.odradek.controller.image.PartitionImage;
 import io.odradek.controller.image.config.ConfigSource;
 import io.odradek.controller.image.config.TopicConfigs;
-import io.odradek.controller.image.tiering.BackupPin;
 import io.odradek.controller.image.tiering.RemoteLogHead;
 import io.odradek.wire.api.BrokerFeature;
 import io.odradek.wire.message.DescribeConfigsResponse.DescribeConfigsResourceResult;
+import io.odradek.wire.offline.RecoveryGeneration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Builds the response to DescribeConfigs of {@link UndeleteProtocol#LISTING}. The authorizer filters it afterwards. */
@@ -42,14 +42,9 @@ final class DeletedTopicListing {
                     DeletedTopicKeys.RETENTION_MS.name()
                             + " is set on this broker, but the active controller decides."));
         }
-        @Nullable BackupPin backup = image.tiering().backup();
-        if (backup != null && !backup.held().isEmpty()) {
-            entries.add(entry(
-                    UndeleteProtocol.HELD_BACKUPS,
-                    backup.held().stream().map(String::valueOf).collect(Collectors.joining(","))));
-        }
-        if (!image.restoredFrom().isEmpty()) {
-            entries.add(entry(UndeleteProtocol.RESTORED_FROM, String.join(",", image.restoredFrom())));
+        if (RecoveryGeneration.ofOffset(image.offset()) > 0
+                && configs.ofThisBroker(image, TieredStorageKeys.SYSTEM_ENABLE)) {
+            entries.add(entry(UndeleteProtocol.HAS_PREDECESSOR, "true"));
         }
         for (DeletedTopic topic : image.deletedTopics().allRetained()) {
             DeletedTopicSummary summary = summary(image, topic);

@@ -69,7 +69,11 @@ final class Purge {
         } else {
             slot = context.slots().acquire(0, loop, () -> {
                 lastPass = graceLeftNanos() <= 0;
-                StoreCalls.await(context.held().roots(), loop, this::emptyUnlessHeld, this::fail);
+                if (task.overridesHolds()) {
+                    empty();
+                } else {
+                    StoreCalls.await(context.held().roots(), loop, this::emptyUnlessHeld, this::fail);
+                }
             });
         }
     }
@@ -78,9 +82,13 @@ final class Purge {
         if (directories.stream().anyMatch(held::mayNeedAnyIn)) {
             releaseSlot();
         } else {
-            refusal = null;
-            list(0, "");
+            empty();
         }
+    }
+
+    private void empty() {
+        refusal = null;
+        list(0, "");
     }
 
     private boolean isAllowed() {

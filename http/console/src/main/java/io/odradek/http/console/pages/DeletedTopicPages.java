@@ -11,6 +11,7 @@ import io.odradek.http.console.http.ConsoleErrors;
 import io.odradek.http.console.http.ListPage;
 import io.odradek.http.console.http.RequestParams;
 import io.odradek.tools.state.DeletedTopicsClient;
+import io.odradek.tools.state.TopicPurger;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -65,8 +66,7 @@ public final class DeletedTopicPages {
             throws ExecutionException, InterruptedException {
         DeletedTopicAddress address = address(params);
         TopicPages.requireConfirmation(params, address.name());
-        new DeletedTopicsClient(context.admin()).purge(List.of(address)).get();
-        return Map.of();
+        return object("pending", new TopicPurger(context.admin()).purge(List.of(address)));
     }
 
     private static DeletedTopicAddress address(RequestParams params) {

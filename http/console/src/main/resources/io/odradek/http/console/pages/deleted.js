@@ -1,4 +1,4 @@
-import { change, go, html, useApi } from '../core.js';
+import { announce, change, go, html, post, useApi, useEvent, useState } from '../core.js';
 import { bytes, duration, several, time } from '../parts/format.js';
 import { Field, Form, Opens } from '../parts/forms.js';
 import { Head, List, Loaded, badge, figure } from '../parts/widgets.js';
@@ -23,8 +23,14 @@ function Restore({ name, address, lost }) {
     <//>`;
 }
 
+async function purge(name, fields) {
+  const { pending } = await post('deleted/purge', fields);
+  announce('changed', `Purged ${name}.`);
+  announce('purged', { name, pending });
+}
+
 const Purge = ({ name, address, partitions, deletedMs, close }) => html`
-  <${Form} danger action="Purge topic" submit=${({ confirm }) => change('deleted/purge', { address, confirm }, `Purged ${name}.`).then(close)}>
+  <${Form} danger action="Purge topic" submit=${({ confirm }) => purge(name, { address, confirm }).then(close)}>
     <p>All records in the ${several(partitions, 'partition')} of the topic that was deleted at ${time(deletedMs).slice(0, 19)} will be lost. This cannot be undone.</p>
     <${Field} label="The topic's name" name="confirm" required hint="A live topic with this name is not affected." />
   <//>`;
@@ -50,9 +56,12 @@ const policy = ({ retentionMs }) => (retentionMs > 0
 
 export default function Deleted({ at }) {
   const deleted = useApi('deleted', at, 5000);
+  const [purged, setPurged] = useState();
+  useEvent('purged', setPurged);
   return html`
     <${Head} title="Topics" note=${deleted.data && policy(deleted.data)} />
     <${TopicTabs} current="deleted" />
+    ${purged && html`<div class="alert alert-warning">Copies of ${purged.name} remain for now:<ul class="mb-0">${purged.pending.map((line) => html`<li>${line}</li>`)}</ul></div>`}
     <${Loaded} from=${deleted}>${(data) => html`
       ${data.warning && html`<div class="alert alert-warning">${data.warning}</div>`}
       <${List} stacked data=${data} columns=${COLUMNS} id=${(topic) => topic.address} filter="Filter deleted topics" empty="There is no topic to restore." />`}

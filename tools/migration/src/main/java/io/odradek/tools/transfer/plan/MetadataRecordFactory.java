@@ -64,4 +64,8 @@ public final class MetadataRecordFactory {
         QuotaEntityPart.Builder part = QuotaEntityPart.newBuilder().setType(type);
         return (name == null ? part : part.setName(name)).build();
     }
+
+    public static boolean isToken(MetadataRecord record) {
+        return record.getConfig().getResourceName().startsWith("delegation-token/");
+    }
 }

@@ -53,8 +53,8 @@ record BaseMetadata(
         return freshness != Freshness.UNKNOWN;
     }
 
-    /** Whether its configs may delete records, and its ACLs leave resources open. The directories cannot correct these. */
-    boolean hasCurrentSettings() {
+    /** Whether the cluster cannot have gone on after this metadata. */
+    boolean isConfirmed() {
         return isCurrent() && freshness != Freshness.UNCONFIRMED;
     }
 

@@ -1,10 +1,13 @@
 package io.odradek.tools.recovery.plan;
 
+import io.odradek.common.id.ReservedTopics;
+import io.odradek.common.id.UnusedRange;
 import io.odradek.log.partition.LogCondition;
 import io.odradek.tools.transfer.plan.TransferFindings;
 import io.odradek.wire.control.inventory.StoredReplica;
 import io.odradek.wire.control.metadata.PartitionRecord;
 import io.odradek.wire.control.metadata.Uuid;
+import io.odradek.wire.offline.RecoveryGeneration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -32,24 +35,32 @@ final class PartitionPlanner {
     private final DirectoryEvidence evidence;
     private final DirectoryRenames renames;
     private final int leaderEpoch;
+    private final long unusedOffset;
     private final TransferFindings findings;
 
     /** By topic name, the highest partition that a checkpoint lists without a directory. */
     private final Map<String, Integer> lastVanished = new HashMap<>();
 
-    /** @param leaderEpoch above every epoch that the old quorum can have assigned */
     PartitionPlanner(
             SurveyedCluster cluster,
             BaseMetadata base,
             DirectoryEvidence evidence,
             DirectoryRenames renames,
-            int leaderEpoch,
+            RecoveryCounters counters,
             TransferFindings findings) {
         this.cluster = cluster;
         this.base = base;
         this.evidence = evidence;
         this.renames = renames;
-        this.leaderEpoch = leaderEpoch;
+        this.leaderEpoch = counters.leaderEpoch();
+        this.unusedOffset = UnusedRange.start(
+                cluster.replicas().stream()
+                        .mapToLong(replica -> replica.log().getEndOffset())
+                        .max()
+                        .orElse(0),
+                RecoveryGeneration.RECORD_OFFSETS_PER_GENERATION,
+                counters.generation() - 1,
+                counters.generation());
         this.findings = findings;
         cluster.directories()
                 .flatMap(directory -> directory.getVanishedList().stream())
@@ -162,9 +173,15 @@ final class PartitionPlanner {
                 .setLeader(-1)
                 .setLeaderEpoch(leaderEpoch)
                 .setPartitionEpoch(0);
-        if (leaders.truncates() || replicas.stream().anyMatch(broker -> !found.containsKey(broker))) {
+        boolean lacksReplica = replicas.stream().anyMatch(broker -> !found.containsKey(broker));
+        if (leaders.truncates() || lacksReplica) {
             // After an unclean election, a follower quarantines whatever it truncates.
             partition.setUncleanLeaderEpoch(leaderEpoch);
+        }
+        boolean mayBeBehind =
+                !base.isConfirmed() && (lacksReplica || (old.getReplicasCount() == 0 && cluster.lacksDisk()));
+        if ((leaders.loss().isPresent() || leaders.waits() || mayBeBehind) && !ReservedTopics.contains(topic.name())) {
+            partition.setUnusedOffset(unusedOffset);
         }
         for (int broker : replicas) {
             boolean awaited = leaders.waits() && eligible.contains(broker);

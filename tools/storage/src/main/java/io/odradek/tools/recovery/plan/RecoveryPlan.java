@@ -44,13 +44,15 @@ public final class RecoveryPlan {
      *
      * @param nodesListed whether the operator has listed the nodes, so that none is missing by mistake
      * @param adopted topics to recover even if they look deleted, or another topic has their name
+     * @param trustMetadata whether the operator knows that no config, ACL or user has changed after the surviving metadata
      */
-    public record Options(boolean nodesListed, Collection<UUID> adopted) {}
+    public record Options(boolean nodesListed, Collection<UUID> adopted, boolean trustMetadata) {}
 
     private final TransferFindings findings = new TransferFindings();
     private final SurveyedCluster cluster;
     private final String clusterId;
     private final BaseMetadata base;
+    private final Safeguards safeguards;
     private final DirectoryEvidence evidence;
     private final RecoveredQuorum voters;
     private final RecoveryCounters counters;
@@ -63,12 +65,14 @@ public final class RecoveryPlan {
             Options options,
             OfflineController controller,
             OfflineQuorum quorum) {
-        this.cluster = new SurveyedCluster(nodes, options.adopted());
+        this.cluster = new SurveyedCluster(nodes, options);
         this.clusterId = cluster.clusterId();
         nodes.forEach((id, node) ->
                 node.getNotesList().forEach(note -> findings.notes().add("node " + id + ": " + note)));
         this.base = new MetadataChoice(cluster, findings).choose(quorum);
         checkParticipants(options.nodesListed());
+        this.safeguards = new Safeguards(
+                cluster, base, base.isConfirmed() || (base.exists() && options.trustMetadata()), findings);
         this.evidence = new DirectoryEvidence(cluster, base);
         this.voters = RecoveredQuorum.of(cluster);
         this.counters = RecoveryCounters.of(cluster, base);
@@ -117,11 +121,7 @@ public final class RecoveryPlan {
 
     private void addCluster(OfflineController.Replay metadata, OfflineQuorum quorum) {
         metadata.accept(MetadataRecord.newBuilder()
-                .setCluster(ClusterRecord.newBuilder()
-                        .setClusterId(clusterId)
-                        .addAllRestoredFrom(base.records().stream()
-                                .flatMap(record -> record.getCluster().getRestoredFromList().stream())
-                                .toList()))
+                .setCluster(ClusterRecord.newBuilder().setClusterId(clusterId))
                 .build());
         (base.exists() ? base.records() : quorum.defaultFeatures())
                 .stream().filter(MetadataRecord::hasFeature).forEach(metadata::accept);
@@ -165,8 +165,7 @@ public final class RecoveryPlan {
     private Map<Uuid, Integer> addTopics(
             OfflineController.Replay metadata, List<RecoveredTopic> topics, DirectoryRenames adoptions) {
         Map<Uuid, Integer> partitionCounts = new HashMap<>();
-        PartitionPlanner planner =
-                new PartitionPlanner(cluster, base, evidence, adoptions, counters.leaderEpoch(), findings);
+        PartitionPlanner planner = new PartitionPlanner(cluster, base, evidence, adoptions, counters, findings);
         for (RecoveredTopic topic : topics) {
             List<PartitionRecord> partitions = planner.plan(topic);
             partitionCounts.put(topic.id(), partitions.size());
@@ -190,17 +189,18 @@ public final class RecoveryPlan {
         for (MetadataRecord record : base.records()) {
             boolean isOfOtherTopic = record.getConfig().getResourceType() == MetadataRecordFactory.TOPIC
                     && !configured.contains(record.getConfig().getResourceName());
-            if (record.hasAcl()
+            boolean isSetting = record.hasAcl()
                     || record.hasScram()
                     || record.hasClientQuota()
-                    || (record.hasConfig() && !isOfOtherTopic)) {
+                    || (record.hasConfig() && !isOfOtherTopic);
+            if (isSetting && !safeguards.withholds(record)) {
                 remoteLogs.recover(retained.withNewDirectories(record)).ifPresent(metadata::accept);
             }
         }
         retained.restore(topics).forEach(metadata::accept);
         remoteLogs.configs(topics).forEach(metadata::accept);
         remoteLogs.report(topics, cluster, base);
-        new Safeguards(cluster, base, findings).records(topics).forEach(metadata::accept);
+        safeguards.records(topics).forEach(metadata::accept);
         cluster.nodes().stream()
                 .flatMap(node -> node.getAddedUsersList().stream())
                 .forEach(user -> metadata.accept(
@@ -227,6 +227,11 @@ public final class RecoveryPlan {
 
     public OfflineQuorum.Snapshot snapshot() {
         return snapshot;
+    }
+
+    /** Whether surviving SCRAM credentials or delegation tokens are left out, because they may have been revoked. */
+    public boolean withholdsCredentials() {
+        return base.records().stream().anyMatch(safeguards::withholds);
     }
 
     /** Names the cluster's backup; empty if it has none. */

@@ -13,17 +13,22 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * Replaces lost or possibly outdated configs and ACLs by ones that delete no record and grant no access, and reports
- * what the operator has to restore.
+ * what the operator has to restore. The directories cannot correct these settings.
+ *
+ * @param current whether the settings in {@code base} count as the latest
  */
-record Safeguards(SurveyedCluster cluster, BaseMetadata base, TransferFindings findings) {
+record Safeguards(SurveyedCluster cluster, BaseMetadata base, boolean current, TransferFindings findings) {
     static final String MIN_ISR = "min.insync.replicas";
     static final String ALLOW_EVERYONE = "allow.everyone.if.no.acl.found";
 
     /** An ACL for this principal makes a resource one that has ACLs, without affecting any real user. */
     private static final String PLACEHOLDER = "User:odradek-recovery";
+
+    private static final String EVERYONE = "User:*";
 
     private static final Map<String, String> KEEP_EVERYTHING = new TreeMap<>(RetentionDefaults.KEEP_EVERYTHING);
 
@@ -34,6 +39,11 @@ record Safeguards(SurveyedCluster cluster, BaseMetadata base, TransferFindings f
     private static final int ACL_LITERAL = 3;
     private static final int ACL_ALL = 2;
     private static final int ACL_DENY = 2;
+
+    /** Whether the record is a credential that may have been revoked. */
+    boolean withholds(MetadataRecord record) {
+        return !current && (record.hasScram() || MetadataRecordFactory.isToken(record));
+    }
 
     /** To be replayed after the surviving configs and ACLs. */
     List<MetadataRecord> records(List<RecoveredTopic> topics) {
@@ -50,14 +60,25 @@ record Safeguards(SurveyedCluster cluster, BaseMetadata base, TransferFindings f
                     "",
                     MIN_ISR,
                     Integer.toString(cluster.highestSetting(MIN_ISR).orElse(1))));
-        } else if (!base.hasCurrentSettings()) {
+        } else if (!current) {
             findings.skipped()
                     .add(
-                            "changes to configs, ACLs, users and quotas after offset %d: no copy of the metadata is known to be current"
+                            "changes to configs, ACLs, users and quotas after offset %d: no copy of the metadata is known to be current. If you know that there were none, pass --trust-metadata"
                                     .formatted(base.offset()));
         }
+        base.records().stream()
+                .filter(this::withholds)
+                .map(record -> record.hasScram()
+                        ? "the SCRAM credentials of user " + record.getScram().getUser()
+                        : "the delegation tokens")
+                .forEach(what -> findings.skipped().add(what + ": they may have been revoked"));
         topicConfigs(topics, records);
-        if (cluster.settings(ALLOW_EVERYONE).anyMatch(value -> !value.equalsIgnoreCase("false"))) {
+        if (!current && base.records().stream().anyMatch(MetadataRecord::hasAcl)) {
+            records.addAll(denyAllResources(EVERYONE));
+            findings.skipped()
+                    .add(
+                            "the latest ACLs: only super.users have access until you have checked them with kafka-acls.sh --list, and have run kafka-acls.sh --remove --deny-principal 'User:*' --operation All --cluster --topic '*' --group '*' --transactional-id '*' --delegation-token '*' --user-principal '*'");
+        } else if (cluster.settings(ALLOW_EVERYONE).anyMatch(value -> !value.equalsIgnoreCase("false"))) {
             placeholderAcls(topics, records);
         }
         return records;
@@ -76,7 +97,8 @@ record Safeguards(SurveyedCluster cluster, BaseMetadata base, TransferFindings f
             Optional<Map<String, String>> known = topic.name().equals(ReservedTopics.SCHEMAS)
                     ? Optional.of(Map.of("cleanup.policy", "compact"))
                     : InternalTopic.named(topic.name()).map(kind -> kind.configs(cluster));
-            if (topic.hasConfigs() && (base.hasCurrentSettings() || known.isPresent())) {
+            if (topic.hasConfigs()
+                    && (current || InternalTopic.named(topic.name()).isPresent())) {
                 continue;
             }
             known.orElse(KEEP_EVERYTHING)
@@ -101,14 +123,12 @@ record Safeguards(SurveyedCluster cluster, BaseMetadata base, TransferFindings f
 
     private void placeholderAcls(List<RecoveredTopic> topics, List<MetadataRecord> records) {
         int before = records.size();
-        if (base.hasCurrentSettings()) {
+        if (current) {
             topics.stream()
                     .filter(topic -> !topic.hasConfigs())
-                    .forEach(topic -> records.add(placeholder(ACL_TOPIC, topic.name())));
+                    .forEach(topic -> records.add(deny(PLACEHOLDER, ACL_TOPIC, topic.name())));
         } else {
-            for (int type = ACL_TOPIC; type <= ACL_LAST_RESOURCE_TYPE; type++) {
-                records.add(placeholder(type, type == ACL_CLUSTER ? "kafka-cluster" : "*"));
-            }
+            records.addAll(denyAllResources(PLACEHOLDER));
         }
         if (records.size() > before) {
             findings.notes()
@@ -118,15 +138,21 @@ record Safeguards(SurveyedCluster cluster, BaseMetadata base, TransferFindings f
         }
     }
 
-    private static MetadataRecord placeholder(int resourceType, String name) {
+    private static List<MetadataRecord> denyAllResources(String principal) {
+        return IntStream.rangeClosed(ACL_TOPIC, ACL_LAST_RESOURCE_TYPE)
+                .mapToObj(type -> deny(principal, type, type == ACL_CLUSTER ? "kafka-cluster" : "*"))
+                .toList();
+    }
+
+    private static MetadataRecord deny(String principal, int resourceType, String name) {
         return MetadataRecord.newBuilder()
                 .setAcl(AclRecord.newBuilder()
                         .setId(MetadataRecordFactory.id(
-                                MetadataRecordFactory.derived(PLACEHOLDER + "/" + resourceType + "/" + name)))
+                                MetadataRecordFactory.derived(principal + "/" + resourceType + "/" + name)))
                         .setResourceType(resourceType)
                         .setResourceName(name)
                         .setPatternType(ACL_LITERAL)
-                        .setPrincipal(PLACEHOLDER)
+                        .setPrincipal(principal)
                         .setHost("*")
                         .setOperation(ACL_ALL)
                         .setPermission(ACL_DENY))

@@ -25,8 +25,8 @@ final class SurveyedCluster {
     private final List<FoundReplica> replicas;
     private final String fingerprint;
 
-    /** @param adopted part of the fingerprint, because it changes the plan */
-    SurveyedCluster(SortedMap<Integer, RecoveryInventory> nodes, Collection<UUID> adopted) {
+    /** @param options part of the fingerprint, as far as they change the plan */
+    SurveyedCluster(SortedMap<Integer, RecoveryInventory> nodes, RecoveryPlan.Options options) {
         this.nodes = nodes;
         this.replicas = nodes.values().stream()
                 .flatMap(node -> node.getReplicasList().stream()
@@ -37,7 +37,8 @@ final class SurveyedCluster {
                 .toList();
         StringBuilder inputs = new StringBuilder();
         nodes.values().forEach(node -> inputs.append(UUID.nameUUIDFromBytes(node.toByteArray())));
-        adopted.stream().sorted().distinct().forEach(inputs::append);
+        options.adopted().stream().sorted().distinct().forEach(inputs::append);
+        inputs.append(options.trustMetadata() ? "trusted" : "");
         this.fingerprint = KafkaUuid.print(MetadataRecordFactory.derived(inputs.toString()));
     }
 
@@ -71,6 +72,14 @@ final class SurveyedCluster {
 
     Stream<SurveyedDirectory> directories() {
         return nodes().stream().flatMap(node -> node.getDirectoriesList().stream());
+    }
+
+    /** Whether a voter takes no part, or a broker has a blank log directory. */
+    boolean lacksDisk() {
+        return nodes().stream()
+                .anyMatch(node -> !nodes.keySet().containsAll(node.getStaticVotersList())
+                        || logDirs(node.getNodeId()).stream()
+                                .anyMatch(index -> !node.getDirectories(index).hasId()));
     }
 
     String clusterId() {

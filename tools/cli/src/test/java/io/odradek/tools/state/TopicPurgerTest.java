@@ -1,14 +1,13 @@
-package io.odradek.tools.topics;
+package io.odradek.tools.state;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.odradek.tools.state.LogDirView;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.Node;
 import org.junit.jupiter.api.Test;
 
-final class DeletedTopicActionsTest {
+final class TopicPurgerTest {
     @Test
     void aPurgeNamesTheBrokersAndDirectoriesThatAreDown() {
         List<Node> brokers = List.of(
@@ -19,9 +18,7 @@ final class DeletedTopicActionsTest {
                         "Broker 2 is down, and keeps its copies until it returns.",
                         "Broker 3 is down, and keeps its copies until it returns.",
                         "Broker 1 keeps its copies in /bad until that directory is online again."),
-                DeletedTopicActions.pendingErasures(brokers, logDirs).stream()
-                        .filter(line -> line.startsWith("Broker"))
-                        .toList());
+                TopicPurger.unreachable(brokers, logDirs));
     }
 
     private static LogDirView directory(String path, boolean failed) {
