@@ -42,13 +42,6 @@ public sealed interface RaftMessage {
      */
     record VoteResponse(int term, boolean preVote, boolean granted, UUID newDirectory) implements RaftMessage {
 
-        /** @deprecated use {@link #toPreVote} or {@link #toVote} */
-        @Deprecated
-        @SuppressWarnings("InlineMeSuggester") // The library has no dependency on Error Prone's annotations.
-        public VoteResponse(int term, boolean preVote, boolean granted) {
-            this(term, preVote, granted, Voter.NO_DIRECTORY);
-        }
-
         public static VoteResponse toPreVote(int term, boolean granted) {
             return new VoteResponse(term, true, granted, Voter.NO_DIRECTORY);
         }

@@ -52,7 +52,6 @@ public class RaftBenchmark {
                         new VoterHistory(new VoterSet(voters))),
                 new SplittableRandom(1),
                 Set.of(),
-                Set.of(),
                 now);
         step(new Input.Connected(2));
         step(new Input.Connected(3));

@@ -129,8 +129,7 @@ final class ArchitectureTest {
     void aPackageHasAtMost40Classes() throws IOException {
         Map<String, Integer> sizes = new HashMap<>();
         for (String source : sources()) {
-            if (!source.endsWith("package-info.java")
-                    && !Files.readString(Path.of("..", source)).contains("\n@Deprecated\n")) {
+            if (!source.endsWith("package-info.java")) {
                 sizes.merge(source.replaceAll(".*/odradek/|/[^/]*$", ""), 1, Integer::sum);
             }
         }

@@ -22,14 +22,7 @@ public final class DownConversion {
      * @param messages a message set; empty if there are no records for the client
      * @param problem why the conversion stopped early, or null
      */
-    public record Converted(ByteBuffer messages, @Nullable BatchProblem problem) {
-
-        /** @deprecated use {@link #problem} */
-        @Deprecated
-        public @Nullable String damage() {
-            return problem == null ? null : problem.message();
-        }
-    }
+    public record Converted(ByteBuffer messages, @Nullable BatchProblem problem) {}
 
     private final CRC32 crc = new CRC32();
     private final byte magic;

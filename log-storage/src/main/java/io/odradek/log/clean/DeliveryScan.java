@@ -31,13 +31,6 @@ public final class DeliveryScan {
         this.path = path;
     }
 
-    /** @deprecated pass the log's {@link WriteQueue} */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester") // The library has no dependency on Error Prone's annotations.
-    public DeliveryScan(Disk disk, Path path) {
-        this(new WriteQueue(disk), path);
-    }
-
     /**
      * Reads one chunk at a time, on an I/O thread if it is called within {@link NonBlockingReader#tryRead}.
      *

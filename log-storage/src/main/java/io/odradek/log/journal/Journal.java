@@ -385,13 +385,6 @@ public final class Journal {
         }
     }
 
-    /** @deprecated renamed to {@link #requireHealthy} */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester") // The library has no dependency on Error Prone's annotations.
-    public void requireSound() throws IOException {
-        requireHealthy();
-    }
-
     /** Stops the journal after a disk failure. Its entries are preserved for the next startup. */
     public void halt(IOException cause) {
         if (failure == null) {

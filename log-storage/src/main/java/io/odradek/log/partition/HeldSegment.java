@@ -104,13 +104,6 @@ public final class HeldSegment implements AutoCloseable {
         return position == size ? null : new SegmentDamage(path, position, offset, before, offsetBefore);
     }
 
-    /** @deprecated renamed to {@link #findCorruption} */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester") // The library has no dependency on Error Prone's annotations.
-    public @Nullable SegmentDamage damage() throws IOException {
-        return findCorruption();
-    }
-
     /** The checksum does not cover the leader epoch, so compare it with the epoch history. */
     private boolean hasExpectedEpoch(SegmentVerifier scan) {
         return !epochs.contradicts(scan.baseOffset(), scan.leaderEpoch());
@@ -153,13 +146,6 @@ public final class HeldSegment implements AutoCloseable {
             }
         }
         return next == endOffset ? new Mending.Differs() : new Mending.NeedsMore(next);
-    }
-
-    /** @deprecated renamed to {@link #repair} */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester") // The library has no dependency on Error Prone's annotations.
-    public Mending mend(SegmentDamage corruption, ByteBuffer batches) throws IOException {
-        return repair(corruption, batches);
     }
 
     /** The offsets must join exactly: in a compacted log, other batches of the same size would fit, too. */

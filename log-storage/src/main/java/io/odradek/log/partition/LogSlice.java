@@ -250,13 +250,6 @@ public final class LogSlice implements ReadOutcome, AutoCloseable {
         return new Verified(validBytes, (int) Math.min(validBytes, reset - from));
     }
 
-    /** @deprecated renamed to {@link #validBytes} */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester") // The library has no dependency on Error Prone's annotations.
-    public int soundBytes() throws IOException {
-        return validBytes();
-    }
-
     /** Returns a prefix of the slice, which takes over this slice's reference to the file and closes this one. */
     public LogSlice first(int bytes) {
         closed = true;

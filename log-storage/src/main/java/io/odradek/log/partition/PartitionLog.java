@@ -589,13 +589,6 @@ public final class PartitionLog {
         return trim.startUnder(retention, highWatermark, nowMs, thorough);
     }
 
-    /** @deprecated renamed to {@link #retentionStartOffset} */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester") // The library has no dependency on Error Prone's annotations.
-    public long startUnder(Retention retention, long highWatermark, long nowMs) throws LogException {
-        return retentionStartOffset(retention, highWatermark, nowMs);
-    }
-
     /**
      * Sets a listener that is called once when this log fails permanently. It runs inside the failing call, which then
      * throws the same exception.

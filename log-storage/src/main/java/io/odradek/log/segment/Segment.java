@@ -91,22 +91,6 @@ public final class Segment {
         });
     }
 
-    /** @deprecated pass the log's {@link WriteQueue} */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester") // The library has no dependency on Error Prone's annotations.
-    public static Segment create(Disk disk, Path directory, long baseOffset, int indexIntervalBytes)
-            throws IOException {
-        return create(new WriteQueue(disk), directory, baseOffset, indexIntervalBytes);
-    }
-
-    /** @deprecated pass the log's {@link WriteQueue} */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester") // The library has no dependency on Error Prone's annotations.
-    public static Segment create(Disk disk, Path directory, long baseOffset, int indexIntervalBytes, String suffix)
-            throws IOException {
-        return create(new WriteQueue(disk), directory, baseOffset, indexIntervalBytes, suffix);
-    }
-
     /** I/O that initializes a segment and may fail at any point. */
     interface OpenAction {
         void run() throws IOException;

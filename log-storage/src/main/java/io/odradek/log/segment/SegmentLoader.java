@@ -35,34 +35,6 @@ public final class SegmentLoader {
         });
     }
 
-    /** @deprecated pass the log's {@link WriteQueue} */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester") // The library has no dependency on Error Prone's annotations.
-    public static Segment openSealed(Disk disk, Path directory, long baseOffset, long endOffset, int indexIntervalBytes)
-            throws IOException {
-        return openSealed(new WriteQueue(disk), directory, baseOffset, endOffset, indexIntervalBytes);
-    }
-
-    /** @deprecated pass the log's {@link WriteQueue} */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester") // The library has no dependency on Error Prone's annotations.
-    public static @Nullable Segment openTrusted(
-            Disk disk, Path directory, long baseOffset, long trustedOffset, int indexIntervalBytes) throws IOException {
-        return openTrusted(new WriteQueue(disk), directory, baseOffset, trustedOffset, indexIntervalBytes);
-    }
-
-    /** @deprecated pass the log's {@link WriteQueue} */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester") // The library has no dependency on Error Prone's annotations.
-    public static Segment openUntrusted(Disk disk, Path directory, long baseOffset, int indexIntervalBytes)
-            throws IOException {
-        return openUntrusted(new WriteQueue(disk), directory, baseOffset, indexIntervalBytes);
-    }
-
-    /** @deprecated this hint has no effect, because any thread may now call {@code openSealed} */
-    @Deprecated
-    public static void prefetch(Disk disk, Path directory, long baseOffset) throws IOException {}
-
     /** Rebuilds the offset and time indexes of a sealed segment. */
     public static void rebuildIndexes(Disk disk, Path directory, long baseOffset, int indexIntervalBytes)
             throws IOException {

@@ -38,15 +38,7 @@ public sealed interface Output {
     }
 
     /** The snapshot is complete: verify it and make it durable, storing {@code voters} beside it unless empty. */
-    record FinishSnapshot(long index, int term, VoterSet voters) implements Output {
-
-        /** @deprecated use the constructor that takes the voters */
-        @Deprecated
-        @SuppressWarnings("InlineMeSuggester") // The library has no dependency on Error Prone's annotations.
-        public FinishSnapshot(long index, int term) {
-            this(index, term, VoterSet.NONE);
-        }
-    }
+    record FinishSnapshot(long index, int term, VoterSet voters) implements Output {}
 
     /** Restore the state machine from the snapshot {@code index, term}. */
     record Restore(long index, int term) implements Output {}

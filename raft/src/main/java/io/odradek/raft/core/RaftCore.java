@@ -62,20 +62,9 @@ public final class RaftCore {
     private final LeaderDiscovery discovery;
     private final FollowerTracker followers;
 
-    /**
-     * @param bootstrap see {@link io.odradek.raft.RaftTransport#bootstrap}
-     * @param flaws must be empty
-     */
+    /** @param bootstrap see {@link io.odradek.raft.RaftTransport#bootstrap} */
     public RaftCore(
-            RaftConfig config,
-            Recovered recovered,
-            RandomGenerator random,
-            Set<Integer> bootstrap,
-            Set<Flaw> flaws,
-            long nowNanos) {
-        if (!flaws.isEmpty()) {
-            throw new IllegalArgumentException("The Raft core has no planted bugs: " + flaws);
-        }
+            RaftConfig config, Recovered recovered, RandomGenerator random, Set<Integer> bootstrap, long nowNanos) {
         this.state = new RaftState(config, recovered, random);
         this.followers = new FollowerTracker(state);
         this.sending = new SnapshotSender(state);

@@ -107,7 +107,6 @@ public final class RaftNode implements Raft {
                         voters),
                 context.random(),
                 context.transport().bootstrap(),
-                trace.flaws(),
                 shard.nanoTime());
         core.replacesLog(store.lostLogEnd());
         this.storeExecutor = new RaftStoreExecutor(

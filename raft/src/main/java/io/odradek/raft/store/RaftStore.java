@@ -271,14 +271,6 @@ public final class RaftStore {
         return true;
     }
 
-    /** @deprecated use the overload that takes the static voters */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester") // The library has no dependency on Error Prone's annotations.
-    public boolean writeSnapshot(long index, int term, VoterSet voters, byte[] state, long retainedBytes)
-            throws IOException {
-        return writeSnapshot(index, term, voters, VoterSet.NONE, state, retainedBytes);
-    }
-
     /** The state in the newest snapshot. */
     public byte[] readSnapshot() throws IOException {
         return snapshots.read();
@@ -311,13 +303,6 @@ public final class RaftStore {
      */
     public @Nullable VoterSet finishSnapshot(long index, int term, VoterSet staticVoters) throws IOException {
         return snapshots.finishReceiving(new SnapshotId(index, term), staticVoters);
-    }
-
-    /** @deprecated use the overload that takes the static voters */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester") // The library has no dependency on Error Prone's annotations.
-    public @Nullable VoterSet finishSnapshot(long index, int term) throws IOException {
-        return finishSnapshot(index, term, VoterSet.NONE);
     }
 
     public void close() throws IOException {

@@ -50,7 +50,6 @@ final class CoreHarness {
                         new VoterHistory(new VoterSet(config.voters()))),
                 new Random(config.nodeId()),
                 Set.of(),
-                Set.of(),
                 now);
     }
 

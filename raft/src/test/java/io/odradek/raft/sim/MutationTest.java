@@ -1,15 +1,7 @@
 package io.odradek.raft.sim;
 
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.odradek.raft.RaftConfig;
-import io.odradek.raft.RaftStatus;
-import io.odradek.raft.core.Flaw;
-import io.odradek.raft.core.RaftCore;
-import io.odradek.raft.core.RaftLog;
-import io.odradek.raft.core.VoterHistory;
-import io.odradek.raft.quorum.VoterSet;
 import io.odradek.testing.VirtualTime;
 import java.nio.file.Path;
 import java.util.List;
@@ -19,7 +11,6 @@ import java.util.function.LongConsumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -91,17 +82,5 @@ final class MutationTest {
             long found = mutant.pinned().find(mutant.name(), 400, (LongConsumer) mutated.get(null));
             assertDoesNotThrow(() -> mutant.accept(found));
         }
-    }
-
-    @Test
-    void theShippedCoreRefusesToPlantABug() {
-        var voter = new RaftStatus.Voter(1, RaftStatus.Voter.NO_DIRECTORY, "host", 1);
-        var recovered = new RaftCore.Recovered(
-                0, -1, voter.directoryId(), 0, 0, new RaftLog(0, 0, 1), new VoterHistory(new VoterSet(List.of(voter))));
-        var config = RaftConfig.of(1, List.of(voter), Path.of("raft"));
-        assertThrows(
-                IllegalArgumentException.class,
-                () -> new RaftCore(
-                        config, recovered, new SplittableRandom(1), Set.of(), Set.of(Flaw.SKIPS_TRUNCATION), 0));
     }
 }

@@ -46,7 +46,7 @@ public final class MemoryRegion extends AbstractReferenceCounted implements Read
     }
 
     @Override
-    @Deprecated
+    @SuppressWarnings("deprecation") // The library still declares it as abstract.
     public long transfered() {
         return transferred;
     }

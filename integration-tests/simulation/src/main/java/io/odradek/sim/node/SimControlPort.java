@@ -227,7 +227,7 @@ final class SimControlPort implements StreamNetwork.Acceptor {
         }
 
         @Override
-        @Deprecated
+        @SuppressWarnings("deprecation") // The library still declares it as abstract.
         public void disableAutoInboundFlowControl() {
             manual = true;
         }
