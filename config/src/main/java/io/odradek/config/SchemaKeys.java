@@ -99,20 +99,11 @@ public final class SchemaKeys {
             ValueRule.integer(1000, Integer.MAX_VALUE),
             "how long a consumer instance of the REST proxy lives without a request.");
 
-    public static final ConfigKey<String> PROXY_COMPATIBILITY = key(
-            "rest.proxy.produce.compatibility",
-            ConfigType.STRING,
-            "confluent",
-            ValueRule.oneOf("confluent", "0.3.0"),
-            "whether the REST proxy writes JSON keys, and numbers its v2 produce errors, as Confluent's proxy"
-                    + " does or as release 0.3.0 did. A key's bytes choose its partition, so use the same on"
-                    + " all brokers.");
-
     static final List<ConfigKey<?>> ALL = Stream.<List<? extends ConfigKey<?>>>of(
                     REGISTRY.all(),
                     List.of(COMPATIBILITY, MODE_MUTABILITY),
                     PROXY.all(),
-                    List.of(PROXY_CLIENT, PROXY_URL, PROXY_CONSUMER_TIMEOUT, PROXY_COMPATIBILITY),
+                    List.of(PROXY_CLIENT, PROXY_URL, PROXY_CONSUMER_TIMEOUT),
                     CATALOG.all(),
                     HttpSecurityKeys.ALL)
             .<ConfigKey<?>>flatMap(List::stream)

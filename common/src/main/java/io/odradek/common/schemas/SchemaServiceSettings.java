@@ -9,7 +9,6 @@ package io.odradek.common.schemas;
  * @param modeMutable whether clients may change the registry's modes
  * @param proxyUrl the base of the URLs in the REST proxy's responses; empty to use each request's {@code Host}
  * @param consumerIdleMs how long a consumer instance of the REST proxy lives without a request
- * @param produceCompatibility the value of {@code rest.proxy.produce.compatibility}
  */
 public record SchemaServiceSettings(
         String clusterId,
@@ -20,5 +19,4 @@ public record SchemaServiceSettings(
         boolean modeMutable,
         boolean autoCreateTopics,
         String proxyUrl,
-        int consumerIdleMs,
-        String produceCompatibility) {}
+        int consumerIdleMs) {}

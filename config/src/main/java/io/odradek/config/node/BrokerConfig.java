@@ -75,6 +75,7 @@ public final class BrokerConfig {
                 Optional.ofNullable(BrokerKeys.find(name))
                         .flatMap(key -> key.validationError(value).or(() -> foreignSyntax(key, value)))
                         .or(() -> disguisedKey(name))
+                        .or(() -> removedSetting(name, value))
                         .or(() -> problemBesideOthers(name, value, properties))
                         .ifPresent(problem -> problems.put(name, problem));
             } catch (ConfigException e) {
@@ -89,6 +90,15 @@ public final class BrokerConfig {
         return Optional.of(INVISIBLE.matcher(name).replaceAll(""))
                 .filter(visible -> !visible.equals(name) && isImplemented(visible))
                 .map(visible -> visible + " has an invisible character in its name. Type the line again.");
+    }
+
+    /** Ignoring it like an unknown key would move records to other partitions. */
+    private static Optional<String> removedSetting(String name, String value) {
+        return name.equals("rest.proxy.produce.compatibility") && !value.strip().equalsIgnoreCase("confluent")
+                ? Optional.of(
+                        name
+                                + " no longer exists. Remove it once consumers can cope with JSON keys, such as {\"id\":1.50}, that go to other partitions.")
+                : Optional.empty();
     }
 
     /** For a value that is well-formed. */

@@ -165,4 +165,11 @@ final class ServerArgumentsTest {
             }
         };
     }
+
+    @Test
+    void aRemovedSettingIsRefusedUnlessItAsksForTodaysBehaviour() {
+        String key = "rest.proxy.produce.compatibility";
+        assertEquals(Set.of(key), BrokerConfig.problems(Map.of(key, "0.3.0")).keySet());
+        assertEquals(Map.of(), BrokerConfig.problems(Map.of(key, "confluent")));
+    }
 }

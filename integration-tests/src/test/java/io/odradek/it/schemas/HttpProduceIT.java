@@ -108,35 +108,6 @@ final class HttpProduceIT {
         assertEquals(key + ",\"d\":7}", text(records.get(2).key()).substring(5));
     }
 
-    /** With {@code -Dit.dist}, this also passes on release 0.3.0, which ignores the setting. */
-    @Test
-    void aSettingKeepsTheKeysAndErrorCodesOfRelease3() throws Exception {
-        try (var earlier = SchemaCluster.start(
-                ClusterSpec.combined("http-produce-0.3.0", 1).with("rest.proxy.produce.compatibility", "0.3.0"))) {
-            earlier.cluster().createTopic("t", 1, 1, Map.of());
-            RestClient client = earlier.proxy(1);
-            String key = "{'a':1,'n':[1.50,-0],'e':'😀'}";
-            v2(client, "json", "t", "{'records':[{'key':%s}]}".formatted(key)).ok();
-            String records = "/v3/clusters/" + earlier.cluster().clusterId() + "/topics/t/records";
-            client.post(
-                            records,
-                            "{'key':{'type':'JSON','data':%s}}".formatted(key).replace('\'', '"'))
-                    .ok();
-            String schema = quoted("{'type':'object','properties':{'d':{'default':7}}}");
-            String withSchema = "{'key_schema':%s,'records':[{'key':%s}]}";
-            v2(client, "jsonschema", "t", withSchema.formatted(schema, "{'n':1.50,'e':'😀'}"))
-                    .ok();
-            assertError(42203, "records[0]", v2(client, "jsonschema", "t", withSchema.formatted(schema, "7")));
-            assertError(40801, "not registered", v2(client, "avro", "t", "{'value_schema_id':999,'records':[{}]}"));
-            assertError(400, "base64", v2(client, "binary", "t", "{'records':[{'key':7}]}"));
-
-            var stored = read(earlier, "t");
-            assertEquals(key.replace('\'', '"'), text(stored.get(0).key()));
-            assertEquals(key.replace('\'', '"'), text(stored.get(1).key()));
-            assertEquals("{\"n\":1.50,\"e\":\"😀\"}", text(stored.get(2).key()).substring(5));
-        }
-    }
-
     /** A handler that reads a parameter or a member refuses a senseless value. */
     @Test
     void everyRouteParameterAndMemberOfConfluentsProxyIsReadOrRefused() throws Exception {

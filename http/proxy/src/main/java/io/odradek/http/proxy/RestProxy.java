@@ -35,11 +35,7 @@ public final class RestProxy implements AutoCloseable {
     public RestProxy(Supplier<SchemaRegistry> registry, ClientIdentities identities, ProxySettings settings) {
         KafkaClients clients = new KafkaClients(identities);
         context = new ProxyContext(
-                settings,
-                clients,
-                new TopicDirectory(clients),
-                new Codecs(registry, settings.dialect()),
-                new MaintenanceThread());
+                settings, clients, new TopicDirectory(clients), new Codecs(registry), new MaintenanceThread());
         produce = new ProduceApi(context);
         consume = new ConsumeApi(context);
         context.maintenance().every(EXPIRY_INTERVAL, this::closeIdleClients);

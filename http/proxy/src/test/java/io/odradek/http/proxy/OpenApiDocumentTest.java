@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.odradek.http.proxy.compat.ProduceDialect;
 import io.odradek.http.proxy.shared.ProxySettings;
 import io.odradek.http.server.Access;
 import io.odradek.http.server.Route;
@@ -49,8 +48,7 @@ final class OpenApiDocumentTest {
                 _ -> {
                     throw new AssertionError("No client is needed");
                 },
-                new ProxySettings(
-                        "cluster", 1, 1 << 30, 512, 256, false, "", Duration.ofMinutes(5), ProduceDialect.CONFLUENT))) {
+                new ProxySettings("cluster", 1, 1 << 30, 512, 256, false, "", Duration.ofMinutes(5)))) {
             for (Route route : proxy.routes()) {
                 String key = route.method() + " " + route.path();
                 boolean noContent = document.path("paths")

@@ -11,7 +11,6 @@ import io.odradek.common.schemas.validation.RecordValidator;
 import io.odradek.common.version.BuildInfo;
 import io.odradek.http.catalog.CatalogApi;
 import io.odradek.http.proxy.RestProxy;
-import io.odradek.http.proxy.compat.ProduceDialect;
 import io.odradek.http.proxy.shared.ProxySettings;
 import io.odradek.http.registry.RegistryApi;
 import io.odradek.http.registry.ServerIdentity;
@@ -77,8 +76,7 @@ public final class DefaultSchemaService implements SchemaService {
                         requests.maxStreams(),
                         settings.autoCreateTopics(),
                         settings.proxyUrl(),
-                        Duration.ofMillis(settings.consumerIdleMs()),
-                        ProduceDialect.of(settings.produceCompatibility())));
+                        Duration.ofMillis(settings.consumerIdleMs())));
         listenerClosers.push(proxy::close);
         return serve("rest-proxy", listener, requests, proxy.router());
     }

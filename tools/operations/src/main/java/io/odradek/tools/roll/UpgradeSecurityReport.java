@@ -65,10 +65,10 @@ record UpgradeSecurityReport(
                     node -> node.isEarlierRelease() && node.controllerProtocol().equals("SSL"),
                     "if the controller listener has ssl.client.auth=requested, it will refuse plaintext peers, unless controller.listener.allow.plaintext=true"));
 
-    private static final List<Rule> AFTER_RELEASE_3 = List.of(new Rule(
-            node -> !node.text("rest.proxy.listener").isEmpty(),
-            "the REST proxy will send JSON keys such as {\"id\":1.50} to other partitions, and return other v2 error"
-                    + " codes; to prevent that, first set rest.proxy.produce.compatibility=0.3.0"));
+    private static final List<Rule> AFTER_RELEASE_3 = List.of(
+            new Rule(
+                    node -> !node.text("rest.proxy.listener").isEmpty(),
+                    "the REST proxy will send JSON keys such as {\"id\":1.50} to other partitions, and return other v2 error codes"));
 
     /** The report; empty if there is nothing to warn of. */
     List<String> lines() {

@@ -68,8 +68,7 @@ public final class SchemaModules {
                 config.get(SchemaKeys.MODE_MUTABILITY),
                 config.get(ReplicationKeys.AUTO_CREATE_TOPICS),
                 proxyUrl(config),
-                config.get(SchemaKeys.PROXY_CONSUMER_TIMEOUT),
-                config.get(SchemaKeys.PROXY_COMPATIBILITY));
+                config.get(SchemaKeys.PROXY_CONSUMER_TIMEOUT));
     }
 
     /** A certificate rarely has the IP address, so an HTTPS listener that names its host advertises that. */

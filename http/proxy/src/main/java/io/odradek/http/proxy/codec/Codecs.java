@@ -1,6 +1,5 @@
 package io.odradek.http.proxy.codec;
 
-import io.odradek.http.proxy.compat.ProduceDialect;
 import io.odradek.http.server.Exchange;
 import io.odradek.schemas.format.InvalidPayloadException;
 import io.odradek.schemas.registry.SchemaRegistry;
@@ -19,12 +18,10 @@ public final class Codecs {
 
     private final Semaphore conversions = new Semaphore(MAX_CONVERSIONS);
     private final Supplier<SchemaRegistry> registry;
-    private final ProduceDialect dialect;
 
     /** The supplier is called only for a format that has a schema, so the registry can start lazily. */
-    public Codecs(Supplier<SchemaRegistry> registry, ProduceDialect dialect) {
+    public Codecs(Supplier<SchemaRegistry> registry) {
         this.registry = registry;
-        this.dialect = dialect;
     }
 
     /** The decoder remembers the caller's permissions, so a stream takes a new one whenever it checks them again. */
@@ -35,10 +32,6 @@ public final class Codecs {
     /** The resolver remembers permissions and latest versions, so a stream takes a new one from time to time. */
     public SchemaResolver resolver(Exchange exchange, String topic) {
         return new SchemaResolver(this, exchange, topic);
-    }
-
-    ProduceDialect dialect() {
-        return dialect;
     }
 
     SchemaRegistry registry() {

@@ -3,7 +3,6 @@ package io.odradek.http.proxy.codec;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.core.JsonParser;
-import io.odradek.http.proxy.compat.ProduceDialect;
 import io.odradek.schemas.format.InvalidPayloadException;
 import io.odradek.schemas.format.Utf8Check;
 import io.odradek.schemas.format.framing.RecordPart;
@@ -57,9 +56,8 @@ public final class EmbeddedData {
         return TREE_BYTES_PER_VALUE * values + encodingBytes();
     }
 
-    public byte[] encode(EmbeddedFormat format, RecordPart part, ProduceDialect dialect)
-            throws InvalidPayloadException {
-        return dialect.normalizesKeys() && JsonKeys.applyTo(format, part) ? canonicalKey(json()) : encode(format);
+    public byte[] encode(EmbeddedFormat format, RecordPart part) throws InvalidPayloadException {
+        return JsonKeys.applyTo(format, part) ? canonicalKey(json()) : encode(format);
     }
 
     byte[] canonicalKey(byte[] json) throws InvalidPayloadException {

@@ -3,7 +3,6 @@ package io.odradek.http.proxy.codec;
 import io.odradek.common.http.Operation;
 import io.odradek.common.http.Permission;
 import io.odradek.http.proxy.client.KafkaErrors;
-import io.odradek.http.proxy.compat.ProduceDialect;
 import io.odradek.http.registry.ReasonFilter;
 import io.odradek.http.server.Exchange;
 import io.odradek.http.server.HttpError;
@@ -46,10 +45,6 @@ public final class SchemaResolver {
         this.codecs = codecs;
         this.exchange = exchange;
         this.topic = topic;
-    }
-
-    public ProduceDialect dialect() {
-        return codecs.dialect();
     }
 
     /** Throws an {@link HttpError} with one of this class's codes, 40301, or 50003 if the registry is unavailable. */

@@ -5,13 +5,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.odradek.schemas.format.InvalidPayloadException;
 import io.odradek.schemas.format.MessagePath;
 import io.odradek.schemas.format.ParsedSchema;
-import io.odradek.schemas.format.PayloadError;
 import io.odradek.schemas.format.framing.RecordFrame;
 import io.odradek.schemas.format.framing.RecordPart;
 import io.odradek.schemas.format.framing.SchemaId;
 import io.odradek.schemas.registry.model.RegisteredSchema;
-import java.nio.ByteBuffer;
-import java.util.Optional;
 
 /** A schema with which the caller may write. A Protobuf payload is the file's first message. Immutable. */
 public final class WriterSchema {
@@ -46,25 +43,12 @@ public final class WriterSchema {
         if (!JsonKeys.applyTo(format(), part)) {
             return codecs.convert(() -> fromJson(data.json()));
         }
-        if (!codecs.dialect().normalizesKeys()) {
-            return codecs.convert(() -> withoutDefaults(data.json()));
-        }
         // A key is rewritten before its validation, and again because the format prints it in its own way.
         return data.canonicalKey(codecs.convert(() -> fromJson(data.canonicalKey(data.json()))));
     }
 
     private byte[] fromJson(byte[] json) throws InvalidPayloadException {
         return parsed.fromJson(MessagePath.FIRST, new String(json, UTF_8));
-    }
-
-    /** JSON is its own payload, so printing it gives what {@link #fromJson} would without the schema's defaults. */
-    private byte[] withoutDefaults(byte[] json) throws InvalidPayloadException {
-        byte[] payload = parsed.toJson(MessagePath.FIRST, ByteBuffer.wrap(json)).getBytes(UTF_8);
-        Optional<PayloadError> error = parsed.validate(MessagePath.FIRST, ByteBuffer.wrap(payload));
-        if (error.isPresent()) {
-            throw new InvalidPayloadException(error.get());
-        }
-        return payload;
     }
 
     /** The value of a schema id header, which holds the GUID. */

@@ -82,7 +82,6 @@ public final class ProduceApi implements AutoCloseable {
         RequestMemory memory = memory(exchange);
         V2Request request = new V2Request(
                 EmbeddedFormat.ofMediaType(exchange.requestType()).orElseThrow(),
-                context.settings().dialect(),
                 exchange.optionalPath("partition").isPresent() ? ProxyRoute.partition(exchange) : null,
                 memory);
         parse(exchange, memory, V2Request.INVALID, request::read);

@@ -5,7 +5,6 @@ import io.odradek.http.proxy.codec.EmbeddedFormat;
 import io.odradek.http.proxy.codec.SchemaResolver;
 import io.odradek.http.proxy.codec.SchemaSelector;
 import io.odradek.http.proxy.codec.WriterSchema;
-import io.odradek.http.proxy.compat.ProduceDialect;
 import io.odradek.http.server.HttpError;
 import io.odradek.schemas.format.InvalidPayloadException;
 import io.odradek.schemas.format.framing.RecordPart;
@@ -19,6 +18,9 @@ import org.jspecify.annotations.Nullable;
 /** The body of a v2 produce request. Nothing is sent unless all its records can be encoded. Confined to its request. */
 final class V2Request {
     static final int INVALID = 422;
+
+    /** For a schema that is not registered, or incompatible. */
+    private static final int UNUSABLE_SCHEMA = 42207;
 
     private static final int KEY_SCHEMA_MISSING = 42201;
     private static final int VALUE_SCHEMA_MISSING = 42202;
@@ -72,9 +74,7 @@ final class V2Request {
                         id == null ? text : null));
             } catch (HttpError e) {
                 throw e.code() == SchemaResolver.UNUSABLE_SCHEMA
-                        ? new HttpError(
-                                dialect.unusableSchemaCode(),
-                                "Failed to use the " + field + " schema: " + e.getMessage())
+                        ? new HttpError(UNUSABLE_SCHEMA, "Failed to use the " + field + " schema: " + e.getMessage())
                         : e;
             }
         }
@@ -86,14 +86,12 @@ final class V2Request {
             try {
                 if (schema == null) {
                     memory.need(data.encodingBytes(format, part));
-                    return data.encode(format, part, dialect);
+                    return data.encode(format, part);
                 }
                 memory.need(data.conversionBytes());
                 return schema.encode(data);
             } catch (InvalidPayloadException e) {
-                throw new HttpError(
-                        format.hasSchema() ? dialect.schemaMismatchCode() : 400,
-                        "Invalid " + field + " in records[" + index + "]: " + e.getMessage() + ".");
+                throw new HttpError(400, "Invalid " + field + " in records[" + index + "]: " + e.getMessage() + ".");
             }
         }
 
@@ -104,7 +102,6 @@ final class V2Request {
     }
 
     private final EmbeddedFormat format;
-    private final ProduceDialect dialect;
     private final @Nullable Integer defaultPartition;
     private final RequestMemory memory;
     private final Side keys = new Side(RecordPart.KEY);
@@ -115,9 +112,8 @@ final class V2Request {
 
     private final List<OutgoingRecord> records = new ArrayList<>();
 
-    V2Request(EmbeddedFormat format, ProduceDialect dialect, @Nullable Integer defaultPartition, RequestMemory memory) {
+    V2Request(EmbeddedFormat format, @Nullable Integer defaultPartition, RequestMemory memory) {
         this.format = format;
-        this.dialect = dialect;
         this.defaultPartition = defaultPartition;
         this.memory = memory;
     }

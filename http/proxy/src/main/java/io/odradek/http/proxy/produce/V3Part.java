@@ -84,7 +84,7 @@ final class V3Part {
         try {
             if (type != null && !type.hasSchema()) {
                 memory.need(data.encodingBytes(type, part));
-                byte[] bytes = data.encode(type, part, resolver.dialect());
+                byte[] bytes = data.encode(type, part);
                 summary = new Summary(type, null, bytes.length);
                 return bytes;
             }

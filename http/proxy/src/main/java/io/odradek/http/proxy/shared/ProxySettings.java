@@ -1,6 +1,5 @@
 package io.odradek.http.proxy.shared;
 
-import io.odradek.http.proxy.compat.ProduceDialect;
 import java.time.Duration;
 
 /**
@@ -21,8 +20,7 @@ public record ProxySettings(
         int maxStreams,
         boolean autoCreateTopics,
         String advertisedUrl,
-        Duration consumerIdleTimeout,
-        ProduceDialect dialect) {
+        Duration consumerIdleTimeout) {
     public ProxySettings {
         advertisedUrl = advertisedUrl.strip().replaceAll("/+$", "");
     }

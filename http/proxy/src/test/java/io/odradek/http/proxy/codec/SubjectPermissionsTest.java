@@ -15,7 +15,6 @@ import io.odradek.common.http.Operation;
 import io.odradek.common.http.Peer;
 import io.odradek.common.http.Permission;
 import io.odradek.common.http.RequestSummary;
-import io.odradek.http.proxy.compat.ProduceDialect;
 import io.odradek.http.server.Access;
 import io.odradek.http.server.Exchange;
 import io.odradek.http.server.HttpError;
@@ -68,7 +67,7 @@ final class SubjectPermissionsTest {
             new InMemorySchemaLog(), type -> SchemaFormats.of(type, SchemaLimits.DEFAULT), RegistrySettings.DEFAULT);
     private final RegisteredSchema integer =
             registry.register("t-value", SchemaRequest.of(SchemaContent.of("AVRO", "\"int\"")), false);
-    private final Codecs codecs = new Codecs(() -> registry, ProduceDialect.CONFLUENT);
+    private final Codecs codecs = new Codecs(() -> registry);
     private final Security security = new Security();
     private final JettyServer server;
     private volatile Action action = _ -> "";
