@@ -191,8 +191,6 @@ scaleDownCheck: true
 idle: []
 # Removes all pods and keeps the volumes, for snapshots and for changes that running nodes cannot make one by one.
 stopped: false
-# To return to 0.3.0 or earlier: the newer image, such as registry.example.com/odradek:0.5.0, which converts each volume before its node starts.
-downgradeWith: ""
 
 # On OpenShift, which assigns these ids, set runAsUser and fsGroup to null.
 podSecurityContext:

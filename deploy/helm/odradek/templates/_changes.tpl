@@ -62,8 +62,8 @@ after some preparation, which the chart cannot see, needs `confirm`. Every other
   {{- end }}
 
   {{- $needsConversion := ":v?0\\.[123]\\.[^:/@]*(@.*)?$" }}
-  {{- if and (regexMatch $needsConversion (include "odradek.image" .)) (not (regexMatch $needsConversion $container.image)) (not .Values.downgradeWith) }}
-    {{- fail (printf "Release 0.3.0 and earlier need the volumes converted: follow 'With the image or the Helm chart' in docs/operate/upgrade.md, and set downgradeWith=%s." $container.image) }}
+  {{- if and (regexMatch $needsConversion (include "odradek.image" .)) (not (regexMatch $needsConversion $container.image)) }}
+    {{- fail "Release 0.3.0 and earlier cannot use these volumes. This chart rolls back to 0.5.0 only." }}
   {{- end }}
   {{- with lookup "v1" "Service" .Release.Namespace (print $name "-external") }}
     {{- $isMoved := and (include "odradek.firstNodePort" $) (ne (int (first .spec.ports).nodePort) (int (include "odradek.bootstrapNodePort" $))) }}

@@ -59,15 +59,6 @@ volumeMounts:
   {{- include "odradek.settingsMounts" . | nindent 2 }}
 {{- end }}
 
-{{/* Converts the volume with the newer image before the older one starts. */}}
-{{- define "odradek.downgradeContainer" -}}
-{{- $node := include "odradek.nodeContainer" . | fromYaml }}
-name: downgrade
-image: {{ quote .Values.downgradeWith }}
-command: {{ include "odradek.task" (.Files.Get "files/tasks/downgrade.sh") }}
-{{ pick $node "imagePullPolicy" "env" "terminationMessagePolicy" "resources" "securityContext" "volumeMounts" | toYaml }}
-{{- end }}
-
 {{/* The command that runs a script's text. Kubernetes would expand $(NAME) in it. */}}
 {{- define "odradek.task" -}}
 {{ list "bash" "-c" (replace "$" "$$" .) | toJson }}

@@ -27,14 +27,9 @@ spec:
       labelSelector:
         matchLabels: {{- include "odradek.roleSelector" $ | nindent 10 }}
     {{- end }}
-  {{- if or $asksForZone .Values.downgradeWith }}
+  {{- if $asksForZone }}
   initContainers:
-    {{- if $asksForZone }}
     - {{ include "odradek.zoneContainer" . | indent 6 | trim }}
-    {{- end }}
-    {{- if .Values.downgradeWith }}
-    - {{ include "odradek.downgradeContainer" . | indent 6 | trim }}
-    {{- end }}
   {{- end }}
   containers:
     - {{ include "odradek.nodeContainer" . | indent 6 | trim }}

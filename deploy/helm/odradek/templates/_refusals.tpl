@@ -7,9 +7,6 @@
 {{- if not (and .Values.image.repository .Values.image.tag) }}
   {{- fail "No image is set: build deploy/Dockerfile, push it, and set image.repository and image.tag." }}
 {{- end }}
-{{- if eq (toString .Values.downgradeWith) (include "odradek.image" .) }}
-  {{- fail "downgradeWith is the image itself, so the volumes would be converted back at every start: set downgradeWith to an empty value." }}
-{{- end }}
 {{- if and (gt (int .Values.controllers) (int .Values.brokers)) (not (.Values.dedicatedControllers).enabled) }}
   {{- fail (printf "%v controllers need as many pods, but brokers is %v: raise brokers, or lower controllers in a new cluster." .Values.controllers .Values.brokers) }}
 {{- end }}

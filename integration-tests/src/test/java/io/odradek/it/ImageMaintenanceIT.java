@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The image's scripts, without a container: a clean stop, the idle mode and the downgrade. */
+/** The image's scripts, without a container: a clean stop, the idle mode and the first format. */
 @SideBySide
 final class ImageMaintenanceIT {
     private final int ports = Ports.freeTen();
@@ -49,11 +49,9 @@ final class ImageMaintenanceIT {
     }
 
     @Test
-    void aNodeStopsWithStatusZeroAndCanThenBeDowngraded() throws Exception {
+    void aNodeStopsWithStatusZero() throws Exception {
         assertEquals(0, stopAfter("entrypoint.sh", "Kafka Server started"));
         assertTrue(Files.exists(image.resolve("data/data-format")));
-        assertTrue(downgrade().contains("is in the format of release 0.3.0"));
-        assertFalse(Files.exists(image.resolve("data/data-format")));
     }
 
     /** Exits as a plug-in would, once the file that its argument names exists. */
@@ -122,10 +120,9 @@ final class ImageMaintenanceIT {
     }
 
     @Test
-    void neitherIdlingNorADowngradeFormatsABlankVolume() throws Exception {
+    void idlingDoesNotFormatABlankVolume() throws Exception {
         assertEquals(0, stopAfter("idle.sh", "is idle"));
         assertTrue(Files.readString(image.resolve("work/server.properties")).contains("log.dirs=" + image));
-        assertTrue(downgrade().contains("Nothing was converted"));
         assertFalse(Files.exists(image.resolve("data")));
     }
 
@@ -153,13 +150,6 @@ final class ImageMaintenanceIT {
         assertEquals(1, result.status(), result::toString);
         assertTrue(result.err().contains(message), result::toString);
         assertFalse(Files.exists(image.resolve(directory).resolve("meta.properties")));
-    }
-
-    private String downgrade() {
-        return Command.of(image.resolve("docker/downgrade.sh").toString())
-                .environment(variables)
-                .run()
-                .ok();
     }
 
     private int stopAfter(String script, String words) throws Exception {

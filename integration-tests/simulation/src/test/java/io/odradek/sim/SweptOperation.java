@@ -7,6 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.odradek.broker.app.BrokerCore;
 import io.odradek.broker.replica.partition.PartitionAccess;
 import io.odradek.common.undelete.DeletedTopicAddress;
+import io.odradek.log.dir.ServedOffset;
+import io.odradek.log.io.Disk;
+import io.odradek.log.journal.Journal;
+import io.odradek.log.partition.DataFormat;
 import io.odradek.log.partition.FormatMigration;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -159,7 +163,7 @@ enum SweptOperation {
         stop(c);
         try {
             for (Path directory : c.victim.drives().logDirs()) {
-                FormatMigration.downgrade(c.victim.disk(), directory);
+                leaveAsRelease3Does(c.victim.disk(), directory);
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -279,5 +283,18 @@ enum SweptOperation {
         c.arm();
         c.script.start(VICTIM);
         c.script.cluster.awaitInSync();
+    }
+
+    private static void leaveAsRelease3Does(Disk disk, Path directory) throws IOException {
+        DataFormat.change(disk, directory, new Journal(disk, directory), DataFormat.BASE);
+        disk.delete(directory.resolve(FormatMigration.FORMAT_FILE));
+        disk.rename(directory.resolve(ServedOffset.COPY), directory.resolve(".served-offset.copy"));
+        for (Path entry : disk.list(directory)) {
+            if (disk.isDirectory(entry)) {
+                disk.delete(entry.resolve("replica.state"));
+                disk.syncDirectory(entry);
+            }
+        }
+        disk.syncDirectory(directory);
     }
 }

@@ -12,7 +12,6 @@ import io.odradek.it.SideBySide;
 import io.odradek.it.Soak;
 import io.odradek.it.ToolCall;
 import io.odradek.it.cluster.Await;
-import io.odradek.it.cluster.Command;
 import io.odradek.it.cluster.Distribution;
 import io.odradek.it.cluster.NodeProcess;
 import io.odradek.it.cluster.ProcessCluster;
@@ -40,8 +39,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Upgrades a cluster of an earlier release, with that release's data, by {@code kafka-rolling-restart.sh} while clients
- * write. Old and new nodes replicate from each other, and no record is rejected, lost or duplicated. From release 3 on,
- * one node returns to the release for a while; from release 4 on, all do after a crash, without an offline step. With
+ * write. Old and new nodes replicate from each other, and no record is rejected, lost or duplicated. Then one node
+ * returns to the previous release for a while, and all do after a crash. With
  * {@code -Dupgrade.back=true} it also rolls back and forward, and again after finalizing features.
  */
 @ExtendWith(LogTails.class)
@@ -74,6 +73,7 @@ final class UpgradeIT {
     }
 
     private static void upgrade(StoredData release) throws Exception {
+        boolean isPrevious = release.equals(StoredData.previous());
         Distribution old = Releases.distribution(release.toString());
         try (var cluster = release.unpacked("upgrade-" + release, old)) {
             cluster.nodes().forEach(NodeProcess::start);
@@ -86,11 +86,10 @@ final class UpgradeIT {
                 awaitMore(producer);
                 failuresStopTheRoll(cluster, release);
                 theDryRunFindsInvalidValues(cluster);
-                roll(cluster, release, Distribution.underTest(), producer);
-                if (!release.isBeforeRelease3() && !Boolean.getBoolean("upgrade.back")) {
+                roll(cluster, Distribution.underTest(), producer);
+                if (isPrevious && !Boolean.getBoolean("upgrade.back")) {
                     NodeProcess node = cluster.node(KILLED);
                     node.kill();
-                    downgrade(node, release);
                     node.install(old);
                     node.start();
                     cluster.awaitWhole();
@@ -101,14 +100,14 @@ final class UpgradeIT {
                     node.start();
                     cluster.awaitWhole();
                 }
-                if (Boolean.getBoolean("upgrade.back")) {
-                    roll(cluster, release, old, producer);
-                    roll(cluster, release, Distribution.underTest(), producer);
+                if (isPrevious && Boolean.getBoolean("upgrade.back")) {
+                    roll(cluster, old, producer);
+                    roll(cluster, Distribution.underTest(), producer);
                     new ToolCall(new FeaturesCommand(), cluster, "upgrade", "--feature", "transaction.version=2")
                             .result()
                             .ok();
-                    roll(cluster, release, old, producer);
-                    roll(cluster, release, Distribution.underTest(), producer);
+                    roll(cluster, old, producer);
+                    roll(cluster, Distribution.underTest(), producer);
                     String features = new ToolCall(new FeaturesCommand(), cluster, "describe")
                             .result()
                             .ok();
@@ -132,7 +131,7 @@ final class UpgradeIT {
             missing.removeAll(upgraded);
             assertEquals(List.of(), missing, "what the release had stored");
             Repeat.isNoticed(cluster);
-            if (!release.isBeforeRelease4()) {
+            if (isPrevious) {
                 rollBackAfterACrash(cluster, old, upgraded);
             }
         }
@@ -178,8 +177,7 @@ final class UpgradeIT {
     }
 
     /** Stops each node, one of them with kill -9, and starts another version on its data. */
-    private static void roll(ProcessCluster cluster, StoredData release, Distribution to, SteadyProducer producer)
-            throws Exception {
+    private static void roll(ProcessCluster cluster, Distribution to, SteadyProducer producer) throws Exception {
         List<Integer> order = Roll.through(cluster, node -> {
             useCluster(cluster);
             if (node.id() == KILLED) {
@@ -187,26 +185,12 @@ final class UpgradeIT {
             } else {
                 node.stop(SOON);
             }
-            if (!to.equals(Distribution.underTest())) {
-                downgrade(node, release);
-            }
             node.install(to);
             node.start();
         });
         assertEquals(List.of(1, 2, 3), order.stream().sorted().toList());
         useCluster(cluster);
         awaitMore(producer);
-    }
-
-    private static void downgrade(NodeProcess node, StoredData to) {
-        if (!to.isBeforeRelease4()) {
-            return;
-        }
-        String config = node.config().file().toString();
-        String output = Command.script(Distribution.underTest(), "kafka-storage.sh", "downgrade", "-c", config)
-                .run()
-                .ok();
-        assertTrue(output.matches("(?s).* is in the format of release 0.3.0. Replicas converted: [1-9].*"), output);
     }
 
     /** Fails if the rolling restart did not wait for the previous node. */

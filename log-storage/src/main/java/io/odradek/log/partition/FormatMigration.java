@@ -13,23 +13,19 @@ import static io.odradek.log.partition.ReplicaFact.TRUNCATION_UNSYNCED;
 import io.odradek.log.dir.RetainedReplicaFiles;
 import io.odradek.log.dir.ServedOffset;
 import io.odradek.log.io.Disk;
-import io.odradek.log.io.SpaceReserve;
-import io.odradek.log.journal.Journal;
 import io.odradek.log.segment.SegmentFiles;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Converts log directories between data format 4, where each log has a {@link ReplicaState}, and the formats of releases
- * 1 to 3, which keep its facts in the names of empty marker files. Every step can be repeated after a crash. All methods
+ * Converts log directories from the formats of releases 1 to 3, which keep a log's facts in the names of empty marker files,
+ * to data format 4, where it has a {@link ReplicaState}. Every step can be repeated after a crash. All methods
  * block and are thread-safe.
  */
 public final class FormatMigration {
@@ -73,8 +69,8 @@ public final class FormatMigration {
         Path file = directory.resolve(FORMAT_FILE);
         long format = DataFormat.read(disk, directory);
         if (format > DataFormat.LATEST) {
-            throw new IOException(("%s has data format %d, but this release supports only formats up to %d; convert it"
-                            + " with kafka-storage.sh downgrade of the release that wrote it")
+            throw new IOException(("%s has data format %d, but this release supports only formats up to %d; start the"
+                            + " release that wrote it, and lower the feature storage.version")
                     .formatted(directory, format, DataFormat.LATEST));
         }
         return disk.exists(file);
@@ -221,63 +217,5 @@ public final class FormatMigration {
             }
         }
         return Map.of();
-    }
-
-    /** Converts a log directory that no process uses to data format 3. Returns the number of logs that it changed. */
-    public static int downgrade(Disk disk, Path directory) throws IOException {
-        boolean converted = isConverted(disk, directory);
-        DataFormat.change(disk, directory, new Journal(disk, directory), DataFormat.BASE);
-        disk.delete(directory.resolve(SpaceReserve.FILE));
-        List<Path> logs = new ArrayList<>();
-        for (Path log : subdirectories(disk, directory)) {
-            if (PartitionMetadata.hasLog(disk, log) && (converted || disk.exists(log.resolve(ReplicaState.FILE)))) {
-                writeMarkers(disk, log, ReplicaState.read(disk, log).orElse(ReplicaState.UNKNOWN));
-                logs.add(log);
-            }
-        }
-        if (disk.exists(directory.resolve(ServedOffset.COPY))) {
-            disk.rename(directory.resolve(ServedOffset.COPY), directory.resolve(HIDDEN_COPY));
-        }
-        disk.delete(directory.resolve(FORMAT_FILE));
-        disk.syncDirectory(directory);
-        for (Path log : logs) {
-            disk.delete(log.resolve(ReplicaState.FILE));
-            disk.syncDirectory(log);
-        }
-        return logs.size();
-    }
-
-    private static List<Path> subdirectories(Disk disk, Path directory) throws IOException {
-        List<Path> found = new ArrayList<>();
-        for (Path entry : disk.list(directory)) {
-            // The others, such as lost+found, may be unreadable.
-            if (String.valueOf(entry.getFileName()).matches(".+-\\d+(\\..+)?") && disk.isDirectory(entry)) {
-                found.add(entry);
-            }
-        }
-        RetainedReplicaFiles.list(disk, directory).forEach(retained -> found.add(retained.path()));
-        return found;
-    }
-
-    private static void writeMarkers(Disk disk, Path log, ReplicaState state) throws IOException {
-        List<Path> markers = new ArrayList<>();
-        OFFSET_SUFFIXES.forEach((fact, suffix) -> {
-            if (state.get(fact) != fact.initial) {
-                markers.add(SegmentFiles.of(log, state.get(fact), suffix));
-            }
-        });
-        FLAG_NAMES.forEach((flag, name) -> {
-            if (state.get(flag) != 0) {
-                markers.add(log.resolve(name));
-            }
-        });
-        if (state.condition() != LogCondition.COMPLETE) {
-            markers.add(log.resolve(state.condition().name().toLowerCase(Locale.ROOT) + "-" + state.get(MISSING_OFFSETS)
-                    + CONDITION_SUFFIX));
-        }
-        for (Path marker : markers) {
-            disk.open(marker, Disk.Mode.CREATE).close();
-        }
-        disk.syncDirectory(log);
     }
 }

@@ -152,13 +152,13 @@ final class ReplicaStateTest {
     }
 
     @Test
-    void aLibraryUserOpensTheLogOfAnEarlierReleaseDirectly() throws IOException {
+    void theLogOfAnEarlierReleaseOpensWithoutAMigration() throws IOException {
         asRelease3LeftIt();
         assertFactsOfTheMarkers(new OpenInfo(true, END, 0));
     }
 
     @Test
-    void anUpgradeAndADowngradeKeepEveryFactWhereverThePowerFails() throws IOException {
+    void anUpgradeKeepsEveryFactWhereverThePowerFails() throws IOException {
         asRelease3LeftIt();
         SimDisk original = disk;
         boolean crashed = true;
@@ -168,7 +168,6 @@ final class ReplicaStateTest {
             try {
                 upgrade();
                 assertFactsOfTheMarkers(CLEAN);
-                FormatMigration.downgrade(disk, ROOT);
                 crashed = false;
             } catch (SimulatedCrash _) {
                 // The next start repeats the upgrade.
@@ -177,8 +176,12 @@ final class ReplicaStateTest {
             disk.crash();
             upgrade();
             assertFactsOfTheMarkers(CLEAN);
-            assertEquals(2, FormatMigration.downgrade(disk, ROOT));
-            assertEquals(List.of(MARKERS, MARKERS), List.of(sideFiles(LOG), sideFiles(RETAINED)));
+            ReplicaState opened = ReplicaState.read(disk, LOG).orElseThrow();
+            ReplicaState retained = ReplicaState.read(disk, RETAINED).orElseThrow();
+            for (ReplicaFact fact : List.of(
+                    ReplicaFact.LOG_START, ReplicaFact.COMPACTED_BY_ALL, ReplicaFact.TIERED, ReplicaFact.CONDITION)) {
+                assertEquals(opened.get(fact), retained.get(fact), fact.name());
+            }
         }
     }
 
@@ -196,15 +199,7 @@ final class ReplicaStateTest {
     }
 
     @Test
-    void aDowngradeMarksALogWithoutItsStateAsCorrupt() throws IOException {
-        upgrade();
-        disk.delete(STATE);
-        FormatMigration.downgrade(disk, ROOT);
-        assertTrue(sideFiles(LOG).contains("corrupt-0.condition"));
-    }
-
-    @Test
-    void whatRelease3MayHaveChangedWithoutADowngradeIsNotTakenFromTheStateFile() throws IOException {
+    void whatRelease3MayHaveChangedIsNotTakenFromTheStateFile() throws IOException {
         upgrade();
         PartitionLog log = open(CLEAN);
         log.markTiered(true);

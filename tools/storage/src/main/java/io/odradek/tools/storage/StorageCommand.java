@@ -4,11 +4,10 @@ import io.odradek.tools.cli.Launcher;
 import io.odradek.tools.cli.Tool;
 import picocli.CommandLine.Command;
 
-/** {@code kafka-storage.sh}: generates ids, and formats, inspects, imports, exports, recovers, restores and downgrades a node's log directories. */
+/** {@code kafka-storage.sh}: generates ids, and formats, inspects, imports, exports, recovers and restores a node's log directories. */
 @Command(
         name = "kafka-storage.sh",
-        description =
-                "Generates ids; formats, imports, exports, recovers, restores and downgrades a node's log directories.",
+        description = "Generates ids; formats, imports, exports, recovers and restores a node's log directories.",
         subcommands = {
             InfoCommand.class,
             FormatCommand.class,
@@ -17,7 +16,6 @@ import picocli.CommandLine.Command;
             RecoverCommand.class,
             RestoreCommand.class,
             BackupCommand.class,
-            DowngradeCommand.class,
             VersionMappingCommand.class,
             FeatureDependenciesCommand.class,
             RandomUuidCommand.class
@@ -30,8 +28,7 @@ public final class StorageCommand extends Tool {
 
     @Override
     public Integer call() {
-        throw usage(
-                "Specify a subcommand: info, format, import, export, recover, restore, backup, downgrade, version-mapping,"
-                        + " feature-dependencies or random-uuid");
+        throw usage("Specify a subcommand: info, format, import, export, recover, restore, backup, version-mapping,"
+                + " feature-dependencies or random-uuid");
     }
 }
