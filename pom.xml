@@ -78,8 +78,6 @@
     <!-- False in the modules that a release puts into its Maven repository. -->
     <unpublished>true</unpublished>
     <maven.deploy.skip>${unpublished}</maven.deploy.skip>
-    <!-- The java that build steps run. -->
-    <java.executable>${java.home}/bin/java</java.executable>
     <!-- The archive profile turns these on. -->
     <phase.archive>none</phase.archive>
     <aot.skip>true</aot.skip>
@@ -315,33 +313,6 @@
       </build>
     </profile>
     <profile>
-      <!-- Our scripts run Maven on JDK 25, so that one warm compiler serves all modules. On another Java, Maven finds a JDK 25 and starts
-           its javac for each module, which is slower. -->
-      <id>other-java</id>
-      <activation><jdk>!25</jdk></activation>
-      <properties><java.executable>java</java.executable></properties>
-      <build>
-        <plugins>
-          <plugin>
-            <artifactId>maven-toolchains-plugin</artifactId>
-            <version>3.3.0</version>
-            <executions>
-              <execution>
-                <goals><goal>select-jdk-toolchain</goal></goals>
-                <configuration><version>[25,26)</version><useJdk>Never</useJdk></configuration>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <artifactId>maven-compiler-plugin</artifactId>
-            <configuration>
-              <compilerArgs combine.children="append"><arg>-J-XX:TieredStopAtLevel=1</arg><arg>-J-XX:+UseSerialGC</arg></compilerArgs>
-            </configuration>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <profile>
       <!-- Writes the class path and the options of the module's test JVMs to target, for ./test and the static analysis. -->
       <id>java-module</id>
       <activation><file><exists>${basedir}/src/main/java</exists></file></activation>
@@ -433,7 +404,6 @@
 
     <plugins>
       <plugin>
-        <!-- The newest version that runs on Maven 3.8, which Debian 12 has. -->
         <artifactId>maven-enforcer-plugin</artifactId>
         <version>3.7.0</version>
         <inherited>false</inherited>
@@ -446,6 +416,10 @@
                   <version>3.10</version>
                   <message>Odradek needs Maven 3.10 or newer, and this is ${maven.version}. See https://maven.apache.org/install.html</message>
                 </requireMavenVersion>
+                <requireJavaVersion>
+                  <version>25</version>
+                  <message>Odradek needs JDK 25, and Maven runs on Java ${java.version}. Set JAVA_HOME, or run deploy/build.</message>
+                </requireJavaVersion>
               </rules>
             </configuration>
           </execution>

@@ -17,7 +17,7 @@ remove_outdated_libraries() {
     done
 }
 
-# maven ARGUMENT...: runs Maven on JDK 25, whichever java is the default, so that one warm compiler serves all modules.
+# maven ARGUMENT...: runs Maven on JDK 25, whichever java is the default.
 maven() (
     # shellcheck source=/dev/null
     . "${BASH_SOURCE[0]%/*}/src/bin/odradek-env.sh"
@@ -25,7 +25,7 @@ maven() (
     remove_outdated_libraries "${BASH_SOURCE[0]%/*}/.."
     # The last two options silence JDK 25's warnings about Maven's own libraries.
     options="${MAVEN_OPTS:--XX:+UseParallelGC -Xms512m} --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow"
-    # Downloads from no repository that another project's POM names. Maven 3.8 ignores this variable, and so gets as far as saying that it is too old.
+    # Downloads from no repository that another project's POM names.
     export MAVEN_ARGS="${MAVEN_ARGS:-} --ignore-transitive-repositories"
     # Four threads even on two cores: the modules that only download overlap with those that compile.
     exec env JAVA_HOME="${java%/bin/java}" MAVEN_OPTS="$options" mvn -B -T 4 "$@"

@@ -84,7 +84,7 @@
             <phase>generate-sources</phase>
             <goals><goal>exec</goal></goals>
             <configuration>
-              <executable>${java.executable}</executable>
+              <executable>${java.home}/bin/java</executable>
               <classpathScope>compile</classpathScope>
               <arguments>
                 <argument>-cp</argument>

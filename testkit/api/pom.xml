@@ -7,8 +7,6 @@
   <description>A real Kafka-compatible cluster with faults on demand, for the tests of applications.</description>
   <properties>
     <unpublished>false</unpublished>
-    <java.release>17</java.release>
-    <maven.compiler.testRelease>25</maven.compiler.testRelease>
     <spring.version>7.1.1</spring.version>
     <spring-kafka.version>4.2.1</spring-kafka.version>
     <nested.jars>${project.build.outputDirectory}/META-INF/odradek-testkit</nested.jars>

@@ -14,7 +14,7 @@
     <odradek.version>0.6.0-SNAPSHOT</odradek.version>
     <!-- -Dlibraries=old selects older versions in the modules. -->
     <libraries>new</libraries>
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <maven.compiler.parameters>true</maven.compiler.parameters>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
   </properties>
@@ -32,12 +32,7 @@
   <!-- The script `run` activates these. An application needs neither. -->
   <profiles>
     <profile>
-      <!-- Runs the tests a second time, on the JDK in java17.home. -->
-      <id>two-jdks</id>
-      <properties>
-        <skip.java17>false</skip.java17>
-        <skip.java25>false</skip.java25>
-      </properties>
+      <id>scripted</id>
       <build>
         <plugins>
           <plugin>
@@ -48,21 +43,6 @@
               <forkedProcessTimeoutInSeconds>300</forkedProcessTimeoutInSeconds>
               <redirectTestOutputToFile>true</redirectTestOutputToFile>
             </configuration>
-            <executions>
-              <execution>
-                <id>default-test</id>
-                <configuration><skipTests>${skip.java25}</skipTests></configuration>
-              </execution>
-              <execution>
-                <id>java-17</id>
-                <goals><goal>test</goal></goals>
-                <configuration>
-                  <skipTests>${skip.java17}</skipTests>
-                  <jvm>${java17.home}/bin/java</jvm>
-                  <reportNameSuffix>java-17</reportNameSuffix>
-                </configuration>
-              </execution>
-            </executions>
           </plugin>
         </plugins>
       </build>

@@ -1,8 +1,7 @@
 package io.odradek.testkit;
 
-import io.odradek.testkit.internal.ClusterBackend;
+import io.odradek.testkit.internal.InProcessBackend;
 import io.odradek.testkit.internal.RecentLines;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -13,7 +12,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A running cluster: brokers 1 to N, and a controller that no fault touches. It listens on the loopback interface only.
@@ -40,14 +38,14 @@ public final class OdradekCluster implements AutoCloseable {
         CLIENTS
     }
 
-    private final ClusterBackend backend;
+    private final InProcessBackend backend;
     private final RecentLines log;
     private final String bootstrapServers;
     private final String clusterId;
     private final List<Broker> brokers;
     private volatile boolean closed;
 
-    private OdradekCluster(ClusterBackend backend, RecentLines log, int brokerCount, Map<String, String> started) {
+    private OdradekCluster(InProcessBackend backend, RecentLines log, int brokerCount, Map<String, String> started) {
         this.backend = backend;
         this.log = log;
         bootstrapServers = value(started, "bootstrap.servers");
@@ -287,8 +285,6 @@ public final class OdradekCluster implements AutoCloseable {
         private int portCount;
         private int topics;
         private int users;
-        private boolean childJvm;
-        private @Nullable Path javaHome;
 
         private Builder() {}
 
@@ -381,28 +377,12 @@ public final class OdradekCluster implements AutoCloseable {
             return set("schema.registry", true);
         }
 
-        /** Runs the nodes in a child JVM even on Java 25 or newer. On older versions they always do. */
-        public Builder childJvm() {
-            childJvm = true;
-            return this;
-        }
-
-        /**
-         * Sets the JDK, 25 or newer, to use if the nodes run in a child JVM. The default is the system property
-         * {@code odradek.testkit.javaHome}, the environment variable {@code ODRADEK_JAVA_HOME}, or else a JDK in one of
-         * the usual places.
-         */
-        public Builder javaHome(Path directory) {
-            javaHome = Objects.requireNonNull(directory, "javaHome is null");
-            return this;
-        }
-
         /** Starts a cluster, and returns when it serves all its topics. A failed start leaves nothing behind. */
         public OdradekCluster start() {
             int count = brokers > 0 ? brokers : Math.max(1, portCount);
             KitProperties properties = KitProperties.read();
             var log = new RecentLines(RECENT_LOG_LINES);
-            ClusterBackend backend = ClusterBackend.open(childJvm || properties.childJvm(), javaHome, line -> {
+            InProcessBackend backend = new InProcessBackend(line -> {
                 log.add(line);
                 if (properties.printLog()) {
                     System.err.println(line);

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests what only the first cluster of a JVM, or the end of that JVM, can show. */
+/** Tests what only the first cluster of a JVM can show. */
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "creates a symbolic link")
 final class FreshJvmIT {
     @TempDir
@@ -32,7 +32,6 @@ final class FreshJvmIT {
     @Test
     void aClusterIgnoresTheApplicationsSettingsPrintsNothingAndChangesNothing() throws Exception {
         Process probe = start(
-                "in-process",
                 "-ea",
                 "-Duser.language=tr",
                 "-Dslf4j.provider=ch.qos.logback.classic.spi.LogbackServiceProvider",
@@ -46,30 +45,11 @@ final class FreshJvmIT {
         assertEquals("done", output().strip());
     }
 
-    @Test
-    void aChildEndsWhenItIsIdleAndWhenItsParentIsKilled() throws Exception {
-        Process probe = start("child", "-Dodradek.testkit.childJvm=true");
-        long start = System.nanoTime();
-        while (probe.isAlive() && !output().endsWith("\n") && System.nanoTime() - start < 120e9) {
-            Thread.sleep(50);
-        }
-        assertTrue(output().strip().matches("\\d+"), output());
-        ProcessHandle child = ProcessHandle.of(Long.parseLong(output().strip())).orElseThrow();
-        File tmp = directory.resolve("t m p").toFile();
-        assertEquals(1, tmp.list().length);
-
-        // Not Process.destroyForcibly, which would also close the probe's input.
-        probe.toHandle().destroyForcibly();
-        // An orphan that nobody reaps counts as alive, but has no command.
-        KitClients.await("the child's exit", () -> child.info().command().isEmpty());
-        assertEquals(List.of(), List.of(tmp.list()));
-    }
-
     private String output() throws Exception {
         return new String(Files.readAllBytes(directory.resolve("output")), UTF_8);
     }
 
-    private Process start(String scenario, String... options) throws Exception {
+    private Process start(String... options) throws Exception {
         Path kit = location(OdradekCluster.class);
         Path copy = Files.createDirectory(directory.resolve("a b%20#c")).resolve(kit.getFileName());
         // The JVM resolves links, so only a copy has the awkward path. An unpackaged kit is a directory.
@@ -85,8 +65,7 @@ final class FreshJvmIT {
                 "-Djava.io.tmpdir=" + Files.createDirectory(directory.resolve("t m p")),
                 "-cp",
                 copy + File.pathSeparator + location(FreshJvmProbe.class),
-                FreshJvmProbe.class.getName(),
-                scenario));
+                FreshJvmProbe.class.getName()));
         var builder = new ProcessBuilder(command)
                 .redirectErrorStream(true)
                 .redirectOutput(directory.resolve("output").toFile());

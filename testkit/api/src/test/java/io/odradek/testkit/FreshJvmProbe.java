@@ -18,15 +18,7 @@ import java.util.logging.Logger;
 final class FreshJvmProbe {
     private FreshJvmProbe() {}
 
-    public static void main(String[] args) throws Exception {
-        switch (args[0]) {
-            case "in-process" -> compareGlobalState();
-            case "child" -> abandonACluster();
-            default -> throw new IllegalArgumentException(args[0]);
-        }
-    }
-
-    private static void compareGlobalState() {
+    public static void main(String[] args) {
         // The JDK initializes some of this on first use.
         globalState();
         Map<String, Object> before = globalState();
@@ -63,18 +55,5 @@ final class FreshJvmProbe {
             }
         }
         return state;
-    }
-
-    /** Waits for an idle child to exit. Then starts another, prints its pid, and waits to be killed. */
-    private static void abandonACluster() throws Exception {
-        var builder = OdradekCluster.builder().topic("t", 1);
-        OdradekCluster first = builder.start();
-        var exit = ProcessHandle.current().children().findFirst().orElseThrow().onExit();
-        first.close();
-        exit.get();
-        builder.start();
-        System.out.println(
-                ProcessHandle.current().children().findFirst().orElseThrow().pid());
-        System.out.println(System.in.read());
     }
 }

@@ -65,9 +65,9 @@ final class SchemaRegistryIT {
     }
 
     @Test
-    void aSecuredClusterInAChildJvmRequiresTheCredentialsOfItsClientConfig() throws Exception {
+    void aSecuredClusterRequiresTheCredentialsOfItsClientConfig() throws Exception {
         var builder = OdradekCluster.builder().topic("orders", 1).sasl("SCRAM-SHA-256");
-        try (var cluster = builder.tls().schemaRegistry().childJvm().start()) {
+        try (var cluster = builder.tls().schemaRegistry().start()) {
             Map<String, Object> config = cluster.clientConfig();
             byte[] user = String.valueOf(config.get("basic.auth.user.info")).getBytes(UTF_8);
             String basic = "Basic " + Base64.getEncoder().encodeToString(user);

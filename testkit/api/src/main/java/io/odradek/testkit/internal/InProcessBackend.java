@@ -10,18 +10,25 @@ import java.util.function.UnaryOperator;
 
 /**
  * Runs a cluster in this JVM, behind the {@link NodeClassLoader}. Each call runs on a thread of its own, because an
- * interrupt during file I/O closes the file for all its users.
+ * interrupt during file I/O closes the file for all its users. Calls are bounded in time, ignore interrupts, and preserve
+ * the caller's interrupt status. Thread-safe.
  */
-final class InProcessBackend implements ClusterBackend {
+public final class InProcessBackend implements AutoCloseable {
     private static final String HOST_CLASS = "io.odradek.testkit.node.ClusterHost";
 
     private final UnaryOperator<Map<String, String>> host;
 
-    InProcessBackend(Consumer<String> log) {
+    /** @param log receives the nodes' log lines, on any thread */
+    public InProcessBackend(Consumer<String> log) {
         host = isolated("open", () -> newHost(log));
     }
 
-    @Override
+    /**
+     * Runs the command under the key {@code command}.
+     *
+     * @throws IllegalArgumentException if the user made a mistake
+     * @throws IllegalStateException for any other failure
+     */
     public Map<String, String> call(Map<String, String> request) {
         return isolated(request.getOrDefault("command", "call"), () -> host.apply(request));
     }

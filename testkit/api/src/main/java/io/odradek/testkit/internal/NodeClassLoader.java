@@ -3,8 +3,9 @@ package io.odradek.testkit.internal;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.net.MalformedURLException;
+import java.net.URI;
+import java.net.URISyntaxException;
 import java.net.URL;
 import java.net.URLConnection;
 import java.net.URLStreamHandler;
@@ -116,9 +117,9 @@ final class NodeClassLoader extends ClassLoader {
     /** The URL carries its handler, so none is registered with the JVM. */
     private static URL url(String path, URLStreamHandler handler) {
         try {
-            return new URL("odradek-testkit", null, -1, path, handler);
-        } catch (MalformedURLException e) {
-            throw new UncheckedIOException(e);
+            return URL.of(new URI("odradek-testkit", null, path, null), handler);
+        } catch (URISyntaxException | MalformedURLException e) {
+            throw new IllegalArgumentException(e);
         }
     }
 }

@@ -12,8 +12,8 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One test cluster, controlled through maps of strings, so that only JDK types cross the kit's class loader or the pipe
- * to a child JVM. The key {@code command} names the operation; {@link Commands} lists them, and {@link ClusterSpec} has
+ * One test cluster, controlled through maps of strings, so that only JDK types cross the kit's class loader.
+ * The key {@code command} names the operation; {@link Commands} lists them, and {@link ClusterSpec} has
  * the arguments of {@code start}.
  *
  * <p>A user's mistake is an {@link IllegalArgumentException}, and any other failure an {@link IllegalStateException}.
