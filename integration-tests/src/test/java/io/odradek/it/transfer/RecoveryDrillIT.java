@@ -238,7 +238,7 @@ final class RecoveryDrillIT {
                         new NewTopic("t", Map.of(0, List.of(1, 2))).configs(Map.of("cleanup.policy", "compact"))))
                 .all()
                 .get();
-        writeInTransaction("old", 5);
+        writeInTransaction("t", "old", 5);
         awaitCopy(cluster.node(3), "__transaction_state");
         long position = cluster.admin()
                 .listOffsets(Map.of(partition, OffsetSpec.latest()))
@@ -259,7 +259,15 @@ final class RecoveryDrillIT {
                     .allMatch(topic -> topic.partitions().getFirst().isr().size() == 2);
         });
 
-        writeInTransaction("new", 8);
+        assertNewRecordsAreReadFrom(partition, position);
+
+        // It may have had a namesake.
+        cluster.createTopic("created", 1, 3, Map.of("cleanup.policy", "compact"));
+        assertNewRecordsAreReadFrom(new TopicPartition("created", 0), position);
+    }
+
+    private void assertNewRecordsAreReadFrom(TopicPartition partition, long position) {
+        writeInTransaction(partition.topic(), "new", 8);
         try (var consumer = new KafkaConsumer<>(
                 cluster.client(Map.of("isolation.level", "read_committed")),
                 new StringDeserializer(),
@@ -275,13 +283,13 @@ final class RecoveryDrillIT {
         }
     }
 
-    private void writeInTransaction(String prefix, int records) {
+    private void writeInTransaction(String topic, String prefix, int records) {
         try (var producer = new KafkaProducer<>(
                 cluster.client(Map.of("transactional.id", prefix)), new StringSerializer(), new StringSerializer())) {
             producer.initTransactions();
             producer.beginTransaction();
             for (int i = 0; i < records; i++) {
-                var _ = producer.send(new ProducerRecord<>("t", prefix + i, "value"));
+                var _ = producer.send(new ProducerRecord<>(topic, prefix + i, "value"));
             }
             producer.commitTransaction();
         }

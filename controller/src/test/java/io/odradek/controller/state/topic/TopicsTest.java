@@ -348,6 +348,8 @@ final class TopicsTest {
                         .collect(Collectors.toMap(
                                 TopicImage::name,
                                 topic -> topic.partitions().getFirst().firstOffset())));
+        assertEquals(
+                20_000_000_000_000L, harness.partition("after").unusedOffset(), "for a log that a crash left at 0");
     }
 
     @Test
