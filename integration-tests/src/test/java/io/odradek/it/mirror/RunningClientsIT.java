@@ -41,6 +41,7 @@ import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
@@ -279,6 +280,10 @@ final class RunningClientsIT {
             while (reading.get()) {
                 consumer.poll(Duration.ofMillis(100)).forEach(record -> read.add(Integer.valueOf(record.value())));
             }
+        } catch (KafkaException e) {
+            // A test that times out does not get as far as this thread's result.
+            System.out.println("A consumer has failed: " + e);
+            throw e;
         }
         return true;
     }

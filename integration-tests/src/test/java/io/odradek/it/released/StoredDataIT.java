@@ -115,7 +115,15 @@ final class StoredDataIT {
         try (var cluster = data.withBucketOnly("restored-" + data, Distribution.underTest())) {
             NodeProcess node = cluster.node(1);
             String config = node.config().file().toString();
-            Command.script(cluster.distribution(), "kafka-storage.sh", "restore", "-c", config, "-t", "restored")
+            Command.script(
+                            cluster.distribution(),
+                            "kafka-storage.sh",
+                            "restore",
+                            "-c",
+                            config,
+                            "-t",
+                            "restored",
+                            "--without-state")
                     .run()
                     .ok();
             node.start();

@@ -77,13 +77,13 @@ final class TieredRecoveryIT {
             });
             cluster.admin().deleteTopics(List.of(KEPT)).all().get();
             Await.until(
-                    "the purge names the held backups",
+                    "the purge says how to erase a predecessor's copy",
                     TIMEOUT,
                     () -> Tools.of(cluster)
                             .command("kafka-topics.sh", "--purge", "--topic", KEPT)
                             .run()
                             .err()
-                            .contains("backup --drop"));
+                            .contains("backup --config server.properties --erase="));
             node.stop(TIMEOUT);
             assertTrue(objects("complete").containsAll(before));
             node.awaitLog("Backups from before a data loss are kept");

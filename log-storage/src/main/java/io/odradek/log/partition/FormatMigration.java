@@ -41,7 +41,6 @@ public final class FormatMigration {
             TIERED, "00000000000000000000.tiered",
             CLEANER_OFFSET_STALE, "cleaner-offset-doubt",
             TRUNCATION_UNSYNCED, "truncation-not-synced"));
-    private static final String CONDITION_SUFFIX = ".condition";
     private static final Pattern CONDITION_NAME = Pattern.compile("([a-z]+)-(\\d{1,18})\\.condition");
 
     private final Disk disk;

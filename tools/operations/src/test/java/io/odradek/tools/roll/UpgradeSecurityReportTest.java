@@ -50,7 +50,7 @@ final class UpgradeSecurityReportTest {
         node.put(NodeSecurity.AUDIT_ONLY, "false");
         assertEquals("", report(false));
         node.put("rest.proxy.listener", "localhost:8082");
-        assertTrue(report(false).matches("(?s).*Node 1: .*compatibility=0.3.0"), report(false));
+        assertTrue(report(false).matches("(?s).*Node 1: .*other v2 error codes"), report(false));
         node.put("remote.log.read.only", "false");
         assertEquals("", report(false));
     }

@@ -57,7 +57,7 @@ const policy = ({ retentionMs }) => (retentionMs > 0
 export default function Deleted({ at }) {
   const deleted = useApi('deleted', at, 5000);
   const [purged, setPurged] = useState();
-  useEvent('purged', setPurged);
+  useEvent('purged', ({ detail }) => setPurged(detail));
   return html`
     <${Head} title="Topics" note=${deleted.data && policy(deleted.data)} />
     <${TopicTabs} current="deleted" />
