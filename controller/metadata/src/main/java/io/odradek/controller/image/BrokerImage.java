@@ -75,7 +75,9 @@ public record BrokerImage(
 
     /** Whether that log directory is online, or not known to be offline. */
     public boolean hasOnline(UUID directory) {
-        return directory.equals(PartitionImage.UNASSIGNED) || logDirs.isEmpty() || logDirs.contains(directory);
+        // The list is also empty if the last directory failed before the broker registered.
+        boolean unreported = logDirs.isEmpty() && servedOffsets.isEmpty();
+        return directory.equals(PartitionImage.UNASSIGNED) || unreported || logDirs.contains(directory);
     }
 
     public Optional<Endpoint> endpoint(String listener) {

@@ -136,6 +136,16 @@ final class LogDirectoriesTest {
     }
 
     @Test
+    void aBlankReplicaTakesNoEligibleOnesPlaceAfterTheLastDirectoryHasFailed() {
+        harness.create("v", 1);
+        harness.assign(1, "v", A);
+        harness.die(1);
+        harness.registerFenced(1, List.of(), Map.of(B, 0L));
+        assertEquals(ErrorCode.KAFKA_STORAGE_ERROR, harness.assign(1, "v", B).code());
+        assertEquals(A, harness.partition("v").directory(1));
+    }
+
+    @Test
     void anUncleanElectionMayAbandonAMissingDirectory() {
         harness.create("v", 1);
         harness.assign(1, "v", A);
