@@ -361,6 +361,15 @@ final class RecoverTest {
     }
 
     @Test
+    void withoutMetadataEveryPartitionMayHaveHadALongerReplica() throws IOException {
+        one.log("a/t-0", "t", 1000, 3);
+        assertOutput(recover(List.of(one, two, three), ALL), 0);
+        assertEquals(
+                10_000_000_000_000L,
+                image().topic("t").orElseThrow().partitions().getFirst().unusedOffset());
+    }
+
+    @Test
     void partitionsWaitForAbsentReplicasThatWereInSync() throws IOException {
         one.metadataCopy(
                 30,

@@ -259,6 +259,16 @@ final class RecoveryDrillIT {
                     .allMatch(topic -> topic.partitions().getFirst().isr().size() == 2);
         });
 
+        // The gap is not written yet, so only the metadata carries it through a deletion.
+        cluster.admin().deleteTopics(List.of("t")).all().get();
+        Await.until(
+                "the topic is restored",
+                TIMEOUT,
+                () -> Tools.of(cluster)
+                        .command("kafka-topics.sh", "--restore", "--topic", "t")
+                        .run()
+                        .out()
+                        .contains("Restored"));
         assertNewRecordsAreReadFrom(partition, position);
 
         // It may have had a namesake.

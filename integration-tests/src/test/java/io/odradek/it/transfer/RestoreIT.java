@@ -335,6 +335,39 @@ final class RestoreIT {
                         .run();
                 return purge.err().contains("--erase=" + purged);
             });
+            assertErasesCopies(cluster, purged.toString());
+        }
+    }
+
+    private void assertErasesCopies(ProcessCluster cluster, String topicId) throws IOException {
+        List<Path> copies;
+        try (Stream<Path> clusters = Files.list(bucket)) {
+            copies = clusters.filter(root ->
+                            !root.toString().startsWith(bucket.resolve("second").toString()))
+                    .map(root -> root.resolve("topics").resolve(topicId))
+                    .filter(Files::isDirectory)
+                    .toList();
+        }
+        assertFalse(copies.isEmpty());
+        String gone = copies.stream()
+                .map(copy -> bucket.relativize(copy).getName(0).toString())
+                .collect(Collectors.joining(","));
+        Command erase = Command.script(
+                cluster.distribution(),
+                "kafka-storage.sh",
+                "backup",
+                "-c",
+                config(cluster, 1),
+                "--erase=" + topicId,
+                "--source=" + gone);
+        Await.until(
+                "a backup has recorded the purge",
+                TIMEOUT,
+                () -> erase.run().out().contains("Erased"));
+        for (Path copy : copies) {
+            try (Stream<Path> left = Files.exists(copy) ? Files.walk(copy) : Stream.empty()) {
+                assertEquals(List.of(), left.filter(Files::isRegularFile).toList());
+            }
         }
     }
 

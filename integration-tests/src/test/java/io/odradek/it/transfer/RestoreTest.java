@@ -481,7 +481,7 @@ final class RestoreTest {
         publish(index, BackupKey.COMPLETE);
         assertRefused("every broker needs a broker.rack");
         configure("broker.rack=a");
-        assertRefused("2 must differ, but they have {5=a, 6=a}");
+        assertRefused("2 brokers must have different racks, but they have {5=a, 6=a}");
         assertRefused("with --racks", "--brokers=5,6,7");
         assertRefused("--racks has 6=b, but the broker.rack of", "--brokers=5,6,7", "--racks=5=a,6=b,7=b");
         var _ = restore(0, "Backup 20 ", "--brokers=5,6,7", "--racks=5=a, 6=a, 7=b");
@@ -520,6 +520,17 @@ final class RestoreTest {
     }
 
     @Test
+    void aPolicyThatTheBackupDoesNotRecordIsTakenFromTheNewBrokers() throws IOException {
+        Uuid id = MetadataRecordFactory.id(MetadataRecordFactory.derived("state"));
+        BackupIndex.Builder index =
+                index(20, 2).clearRetentionDefaults().addRecords(MetadataRecordFactory.topic("state", id));
+        index.addRecordsBuilder().getPartitionBuilder().setTopicId(id).addReplicas(1);
+        publish(index, BackupKey.COMPLETE);
+        configure("log.cleanup.policy=compact");
+        assertRefused("The compacted topics [state] were not tiered");
+    }
+
+    @Test
     void aPurgedTopicIsErasedOnlyFromANamedClusterAndWhileNoRunningOneHasIt() {
         String erase = "--erase=" + KafkaUuid.print(TOPIC);
         String other = OLD.remoteLog(new UUID(8, 8), 0, 0) + "kept";
@@ -531,19 +542,31 @@ final class RestoreTest {
         put(key, BackupFormat.encode(running.build()));
         backup(1, "clone-store may still run, and had the topic t", erase, "--source=old-store");
 
+        running.clearRecords();
         put(
                 new BackupKey(clone.backups(), 40, BackupKey.COMPLETE).toString(),
-                BackupFormat.encode(running.setId(40).clearRecords().build()));
+                BackupFormat.encode(running.setId(40).build()));
+        backup(1, "No backup shows that this topic was purged", erase, "--source=old-store");
+
+        running.addPurgedTopics(MetadataRecordFactory.id(TOPIC));
+        put(
+                new BackupKey(clone.backups(), 50, BackupKey.COMPLETE).toString(),
+                BackupFormat.encode(running.setId(50).build()));
         backup(1, "The clusters [old-store] have objects", erase);
         backup(1, "The clusters [old-store] have objects", erase, "--source=clone-store");
+
+        BucketLayout withoutBackups = BucketLayout.of("quiet", "store");
+        put(withoutBackups.marker(), ByteBuffer.allocate(1));
+        put(withoutBackups.remoteLog(TOPIC, 0, 0) + "manifest", ByteBuffer.allocate(1));
+        backup(1, "The clusters [old-store, quiet-store] have objects", erase, "--source=old-store");
         assertFalse(store.list(OLD.topic(TOPIC), "").join().entries().isEmpty());
-        backup(0, "Erased", erase, "--source=old-store");
+        backup(0, "Erased 1 objects of quiet-store", erase, "--source=old-store/, quiet-store");
         assertEquals(
                 List.of(other),
                 store.list(OLD.root() + "topics/", "").join().entries().stream()
                         .map(ObjectStore.Entry::key)
                         .toList());
-        backup(1, "--erase needs the topic id", "--erase=t");
+        backup(1, "--erase needs a topic id", "--erase=t");
     }
 
     @Test

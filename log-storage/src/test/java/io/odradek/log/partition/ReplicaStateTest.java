@@ -178,9 +178,10 @@ final class ReplicaStateTest {
             assertFactsOfTheMarkers(CLEAN);
             ReplicaState opened = ReplicaState.read(disk, LOG).orElseThrow();
             ReplicaState retained = ReplicaState.read(disk, RETAINED).orElseThrow();
-            for (ReplicaFact fact : List.of(
-                    ReplicaFact.LOG_START, ReplicaFact.COMPACTED_BY_ALL, ReplicaFact.TIERED, ReplicaFact.CONDITION)) {
-                assertEquals(opened.get(fact), retained.get(fact), fact.name());
+            for (ReplicaFact fact : ReplicaFact.values()) {
+                if (fact.needsFsync()) {
+                    assertEquals(opened.get(fact), retained.get(fact), fact.name());
+                }
             }
         }
     }

@@ -296,7 +296,7 @@ final class RackRulesTest {
         kill(3);
         assertTrue(startWithRule(3, "a").message().contains("t-0"));
         assertTrue(startWithRule(3, "").message().contains("t-0"));
-        assertFalse(startWithRule(3, "c").message().contains("t-0"));
+        assertEquals(ApiError.NONE, harness.registerWith(3, "c", BrokerFeature.NAMES, ++streams));
     }
 
     @Test
@@ -306,7 +306,7 @@ final class RackRulesTest {
         kill(3);
         assertEquals(ApiError.NONE, harness.run(ControllerState.unregisterBroker(new UnregisterBroker(3))));
         assertTrue(startWithRule(3, "a").message().contains("t-0"));
-        assertFalse(startWithRule(3, "c").message().contains("t-0"));
+        assertEquals(ApiError.NONE, harness.registerWith(3, "c", BrokerFeature.NAMES, ++streams));
     }
 
     @Test

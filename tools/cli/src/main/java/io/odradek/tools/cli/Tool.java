@@ -1,7 +1,9 @@
 package io.odradek.tools.cli;
 
+import io.odradek.common.id.KafkaUuid;
 import java.io.PrintWriter;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -57,6 +59,15 @@ public abstract class Tool implements Callable<Integer> {
     protected final void require(boolean condition, String message) {
         if (!condition) {
             throw usage(message);
+        }
+    }
+
+    /** Parses the topic id that was given to {@code option}, or throws a usage error. */
+    protected final UUID topicId(String option, String text) {
+        try {
+            return KafkaUuid.parse(text.strip());
+        } catch (IllegalArgumentException e) {
+            throw usage("%s needs a topic id of 22 characters, and not '%s'".formatted(option, text));
         }
     }
 }

@@ -117,16 +117,8 @@ public final class QuorumRecovery {
                     controller,
                     quorum);
             new RecoveryReport(out, plan).print(participants.keySet(), options.dryRun());
-            if (!plan.findings().losses().isEmpty() && !options.acceptLoss()) {
-                throw new CommandException(
-                        "Acknowledged records may be lost, as listed, so nothing was changed. %sInclude the missing brokers or disks, or add --accept-loss."
-                                .formatted(plan.backupAdvice()
-                                        .map(advice -> advice + " ")
-                                        .orElse("")));
-            }
-            if (plan.withholdsCredentials() && !options.acceptLoss()) {
-                throw new CommandException(
-                        "The surviving credentials may have been revoked, so nothing was changed. Leave them out with --accept-loss, or keep them with --trust-metadata if you know that no config, ACL or user has changed.");
+            if (!options.acceptLoss()) {
+                requireNoLoss(plan);
             }
             if (options.dryRun()) {
                 out.println("This was a dry run: nothing was changed.");
@@ -139,6 +131,23 @@ public final class QuorumRecovery {
             }
             apply(local, plan);
             out.printf("Once the nodes %s are all recovered, start them in any order.%n", participants.keySet());
+        }
+    }
+
+    /** Names everything that {@code --accept-loss} would accept. */
+    private static void requireNoLoss(RecoveryPlan plan) {
+        List<String> reasons = new ArrayList<>();
+        if (!plan.findings().losses().isEmpty()) {
+            reasons.add("Acknowledged records may be lost, as listed, so nothing was changed.");
+            plan.backupAdvice().ifPresent(reasons::add);
+            reasons.add("Include the missing brokers or disks, or add --accept-loss.");
+        }
+        if (plan.withholdsCredentials()) {
+            reasons.add(
+                    "The surviving credentials may have been revoked, so they are not recovered unasked. Leave them out with --accept-loss, or keep them with --trust-metadata if you know that no config, ACL or user has changed.");
+        }
+        if (!reasons.isEmpty()) {
+            throw new CommandException(String.join(" ", reasons));
         }
     }
 

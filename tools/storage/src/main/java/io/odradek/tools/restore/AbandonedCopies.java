@@ -6,6 +6,7 @@ import io.odradek.tools.cli.CommandException;
 import io.odradek.tools.transfer.plan.MetadataRecordFactory;
 import io.odradek.wire.control.backup.BackupIndex;
 import io.odradek.wire.control.metadata.MetadataRecord;
+import io.odradek.wire.control.metadata.Uuid;
 import java.io.PrintWriter;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -18,37 +19,47 @@ import java.util.UUID;
  */
 record AbandonedCopies(BackupCatalog catalog, PrintWriter out) {
     /**
-     * @param source the cluster whose copies to erase, as {@code restore --list} shows it; empty to fail with those that have any
+     * Erases nothing unless a backup shows that the topic was purged, and every cluster that may still use it is named as gone. A cluster
+     * that uses the topic has at least its manifests, even if it reads the records from another's directory.
+     *
+     * @param gone the clusters whose copies to erase, as {@code restore --list} shows them
      * @param backupInterval as for {@link SourceActivity#silenceNeeded}
      */
-    void erase(UUID topicId, String source, String backupInterval) {
+    void erase(UUID topicId, List<String> gone, String backupInterval) {
+        Uuid id = MetadataRecordFactory.id(topicId);
         String topic = "topics/" + KafkaUuid.print(topicId) + "/";
+        boolean wasPurged = false;
         List<String> holders = new ArrayList<>();
         for (String root : catalog.directories("")) {
+            BackupIndex newest = catalog.newest(root);
+            wasPurged |= newest.getPurgedTopicsList().contains(id);
             if (new SourceActivity(catalog, root)
                     .silenceNeeded(backupInterval, System.currentTimeMillis())
                     .isPositive()) {
-                requireGone(topicId, catalog.newest(root));
+                requireGone(id, newest);
             } else if (catalog.hasKey(root + topic, _ -> true)) {
                 holders.add(BackupCatalog.name(root));
             }
         }
-        if (holders.remove(source)) {
-            out.printf("Erased %d objects of %s.%n", empty(source + "/" + topic), source);
-        }
-        if (!holders.isEmpty()) {
+        if (holders.isEmpty()) {
+            out.println("No cluster without a recent backup has objects of this topic.");
+        } else if (!wasPurged) {
             throw new CommandException(
-                    "The clusters %s have objects of this topic, and no recent backup. If one is gone for good, add --source with its name to erase its copy."
+                    "No backup shows that this topic was purged, so the clusters %s may still use it, and nothing was erased. Purge it with kafka-topics.sh --purge, and repeat this after the next backup; remote.log.backup.interval.ms must not be -1."
+                            .formatted(holders));
+        } else if (!gone.containsAll(holders)) {
+            throw new CommandException(
+                    "The clusters %s have objects of this topic and no recent backup, and nothing was erased. If one still runs with its backups off or failing, purge the topic there. If all are gone for good, list them in --source."
                             .formatted(holders));
         }
-        out.println("No cluster that has stopped has objects of this topic.");
+        holders.forEach(name -> out.printf("Erased %d objects of %s.%n", empty(name + "/" + topic), name));
     }
 
     /** A running cluster may read the objects of any that it descends from. */
-    private static void requireGone(UUID topicId, BackupIndex backup) {
+    private static void requireGone(Uuid topicId, BackupIndex backup) {
         backup.getRecordsList().stream()
                 .map(MetadataRecord::getTopic)
-                .filter(topic -> topic.getTopicId().equals(MetadataRecordFactory.id(topicId)))
+                .filter(topic -> topic.getTopicId().equals(topicId))
                 .findAny()
                 .ifPresent(topic -> {
                     throw new CommandException(

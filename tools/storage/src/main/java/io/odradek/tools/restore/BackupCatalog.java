@@ -68,7 +68,7 @@ record BackupCatalog(ObjectStore store) {
             throw new CommandException("%s has no backup: check remote.log.storage.url, including its prefix."
                     .formatted(store.location()));
         }
-        String name = source.strip().replaceFirst("/$", "");
+        String name = name(source);
         List<String> matching = clusters.containsKey(name + "/")
                 ? List.of(name + "/")
                 : clusters.keySet().stream()
@@ -97,8 +97,9 @@ record BackupCatalog(ObjectStore store) {
         return safe.substring(0, Math.min(safe.length(), CLUSTER_ID_CHARS_MAX)) + "-";
     }
 
+    /** The name of a cluster's directory, from its key prefix or as a user has typed it. */
     static String name(String root) {
-        return root.substring(0, root.length() - 1);
+        return root.strip().replaceFirst("/$", "");
     }
 
     BackupIndex index(BackupKey key) {

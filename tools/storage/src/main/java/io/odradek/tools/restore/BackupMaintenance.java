@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletionException;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Audits and deletes backups, with or without the cluster. Blocks. */
@@ -68,8 +69,10 @@ public final class BackupMaintenance implements AutoCloseable {
     }
 
     public void erase(UUID topicId) {
-        explainFailures(() -> new AbandonedCopies(catalog, out)
-                .erase(topicId, source.strip().replaceFirst("/$", ""), node.get("remote.log.backup.interval.ms")));
+        List<String> gone =
+                Stream.of(source.split(",")).map(BackupCatalog::name).toList();
+        explainFailures(() ->
+                new AbandonedCopies(catalog, out).erase(topicId, gone, node.get("remote.log.backup.interval.ms")));
     }
 
     private static Optional<BackupKey> newestComplete(List<BackupKey> backups) {

@@ -195,8 +195,8 @@ public final class ClusterRestore implements AutoCloseable {
     }
 
     /** An application takes an empty topic for its first start, although the rest of its work is restored. */
-    private static void requireState(RestorePlan plan) {
-        List<String> lost = plan.lostState();
+    private void requireState(RestorePlan plan) {
+        List<String> lost = plan.lostState(first);
         if (!lost.isEmpty() && !plan.options().withoutState()) {
             throw new CommandException(
                     ("The compacted topics %s were not tiered and would come back empty, so nothing was changed. A source connector would repeat"

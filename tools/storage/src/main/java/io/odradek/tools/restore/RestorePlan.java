@@ -193,9 +193,11 @@ final class RestorePlan {
     }
 
     /** The applications' compacted topics that come back empty. */
-    List<String> lostState() {
-        String byDefault = new RetentionDefaults(
-                        List.of(backup.index().getRetentionDefaultsMap(), configs(MetadataRecordFactory.BROKER, "")))
+    List<String> lostState(TargetNode broker) {
+        String byDefault = new RetentionDefaults(List.of(
+                        backup.index().getRetentionDefaultsMap(),
+                        configs(MetadataRecordFactory.BROKER, ""),
+                        broker.properties()))
                 .value(RetentionDefaults.CLEANUP_POLICY);
         return topics.values().stream()
                 .filter(topic -> topic.logs.isEmpty() && !ReservedTopics.isOfCluster(topic.name))

@@ -52,9 +52,13 @@ record RestoredPlacement(List<Integer> before, List<Integer> brokers, SortedMap<
                     "To spread the replicas, as min.insync.racks and --racks ask, list the racks of all brokers %s with --racks ID=RACK,..., the same on every node. Known here: %s."
                             .formatted(cluster.brokers(), racks));
         }
-        if (racks.containsValue("") || racks.values().stream().distinct().count() < needed) {
+        if (racks.containsValue("")) {
             throw new CommandException(
-                    "The backup's min.insync.racks would block writes with acks=all: every broker needs a broker.rack, and %d must differ, but they have %s. If there are fewer racks, invent names, and lower min.insync.racks once the cluster runs."
+                    "To spread the replicas, every broker needs a broker.rack, but they have %s.".formatted(racks));
+        }
+        if (racks.values().stream().distinct().count() < needed) {
+            throw new CommandException(
+                    "The backup's min.insync.racks would block writes with acks=all: %d brokers must have different racks, but they have %s. If there are fewer racks, invent names, and lower min.insync.racks once the cluster runs."
                             .formatted(needed, racks));
         }
         return racks;

@@ -1,11 +1,9 @@
 package io.odradek.tools.storage;
 
-import io.odradek.common.id.KafkaUuid;
 import io.odradek.tools.cli.Tool;
 import io.odradek.tools.restore.BackupMaintenance;
 import java.nio.file.Path;
 import java.util.Objects;
-import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -35,7 +33,7 @@ final class BackupCommand extends Tool {
                 required = true,
                 paramLabel = "<topic-id>",
                 description =
-                        "Erase a purged topic from the directory and backups of the stopped cluster that --source names. Fails while any stopped cluster has a copy.")
+                        "Erase a purged topic from the directories of the clusters that are gone for good. --source must list all that have a copy and no recent backup.")
         private @Nullable String erase;
     }
 
@@ -71,7 +69,7 @@ final class BackupCommand extends Tool {
         }
         try (var backups = new BackupMaintenance(config, source, out())) {
             if (action.erase != null) {
-                backups.erase(topicId(action.erase));
+                backups.erase(topicId("--erase", action.erase));
             } else if (action.audit) {
                 backups.audit(backup);
             } else {
@@ -79,14 +77,5 @@ final class BackupCommand extends Tool {
             }
         }
         return 0;
-    }
-
-    private UUID topicId(String text) {
-        try {
-            return KafkaUuid.parse(text.strip());
-        } catch (IllegalArgumentException e) {
-            throw usage("--erase needs the topic id that kafka-topics.sh --purge has printed, and not '%s'"
-                    .formatted(text));
-        }
     }
 }

@@ -1,6 +1,5 @@
 package io.odradek.tools.storage;
 
-import io.odradek.common.id.KafkaUuid;
 import io.odradek.log.io.NioDisk;
 import io.odradek.tools.cli.Tool;
 import io.odradek.tools.recovery.QuorumRecovery;
@@ -78,7 +77,7 @@ final class RecoverCommand extends Tool {
         require(
                 scram.isEmpty() || survey || directory == null,
                 "With --inventories, give --add-scram with --survey on one node, so that all get the same credential");
-        List<UUID> topics = adopted.stream().map(this::topicId).toList();
+        List<UUID> topics = adopted.stream().map(id -> topicId("--adopt", id)).toList();
         QuorumRecovery recovery = new QuorumRecovery(
                 new NioDisk(),
                 configs,
@@ -94,14 +93,5 @@ final class RecoverCommand extends Tool {
             throw FileFailures.explain(e);
         }
         return 0;
-    }
-
-    private UUID topicId(String text) {
-        try {
-            return KafkaUuid.parse(text.strip());
-        } catch (IllegalArgumentException e) {
-            throw usage(
-                    "--adopt needs a topic id of 22 characters, as --dry-run lists them, and not '%s'".formatted(text));
-        }
     }
 }

@@ -8,10 +8,12 @@ import io.odradek.controller.image.BucketLayout;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.DeletedTopic;
 import io.odradek.controller.image.DeletedTopicRecords;
+import io.odradek.controller.image.DeletedTopics;
 import io.odradek.controller.image.ImageRecords;
 import io.odradek.controller.image.MetadataHistory;
 import io.odradek.controller.image.MirrorRecords;
 import io.odradek.controller.image.TieringRecords;
+import io.odradek.controller.image.Uuids;
 import io.odradek.controller.image.config.TopicConfigs;
 import io.odradek.controller.image.secret.SecretRecords;
 import io.odradek.controller.image.table.TableImage;
@@ -74,6 +76,7 @@ final class BackupIndexBuilder {
                 .addAllDefects(draft.isComplete() ? List.of() : draft.obstacles())
                 .addAllAdoptedDirectories(adoptedDirectories(image, root));
         image.deletedTopics().allRetained().forEach(topic -> index.addDeletedTopics(topic.name()));
+        DeletedTopics.purged(image).stream().sorted().map(Uuids::toProto).forEach(index::addPurgedTopics);
         MetadataBatch.Builder secrets = MetadataBatch.newBuilder();
         for (List<MetadataRecord> part : ImageRecords.snapshotParts(image)) {
             for (MetadataRecord record : part) {

@@ -178,8 +178,8 @@ final class PartitionPlanner {
             // After an unclean election, a follower quarantines whatever it truncates.
             partition.setUncleanLeaderEpoch(leaderEpoch);
         }
-        boolean mayBeBehind =
-                !base.isConfirmed() && (lacksReplica || (old.getReplicasCount() == 0 && cluster.lacksDisk()));
+        // Without an assignment, nothing shows whether a broker that takes no part had a longer log.
+        boolean mayBeBehind = !base.isConfirmed() && (lacksReplica || old.getReplicasCount() == 0);
         if ((leaders.loss().isPresent() || leaders.waits() || mayBeBehind) && !ReservedTopics.contains(topic.name())) {
             partition.setUnusedOffset(unusedOffset);
         }

@@ -74,14 +74,6 @@ final class SurveyedCluster {
         return nodes().stream().flatMap(node -> node.getDirectoriesList().stream());
     }
 
-    /** Whether a voter takes no part, or a broker has a blank log directory. */
-    boolean lacksDisk() {
-        return nodes().stream()
-                .anyMatch(node -> !nodes.keySet().containsAll(node.getStaticVotersList())
-                        || logDirs(node.getNodeId()).stream()
-                                .anyMatch(index -> !node.getDirectories(index).hasId()));
-    }
-
     String clusterId() {
         List<String> ids = nodes().stream()
                 .map(RecoveryInventory::getClusterId)
