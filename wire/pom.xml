@@ -7,6 +7,7 @@
   <description>The messages of Apache Kafka's protocol, and of Odradek's controllers.</description>
   <properties><unpublished>false</unpublished></properties>
   <dependencies>
+    <dependency><groupId>io.odradek</groupId><artifactId>odradek-common</artifactId></dependency>
     <dependency><groupId>io.grpc</groupId><artifactId>grpc-protobuf</artifactId></dependency>
     <dependency><groupId>io.grpc</groupId><artifactId>grpc-stub</artifactId></dependency>
     <dependency><groupId>com.google.protobuf</groupId><artifactId>protobuf-java</artifactId></dependency>

@@ -7,12 +7,10 @@ import io.odradek.wire.codec.MalformedMessageException;
 import io.odradek.wire.codec.Request;
 import io.odradek.wire.codec.Response;
 import io.odradek.wire.codec.WireReader;
-import io.odradek.wire.compat.ConfigQueries;
 import io.odradek.wire.frame.Frames;
 import io.odradek.wire.frame.OutFrame;
 import io.odradek.wire.message.ApiVersionsRequest;
 import io.odradek.wire.message.ApiVersionsResponse;
-import io.odradek.wire.message.DescribeConfigsResponse;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -38,8 +36,8 @@ import org.apache.kafka.common.network.Selector;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The connection to one node, which carries one call at a time. It connects on demand, asks for the node's API versions, and uses the
- * form of an earlier release where the node lacks one of Odradek's APIs. Confined to its connections' thread.
+ * The connection to one node, which carries one call at a time. It connects on demand, and asks for the node's API versions.
+ * Confined to its connections' thread.
  */
 final class NodeConnection {
     private static final long RECONNECT_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
@@ -128,10 +126,7 @@ final class NodeConnection {
         } else if (current.request instanceof ApiVersionsRequest) {
             call = null;
             current.complete(versions, () -> {});
-        } else if (!trySend(current.request, current.versionMax)
-                && !ConfigQueries.wrap(current.request, node.id())
-                        .map(query -> trySend(query, Short.MAX_VALUE))
-                        .orElse(false)) {
+        } else if (!trySend(current.request, current.versionMax)) {
             fail(unsupported(current.request));
         }
     }
@@ -210,16 +205,8 @@ final class NodeConnection {
 
     private void onResult(Call current, Response received, Runnable release) {
         notBeforeNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(received.throttleTimeMs());
-        Response response = received instanceof DescribeConfigsResponse query
-                        && current.request.apiKey().isOwn()
-                ? ConfigQueries.unwrap(current.request, query)
-                : received;
-        if (response == null) {
-            fail(unsupported(current.request));
-        } else {
-            call = null;
-            current.complete(response, release);
-        }
+        call = null;
+        current.complete(received, release);
     }
 
     /** Whether the selector has refused the memory for this connection's response. */

@@ -131,14 +131,6 @@ public final class ControllerCore {
         return loop.active();
     }
 
-    /**
-     * Whether the cluster is known to be at {@code security.version} 0: according to the log on disk from {@link #open}
-     * on, later according to committed metadata. Thread-safe.
-     */
-    public boolean isSecurityLegacy() {
-        return loop.isSecurityLegacy();
-    }
-
     /** The quorum leader's node id, or -1 if unknown. Thread-safe. */
     public int leaderId() {
         return loop.leaderId();

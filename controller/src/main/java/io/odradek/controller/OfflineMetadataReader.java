@@ -12,7 +12,6 @@ import io.odradek.controller.image.ConfigResource;
 import io.odradek.controller.image.ImageBuilder;
 import io.odradek.controller.image.ImageRecords;
 import io.odradek.controller.image.MetadataHistory;
-import io.odradek.controller.image.TokenRecords;
 import io.odradek.log.io.NioDisk;
 import io.odradek.raft.Entry;
 import io.odradek.raft.quorum.VoterSet;
@@ -24,6 +23,7 @@ import io.odradek.wire.control.metadata.ConfigRecord;
 import io.odradek.wire.control.metadata.MetadataBatch;
 import io.odradek.wire.control.metadata.MetadataRecord;
 import io.odradek.wire.offline.OfflineController;
+import io.odradek.wire.upgrade.StoredRecords;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -55,7 +55,7 @@ public final class OfflineMetadataReader implements OfflineController {
             public List<MetadataRecord> snapshot() {
                 // The new cluster gets its own metadata history id.
                 return ImageRecords.snapshot(builder.build(0, 0)).stream()
-                        .filter(record -> !MetadataHistory.isIn(record))
+                        .filter(record -> !record.hasHistoryId())
                         .toList();
             }
         };
@@ -80,17 +80,14 @@ public final class OfflineMetadataReader implements OfflineController {
             Replay replay = replay(builder);
             VoterSet voters = store.recoveredVoters();
             if (store.snapshotIndex() > 0) {
-                MetadataBatch.parseFrom(store.readSnapshot()).getRecordsList().forEach(replay::accept);
+                replay(store.readSnapshot(), builder);
             }
             long next = store.snapshotIndex() + 1;
             while (next < stored.getEndOffset()) {
                 List<Entry> entries = store.read(next, stored.getEndOffset() - 1, READ_BYTES);
                 for (Entry entry : entries) {
                     switch (entry.kind()) {
-                        case COMMAND ->
-                            MetadataBatch.parseFrom(entry.payload())
-                                    .getRecordsList()
-                                    .forEach(replay::accept);
+                        case COMMAND -> replay(entry.payload(), builder);
                         case VOTERS -> voters = VoterSetFormat.decode(entry.payload());
                         case NO_OP -> {}
                     }
@@ -106,11 +103,12 @@ public final class OfflineMetadataReader implements OfflineController {
         }
     }
 
+    private static void replay(byte[] batch, ImageBuilder builder) throws IOException {
+        builder.replay(StoredRecords.read(MetadataBatch.parseFrom(batch).getRecordsList()));
+    }
+
     @Override
     public Optional<String> objection(ConfigRecord setting) {
-        if (TokenRecords.isToken(setting)) {
-            return Optional.empty();
-        }
         ConfigResource resource = ConfigResource.of(setting).orElseThrow();
         return switch (resource.type()) {
             case TOPIC -> objection(setting, TopicKeys.all());

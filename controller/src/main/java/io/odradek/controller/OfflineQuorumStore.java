@@ -4,7 +4,6 @@ import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.ImageDelta;
 import io.odradek.controller.image.ImageRecords;
 import io.odradek.controller.image.MetadataHistory;
-import io.odradek.controller.image.SecurityLevel;
 import io.odradek.controller.image.secret.SecretRecords;
 import io.odradek.controller.state.MetadataInvariants;
 import io.odradek.controller.state.context.ControllerSettings;
@@ -15,12 +14,15 @@ import io.odradek.raft.quorum.VoterSet;
 import io.odradek.raft.store.CorruptStoreException;
 import io.odradek.raft.store.LogVisitor;
 import io.odradek.raft.store.RaftStore;
+import io.odradek.wire.api.ClusterLevel;
 import io.odradek.wire.control.metadata.MetadataBatch;
 import io.odradek.wire.control.metadata.MetadataRecord;
 import io.odradek.wire.control.recovery.OmittedSecret;
 import io.odradek.wire.offline.OfflineQuorum;
+import io.odradek.wire.upgrade.StoredRecords;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,12 +38,10 @@ public final class OfflineQuorumStore implements OfflineQuorum {
 
     @Override
     public List<MetadataRecord> defaultFeatures() {
-        Map<String, Integer> levels =
-                new TreeMap<>(ControllerSettings.of("", Map.of()).features());
-        levels.put(SecurityLevel.FEATURE, SecurityLevel.STRICT);
-        return levels.entrySet().stream()
-                .map(level -> ImageRecords.feature(level.getKey(), level.getValue()))
-                .toList();
+        return new TreeMap<>(ControllerSettings.of("", Map.of()).features())
+                .entrySet().stream()
+                        .map(level -> ImageRecords.feature(level.getKey(), level.getValue()))
+                        .toList();
     }
 
     @Override
@@ -61,9 +61,10 @@ public final class OfflineQuorumStore implements OfflineQuorum {
 
     @Override
     public void create(Path directory, Snapshot snapshot) throws IOException {
+        List<MetadataRecord> records = new ArrayList<>(snapshot.records());
+        records.add(MetadataHistory.record(snapshot.historyId()));
         byte[] state = MetadataBatch.newBuilder()
-                .addAllRecords(snapshot.records())
-                .addRecords(MetadataHistory.record(snapshot.historyId()))
+                .addAllRecords(StoredRecords.write(ClusterLevel.of(records), records))
                 .build()
                 .toByteArray();
         VoterSet voters = new VoterSet(snapshot.voters().stream()

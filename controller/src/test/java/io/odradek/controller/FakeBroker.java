@@ -24,6 +24,7 @@ import io.odradek.wire.control.SessionRequest;
 import io.odradek.wire.control.SessionResponse;
 import io.odradek.wire.control.SnapshotPart;
 import io.odradek.wire.control.metadata.Endpoint;
+import io.odradek.wire.upgrade.ReleaseLevels;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -137,6 +138,7 @@ final class FakeBroker implements AutoCloseable {
     SessionResponse register() throws InterruptedException {
         session.onNext(SessionRequest.newBuilder()
                 .setRegister(Register.newBuilder()
+                        .addAllFeatures(ReleaseLevels.OF_BROKER)
                         .setClusterId(ControllerQuorum.CLUSTER_ID)
                         .setBrokerId(id)
                         .setIncarnationId(Uuids.toProto(incarnation))

@@ -49,11 +49,6 @@ public interface StateMachine {
         return false;
     }
 
-    /** Whether to take a snapshot as soon as possible, regardless of the configured size and age. */
-    default boolean needsSnapshot() {
-        return false;
-    }
-
     /** Serializes the whole state as of the last applied index. */
     byte[] snapshot();
 

@@ -74,9 +74,9 @@ public final class BrokerLivenessMonitor implements ControllerLoop.LeadershipLis
         return loop.history();
     }
 
-    /** Filters them by the feature level that they support. Thread-safe. */
-    public TieringLevelGuard tieringLevels() {
-        return loop.tieringLevels();
+    /** Filters them by the cluster level that they support. Thread-safe. */
+    public PeerLevels peerLevels() {
+        return loop.peerLevels();
     }
 
     public void onPeerConnected(int nodeId) {

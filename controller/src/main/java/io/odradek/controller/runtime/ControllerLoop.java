@@ -23,6 +23,7 @@ import io.odradek.raft.StateMachine;
 import io.odradek.wire.control.metadata.Answered;
 import io.odradek.wire.control.metadata.MetadataBatch;
 import io.odradek.wire.control.metadata.MetadataRecord;
+import io.odradek.wire.upgrade.StoredRecords;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -59,8 +60,7 @@ public final class ControllerLoop implements StateMachine {
     private final MetadataPublisher publisher;
     private final PendingBatches pendingBatches = new PendingBatches();
     private final HistoryGuard history = new HistoryGuard();
-    private final SecurityLevelTracker securityLevel = new SecurityLevelTracker();
-    private final TieringLevelGuard tieringLevels = new TieringLevelGuard();
+    private final PeerLevels peerLevels = new PeerLevels();
     private final RequestDeduplicator deduplicator;
     private final ControllerEvents events;
     private final MetadataPropagationBarrier propagationBarrier;
@@ -139,17 +139,12 @@ public final class ControllerLoop implements StateMachine {
         return events;
     }
 
-    public TieringLevelGuard tieringLevels() {
-        return tieringLevels;
+    public PeerLevels peerLevels() {
+        return peerLevels;
     }
 
     public HistoryGuard history() {
         return history;
-    }
-
-    /** Whether the cluster is known to be at {@code security.version} 0. Thread-safe. */
-    public boolean isSecurityLegacy() {
-        return securityLevel.isLegacy();
     }
 
     public boolean active() {
@@ -396,7 +391,8 @@ public final class ControllerLoop implements StateMachine {
                 .addAllAnswered(cachedResponses)
                 .setCause(current.causesOf(decision).toProto())
                 .build();
-        byte[] batch = content.toByteArray();
+        byte[] batch = withRecords(content, StoredRecords.write(delta.after().level(), decision.records()))
+                .toByteArray();
         if (batch.length > RaftConfig.ENTRY_BYTES_MAX) {
             callback.accept(new CommandResult.Failed<>(
                     ("The change needs %d bytes of metadata, above the batch limit of %d; split it into"
@@ -473,8 +469,7 @@ public final class ControllerLoop implements StateMachine {
             committed = next;
         }
         history.applied(committed);
-        securityLevel.applied(committed);
-        tieringLevels.applied(committed);
+        peerLevels.applied(committed);
         deduplicator.committed(batch.getAnsweredList());
         if (batch.getAnsweredCount() > 0) {
             propagationBarrier.awaitOffset(index);
@@ -498,9 +493,14 @@ public final class ControllerLoop implements StateMachine {
         }
     }
 
+    private static MetadataBatch withRecords(MetadataBatch batch, List<MetadataRecord> records) {
+        return batch.toBuilder().clearRecords().addAllRecords(records).build();
+    }
+
     private static MetadataBatch parse(long index, byte[] command) {
         try {
-            return MetadataBatch.parseFrom(command);
+            MetadataBatch stored = MetadataBatch.parseFrom(command);
+            return withRecords(stored, StoredRecords.read(stored.getRecordsList()));
         } catch (InvalidProtocolBufferException e) {
             throw new IllegalStateException(
                     "The metadata log cannot be read at index %d: %s. Restore this node's metadata directory from another controller."
@@ -518,7 +518,7 @@ public final class ControllerLoop implements StateMachine {
         PartitionIndex partitionIndex = standbyIndex == null ? PartitionIndex.of(committed) : standbyIndex;
         standbyIndex = null;
         state = new ControllerState(committed, partitionIndex, settings, random, nowMs());
-        state.setVoterTieringLevels(() -> tieringLevels.levelsOf(voters, leaderId));
+        state.setVoterLevels(() -> peerLevels.levelsOf(voters, leaderId));
         bootstrap();
         List.copyOf(listeners).forEach(l -> l.onLeadershipGained(newTerm));
     }
@@ -570,21 +570,13 @@ public final class ControllerLoop implements StateMachine {
 
     @Override
     public boolean inspect(long index, byte[] content, boolean snapshot) {
-        List<MetadataRecord> records = parse(index, content).getRecordsList();
-        boolean levelOpen = securityLevel.inspect(index, records);
-        return history.inspect(index, records, snapshot) || levelOpen;
-    }
-
-    @Override
-    public boolean needsSnapshot() {
-        return tieringLevels.needsSnapshot();
+        return history.inspect(index, parse(index, content).getRecordsList(), snapshot);
     }
 
     @Override
     public byte[] snapshot() {
         return MetadataBatch.newBuilder()
-                .addAllRecords(tieringLevels.onSnapshot())
-                .addAllRecords(ImageRecords.snapshot(committed))
+                .addAllRecords(StoredRecords.write(committed.level(), ImageRecords.snapshot(committed)))
                 .addAllAnswered(deduplicator.snapshot())
                 .build()
                 .toByteArray();
@@ -598,9 +590,7 @@ public final class ControllerLoop implements StateMachine {
         committed = builder.build(index, entryTerm);
         standbyIndex = state == null ? PartitionIndex.of(committed) : null;
         history.applied(committed);
-        securityLevel.applied(committed);
-        tieringLevels.applied(committed);
-        tieringLevels.restored(batch.getRecordsList());
+        peerLevels.applied(committed);
         deduplicator.restore(batch.getAnsweredList());
         publisher.restored(committed);
         events.restored(index);

@@ -74,7 +74,6 @@ final class DisconnectedBrokerProbes {
         if (broker.equals(state.image().brokers().get(broker.id()))) {
             state.sessions()
                     .onRefused(
-                            state.image(),
                             broker.id(),
                             CauseCode.SESSION_CLOSED.because(
                                     "broker " + broker.id() + " has disconnected, and its host refuses connections"),

@@ -7,6 +7,8 @@ import io.odradek.wire.control.MetadataUpdate;
 import io.odradek.wire.control.SnapshotPart;
 import io.odradek.wire.control.metadata.MetadataBatch;
 import io.odradek.wire.control.metadata.MetadataRecord;
+import io.odradek.wire.upgrade.ReleaseLevels;
+import io.odradek.wire.upgrade.StoredRecords;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -68,7 +70,7 @@ final class MetadataPublisher {
                         .setChange(Change.newBuilder()
                                 .setOffset(image.offset())
                                 .setTerm(image.epoch())
-                                .addAllRecords(batch.getRecordsList())
+                                .addAllRecords(StoredRecords.write(image.level(), batch.getRecordsList()))
                                 .setTimestampMs(batch.getTimestampMs())
                                 .setCause(batch.getCause())
                                 .addAllDrainingBrokers(draining)
@@ -159,7 +161,7 @@ final class MetadataPublisher {
         List<List<MetadataRecord>> chunks = new ArrayList<>();
         List<MetadataRecord> chunk = new ArrayList<>();
         int bytes = 0;
-        for (MetadataRecord record : ImageRecords.snapshot(image)) {
+        for (MetadataRecord record : StoredRecords.write(image.level(), ImageRecords.snapshot(image))) {
             if (bytes > SNAPSHOT_PART_BYTES) {
                 chunks.add(chunk);
                 chunk = new ArrayList<>();
@@ -175,6 +177,7 @@ final class MetadataPublisher {
                     .setSnapshot(SnapshotPart.newBuilder()
                             .setOffset(image.offset())
                             .setTerm(image.epoch())
+                            .setRelease(ReleaseLevels.OF_CONTROLLER)
                             .setFirst(i == 0)
                             .setLast(i == chunks.size() - 1)
                             .addAllRecords(chunks.get(i)))

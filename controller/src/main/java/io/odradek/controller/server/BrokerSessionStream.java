@@ -103,7 +103,7 @@ final class BrokerSessionStream implements StreamObserver<SessionRequest> {
                         ControllerState.register(
                                 registration,
                                 request.getRegister().getHistoryIdsList(),
-                                request.getRegister().getTieredStorageVersion(),
+                                request.getRegister().getHasObjectStore(),
                                 request.getRegister().getRackRulesMap()),
                         decision -> decision.records().isEmpty()
                                 && !decision.reply().error().isError(),

@@ -9,7 +9,6 @@ import io.odradek.controller.image.AccessImage.ScramUser;
 import io.odradek.controller.image.ClusterImage;
 import java.util.Map;
 import java.util.function.BiFunction;
-import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
@@ -33,12 +32,8 @@ public record ControlAccess(
      *
      * @param committed the latest committed metadata on this node
      * @param leaderId the quorum leader, or -1 if unknown
-     * @param securityLegacy whether the cluster is known to be at {@code security.version} 0
      * @param initialUsers the users from {@code kafka-storage.sh format --add-scram}
      */
     public record ListenerContext(
-            Supplier<ClusterImage> committed,
-            IntSupplier leaderId,
-            BooleanSupplier securityLegacy,
-            Map<ScramUser, ScramCredential> initialUsers) {}
+            Supplier<ClusterImage> committed, IntSupplier leaderId, Map<ScramUser, ScramCredential> initialUsers) {}
 }

@@ -3,7 +3,6 @@ package io.odradek.controller.server;
 import io.grpc.ChannelCredentials;
 import io.grpc.netty.shaded.io.netty.channel.EventLoopGroup;
 import io.odradek.config.HostPort;
-import io.odradek.controller.image.ControllerLevel;
 import io.odradek.controller.runtime.BrokerLivenessMonitor;
 import io.odradek.log.shard.Shard;
 import io.odradek.raft.RaftMessage;
@@ -11,6 +10,7 @@ import io.odradek.raft.RaftStatus.Voter;
 import io.odradek.raft.RaftTransport;
 import io.odradek.wire.control.raft.RaftEnvelope;
 import io.odradek.wire.runtime.Names;
+import io.odradek.wire.upgrade.ReleaseLevels;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -137,10 +137,12 @@ public final class GrpcRaftTransport implements RaftTransport {
         return Set.copyOf(bootstrap.keySet());
     }
 
-    /** Whether the message is compatible with this node's metadata history id and feature levels. Thread-safe. */
+    /** Whether the message is compatible with this node's metadata history id and cluster level. Thread-safe. */
     boolean admits(RaftEnvelope envelope) {
         return livenessMonitor.history().admits(envelope)
-                && livenessMonitor.tieringLevels().admits(envelope.getFrom(), envelope.getTieredStorageVersion());
+                && livenessMonitor
+                        .peerLevels()
+                        .admits(envelope.getFrom(), ReleaseLevels.levelOfController(envelope.getRelease()));
     }
 
     /** Whether a stream that advertises {@code info} comes from this controller itself. */
@@ -164,7 +166,7 @@ public final class GrpcRaftTransport implements RaftTransport {
         } else if (link != null) {
             RaftEnvelope envelope = RaftMessageMapper.toProto(self.nodeId(), to, self.clusterId(), message).toBuilder()
                     .setHistoryId(livenessMonitor.history().id())
-                    .setTieredStorageVersion(ControllerLevel.CURRENT)
+                    .setRelease(ReleaseLevels.OF_CONTROLLER)
                     .build();
             if (link.send(envelope)) {
                 traffic.sent(message, envelope.getSerializedSize());

@@ -14,7 +14,7 @@ import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.ConfigResource;
 import io.odradek.controller.record.MetadataRecords;
 import io.odradek.controller.state.config.ConfigRules;
-import io.odradek.controller.state.config.RackRulesFeature;
+import io.odradek.controller.state.config.RackConfigRules;
 import io.odradek.controller.state.config.TieredTopicRules;
 import io.odradek.controller.state.context.ApiError;
 import io.odradek.controller.state.context.CommandContext;
@@ -116,7 +116,7 @@ public record AlterConfigs(List<Item> resources, boolean replaceAll, boolean val
                 for (String key : touched) {
                     ConfigRules.validateBroker(resource.name(), key, after.get(key));
                 }
-                records.addAll(RackRulesFeature.validate(context, draftBatch.image(), resource, after));
+                RackConfigRules.validate(draftBatch.image(), resource, after);
                 if (touched.stream().anyMatch(key -> key.startsWith(NetKeys.CONNECTIONS_PER_IP.name()))) {
                     rejectLockout(context, draftBatch, resource, after);
                 }

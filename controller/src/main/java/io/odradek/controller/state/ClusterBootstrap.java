@@ -7,19 +7,18 @@ import io.odradek.controller.image.AccessRecords;
 import io.odradek.controller.image.ConfigResource;
 import io.odradek.controller.image.ImageRecords;
 import io.odradek.controller.image.MetadataHistory;
-import io.odradek.controller.image.SecurityLevel;
 import io.odradek.controller.record.MetadataRecords;
-import io.odradek.controller.state.config.RackRulesFeature;
+import io.odradek.controller.state.config.RackConfigRules;
 import io.odradek.controller.state.context.CommandContext;
 import io.odradek.controller.state.context.Decision;
 import io.odradek.controller.state.context.MetadataBatchBuilder;
 import io.odradek.controller.state.topic.DeletedTopicRetention;
 import io.odradek.wire.control.metadata.MetadataBatch;
 import io.odradek.wire.control.metadata.MetadataRecord;
+import io.odradek.wire.upgrade.StoredRecords;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -50,6 +49,7 @@ final class ClusterBootstrap {
         Set<MetadataRecord> written = new HashSet<>(ImageRecords.snapshot(context.image()));
         try {
             return MetadataBatch.parseFrom(context.settings().imported()).getRecordsList().stream()
+                    .map(StoredRecords::read)
                     .filter(record -> !written.contains(record))
                     .toList();
         } catch (InvalidProtocolBufferException e) {
@@ -77,17 +77,15 @@ final class ClusterBootstrap {
         records.add(MetadataRecords.cluster(context.settings().clusterId()));
         records.add(MetadataHistory.record(
                 new UUID(context.random().nextLong(), context.random().nextLong())));
-        Map<String, Integer> features = new TreeMap<>(context.settings().features());
-        // Not a config, so that no file, present or missing, can give a new cluster the legacy behaviour.
-        features.put(SecurityLevel.FEATURE, SecurityLevel.STRICT);
-        features.forEach((name, level) -> records.add(ImageRecords.feature(name, level)));
+        new TreeMap<>(context.settings().features())
+                .forEach((name, level) -> records.add(ImageRecords.feature(name, level)));
         // Eligible leader replicas are correct only if all brokers and controllers use the same value, so it becomes a
         // cluster-wide dynamic config.
         String minIsr = Integer.toString(context.configs().minInsyncReplicas(""));
         records.add(MetadataRecords.config(ConfigResource.brokerDefault(), ReplicationKeys.MIN_INSYNC.name(), minIsr));
         records.addAll(DeletedTopicRetention.onBootstrap(context));
         records.addAll(
-                RackRulesFeature.asDefaults(RackKeys.rulesIn(context.settings().staticConfigs())));
+                RackConfigRules.asDefaults(RackKeys.rulesIn(context.settings().staticConfigs())));
         context.settings().users().forEach((user, credential) -> records.add(AccessRecords.scram(user, credential)));
         return Decision.of(records, true);
     }

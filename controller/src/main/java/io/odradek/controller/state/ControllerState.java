@@ -4,7 +4,6 @@ import io.odradek.controller.image.BrokerImage;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.ImageBuilder;
 import io.odradek.controller.image.ImageDelta;
-import io.odradek.controller.image.TieringImage;
 import io.odradek.controller.image.event.BatchCauses;
 import io.odradek.controller.image.event.Cause;
 import io.odradek.controller.image.event.CauseCode;
@@ -42,6 +41,9 @@ import io.odradek.controller.state.topic.CreatePartitions;
 import io.odradek.controller.state.topic.CreateTopics;
 import io.odradek.controller.state.topic.DeleteTopics;
 import io.odradek.wire.control.UsageReport;
+import io.odradek.wire.control.metadata.MetadataRecord;
+import io.odradek.wire.upgrade.RetiredFeatures;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -78,7 +80,7 @@ public final class ControllerState {
     private final Map<Integer, Long> changedAt = new HashMap<>();
 
     private ClusterImage image;
-    private Supplier<Map<Integer, OptionalInt>> voterTieringLevels = Map::of;
+    private Supplier<Map<Integer, OptionalInt>> voterLevels = Map::of;
 
     /** One controller operation. {@code nextOffset} is the offset that its batch would get. */
     @FunctionalInterface
@@ -106,16 +108,16 @@ public final class ControllerState {
         this.random = random;
         this.sessions = BrokerSessionTracker.forNewLeader(committed, settings.sessionTimeouts(), nowMs);
         this.index = index;
-        this.rackRules = new RackRuleReview(settings);
+        this.rackRules = new RackRuleReview(settings, image);
     }
 
     CommandContext context(long nowMs, long nextOffset) {
-        return new CommandContext(image, index, sessions, settings, random, nowMs, nextOffset, voterTieringLevels);
+        return new CommandContext(image, index, sessions, settings, random, nowMs, nextOffset, voterLevels);
     }
 
-    /** Sets the source of each voter's highest {@code tiered.storage.version}, which is empty while it is unknown. */
-    public void setVoterTieringLevels(Supplier<Map<Integer, OptionalInt>> levels) {
-        voterTieringLevels = levels;
+    /** Sets the source of each voter's highest cluster level, which is empty while it is unknown. */
+    public void setVoterLevels(Supplier<Map<Integer, OptionalInt>> levels) {
+        voterLevels = levels;
     }
 
     /** The image with all decisions so far, committed or not. */
@@ -133,9 +135,9 @@ public final class ControllerState {
 
     /** Adds the records that follow from those of {@code decision}, whichever command has made it. */
     public <R> Decision<R> completed(Decision<R> decision) {
-        return SchemaIdEpoch.onBatch(image, decision.records())
-                .map(decision::with)
-                .orElse(decision);
+        List<MetadataRecord> more = new ArrayList<>(RetiredFeatures.onBatch(image.features(), decision.records()));
+        SchemaIdEpoch.onBatch(image, decision.records()).ifPresent(more::add);
+        return more.isEmpty() ? decision : decision.with(more);
     }
 
     /**
@@ -213,20 +215,18 @@ public final class ControllerState {
      * @param histories the metadata history ids that the broker's partitions belong to
      */
     public static Command<BrokerRegistration.Reply> register(BrokerRegistration registration, List<String> histories) {
-        return register(registration, histories, 0);
+        return register(registration, histories, false);
     }
 
-    /** @param tieringLevel the highest {@code tiered.storage.version} that the broker supports */
     public static Command<BrokerRegistration.Reply> register(
-            BrokerRegistration registration, List<String> histories, int tieringLevel) {
-        return register(registration, histories, tieringLevel, Map.of());
+            BrokerRegistration registration, List<String> histories, boolean hasStore) {
+        return register(registration, histories, hasStore, Map.of());
     }
 
     /** @param rackRules those in the broker's {@code server.properties} */
     public static Command<BrokerRegistration.Reply> register(
-            BrokerRegistration registration, List<String> histories, int tieringLevel, Map<String, String> rackRules) {
-        return (state, now, next) ->
-                registration.decide(state.context(now, next), histories, tieringLevel >= TieringImage.LEVEL, rackRules);
+            BrokerRegistration registration, List<String> histories, boolean hasStore, Map<String, String> rackRules) {
+        return (state, now, next) -> registration.decide(state.context(now, next), histories, hasStore, rackRules);
     }
 
     public static Command<BrokerHeartbeat.Reply> heartbeat(BrokerHeartbeat heartbeat) {
@@ -432,7 +432,7 @@ public final class ControllerState {
     /** Decides which brokers probe which others. */
     public void assignWitnesses(long nowMs) {
         // With a leader preference, any replica may be elected for its rack.
-        Set<Integer> candidates = rackRules.isInUse(image) ? image.brokers().keySet() : index.preferredElectable();
+        Set<Integer> candidates = rackRules.isInUse() ? image.brokers().keySet() : index.preferredElectable();
         sessions.assignWitnesses(image, settings.autoLeaderRebalance() ? candidates : Set.of(), nowMs);
     }
 

@@ -20,9 +20,9 @@ import io.odradek.controller.state.context.ControllerSettings;
 import io.odradek.controller.state.replica.BrokerHeartbeat;
 import io.odradek.controller.state.replica.BrokerRegistration;
 import io.odradek.controller.state.topic.CreateTopics;
-import io.odradek.wire.api.BrokerFeature;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.control.metadata.MetadataBatch;
+import io.odradek.wire.upgrade.ReleaseLevels;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -85,7 +85,7 @@ final class ControllerLoopTest {
                 false,
                 List.of(),
                 Map.of(),
-                BrokerFeature.NAMES,
+                ReleaseLevels.OF_BROKER,
                 stream))));
         assertFalse(reply.error().isError());
         done(heartbeat(id, stream));

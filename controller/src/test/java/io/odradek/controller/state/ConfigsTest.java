@@ -61,14 +61,11 @@ final class ConfigsTest {
         assertTrue(error.message().contains("not a list"));
     }
 
-    /** They are stored in a form that nodes of the first release ignore; an unknown resource type would stop them. */
     @Test
     void groupsAndMetricsSubscriptionsCanBeConfiguredBeforeTheyExist() {
         ConfigResource group = ConfigResource.group("knit/32");
         ConfigResource metrics = new ConfigResource(ConfigResource.Type.CLIENT_METRICS, "all clients");
         harness.alterConfig(group, "consumer.session.timeout.ms", Kind.SET, " 50000");
-        var stored = harness.last.getFirst().getConfig();
-        assertEquals("4 32/knit/32", stored.getResourceType() + " " + stored.getResourceName());
         harness.alterConfig(metrics, "match", Kind.SET, "client_id = a.*");
         assertEquals(
                 Map.of("consumer.session.timeout.ms", "50000"), harness.image().configsOf(group));

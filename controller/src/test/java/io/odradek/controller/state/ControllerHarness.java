@@ -106,7 +106,7 @@ public final class ControllerHarness {
         batches = 0;
         @Nullable Command<R> next = command;
         while (true) {
-            Decision<R> decision = next.decide(state, nowMs, offset + 1);
+            Decision<R> decision = state.completed(next.decide(state, nowMs, offset + 1));
             commit(decision);
             next = ControllerState.continuation(decision);
             if (next == null) {
@@ -119,7 +119,7 @@ public final class ControllerHarness {
     public void runOneBatch(Command<?> command) {
         last = new ArrayList<>();
         batches = 0;
-        commit(command.decide(state, nowMs, offset + 1));
+        commit(state.completed(command.decide(state, nowMs, offset + 1)));
     }
 
     private void commit(Decision<?> decision) {
@@ -185,11 +185,11 @@ public final class ControllerHarness {
     }
 
     public BrokerRegistration.Reply register(BrokerRegistration registration) {
-        return register(registration, 0);
+        return register(registration, false);
     }
 
-    public BrokerRegistration.Reply register(BrokerRegistration registration, int tieringLevel) {
-        BrokerRegistration.Reply reply = run(ControllerState.register(registration, List.of(), tieringLevel));
+    public BrokerRegistration.Reply register(BrokerRegistration registration, boolean hasStore) {
+        BrokerRegistration.Reply reply = run(ControllerState.register(registration, List.of(), hasStore));
         if (!reply.error().isError()) {
             incarnations.put(registration.brokerId(), registration.incarnationId());
             streams.put(registration.brokerId(), registration.stream());

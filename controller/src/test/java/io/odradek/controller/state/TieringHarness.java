@@ -49,16 +49,16 @@ public final class TieringHarness {
     public TieringHarness(Map<String, String> staticConfigs) {
         controller = new ControllerHarness(staticConfigs);
         for (int id = 1; id <= 3; id++) {
-            assertEquals(ApiError.NONE, register(id, 1));
+            assertEquals(ApiError.NONE, register(id, true));
             controller.heartbeat(id);
         }
     }
 
     /** Registers a new process. */
-    public ApiError register(int id, int tieringLevel) {
+    public ApiError register(int id, boolean hasStore) {
         UUID incarnation = new UUID(8L << 12, controller.random.nextLong());
         return controller
-                .register(controller.registration(id, "", incarnation, -1), tieringLevel)
+                .register(controller.registration(id, "", incarnation, -1), hasStore)
                 .error();
     }
 

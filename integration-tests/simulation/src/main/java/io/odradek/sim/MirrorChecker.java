@@ -3,7 +3,6 @@ package io.odradek.sim;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.CoordinatorTopics;
 import io.odradek.controller.image.owner.ProducerIdRanges;
-import io.odradek.controller.image.owner.TopicOwners;
 import io.odradek.log.batch.LogRecord;
 import io.odradek.sim.check.ClusterChecker;
 import io.odradek.sim.check.ReplicaInspector;
@@ -253,7 +252,6 @@ final class MirrorChecker {
      * are not taken for duplicates, and a new producer gets another id.
      */
     static void noProducerIdCollides(MirrorSite site) {
-        boolean hasOwners = new TopicOwners(site.image()).isEnabled();
         for (SimPartition at :
                 List.of(new SimPartition(MirrorWorkload.PLAIN, 0), new SimPartition(MirrorWorkload.TRANSACTIONAL, 0))) {
             List<MirrorSite.Batch> batches = site.read(at.topic(), at.partition());
@@ -267,31 +265,26 @@ final class MirrorChecker {
             if (!ids.isEmpty()) {
                 long highest = ids.getLast();
                 require(
-                        hasOwners
-                                ? ProducerIdRanges.isOutsideOwn(site.image(), highest)
-                                : site.image().nextProducerId() > highest,
+                        ProducerIdRanges.isOutsideOwn(site.image(), highest),
                         "the next producer id may be %d",
                         highest);
             }
             // An id from a cluster's range has only one producer. Any other may have been assigned here before.
-            ids.stream()
-                    .filter(id -> !hasOwners || ProducerIdRanges.isUntagged(id))
-                    .max(Long::compare)
-                    .ifPresent(id -> {
-                        var result = site.produce(
-                                at.topic(),
-                                at.partition(),
-                                site.batch(1, null, PROBE).producer(id, (short) 0, 0),
-                                ErrorCode.INVALID_PRODUCER_EPOCH,
-                                ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER);
-                        require(
-                                result.errorCode() == 0 ? result.baseOffset() >= end : hasOwners,
-                                "a new producer with the id %d got %s in %s, which ended at %d",
-                                id,
-                                result,
-                                at,
-                                end);
-                    });
+            ids.stream().filter(ProducerIdRanges::isUntagged).max(Long::compare).ifPresent(id -> {
+                var result = site.produce(
+                        at.topic(),
+                        at.partition(),
+                        site.batch(1, null, PROBE).producer(id, (short) 0, 0),
+                        ErrorCode.INVALID_PRODUCER_EPOCH,
+                        ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER);
+                require(
+                        result.errorCode() != 0 || result.baseOffset() >= end,
+                        "a new producer with the id %d got %s in %s, which ended at %d",
+                        id,
+                        result,
+                        at,
+                        end);
+            });
         }
     }
 

@@ -1,11 +1,9 @@
 package io.odradek.sim;
 
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.odradek.controller.image.owner.TopicOwners;
 import io.odradek.sim.check.ClusterChecker.Violation;
 import io.odradek.sim.client.SimPartition;
 import io.odradek.sim.client.TransactionAttempt;
@@ -13,17 +11,14 @@ import io.odradek.sim.node.BugHooks;
 import io.odradek.sim.plant.PlantedMirrorBug;
 import io.odradek.testing.Seeds;
 import io.odradek.testing.VirtualTime;
-import io.odradek.wire.api.BrokerFeature;
 import io.odradek.wire.api.MirrorAction;
 import io.odradek.wire.api.MirrorState;
-import io.odradek.wire.control.SessionRequest;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Verifies that one scripted failover and failback exposes each {@link PlantedMirrorBug}, with any seed. */
 @VirtualTime
@@ -31,48 +26,24 @@ final class PlantedMirrorBugsTest {
     private static final int SEEDS = 2;
     private static final String ALL = ".*";
 
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void theScenarioPassesWithoutABug(boolean hasOwners) {
+    @Test
+    void theScenarioPassesWithoutABug() {
         Seeds.stream(SEEDS)
-                .forEach(seed ->
-                        assertDoesNotThrow(() -> run(seed, BugHooks.NONE, hasOwners), "-Dodradek.seed=" + seed));
+                .forEach(seed -> assertDoesNotThrow(() -> run(seed, BugHooks.NONE), "-Dodradek.seed=" + seed));
     }
 
     @ParameterizedTest
     @EnumSource
     void aCheckerDetectsTheBug(PlantedMirrorBug bug) {
-        boolean hasOwners =
-                bug != PlantedMirrorBug.PRODUCERS_ARE_KEPT && bug != PlantedMirrorBug.NEXT_PRODUCER_ID_IS_NOT_RAISED;
         Seeds.stream(SEEDS).forEach(seed -> {
-            var found = assertThrows(Violation.class, () -> run(seed, bug, hasOwners), "-Dodradek.seed=" + seed);
+            var found = assertThrows(Violation.class, () -> run(seed, bug), "-Dodradek.seed=" + seed);
             assertTrue(bug.explains(found.toString()), "-Dodradek.seed=" + seed + ": " + found);
         });
     }
 
-    /** The brokers register like those of a release without topic owners, so that mirror.version stays 1. */
-    private static BugHooks duringAnUpgrade(BugHooks bugs) {
-        return new BugHooks() {
-            @Override
-            public Object onMessageToController(int host, Object message) {
-                if (message instanceof SessionRequest request && request.hasRegister()) {
-                    List<String> features =
-                            new ArrayList<>(request.getRegister().getFeaturesList());
-                    features.remove(BrokerFeature.TOPIC_OWNERS.name());
-                    return request.toBuilder()
-                            .setRegister(request.getRegister().toBuilder()
-                                    .clearFeatures()
-                                    .addAllFeatures(features))
-                            .build();
-                }
-                return bugs.onMessageToController(host, message);
-            }
-        };
-    }
-
-    private static void run(long seed, BugHooks bugs, boolean hasOwners) {
+    private static void run(long seed, BugHooks bugs) {
         var random = new SplittableRandom(seed);
-        var world = new FaultFreeWorld(random, _ -> {}, hasOwners ? bugs : duringAnUpgrade(bugs));
+        var world = new FaultFreeWorld(random, _ -> {}, bugs);
         var a = new MirrorSite(world, random.split(), 0, Map.of());
         var b = new MirrorSite(world, random.split(), 1, Map.of());
         var faults = new MirrorFaults(world, random.split(), a, b);
@@ -102,10 +73,7 @@ final class PlantedMirrorBugsTest {
             var _ = site.produce(MirrorWorkload.PURGED, 0, site.batch(1, null, site.name));
         }
         faults.separate(false);
-        assertEquals(hasOwners, new TopicOwners(b.image()).isEnabled());
-        if (hasOwners) {
-            MirrorChecker.formerOwnerIsFenced(a);
-        }
+        MirrorChecker.formerOwnerIsFenced(a);
         a.createMirror(b, Map.of());
         a.alter(MirrorAction.START, ALL, true);
         a.run(2_000);

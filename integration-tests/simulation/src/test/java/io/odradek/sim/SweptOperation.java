@@ -10,7 +10,6 @@ import io.odradek.common.undelete.DeletedTopicAddress;
 import io.odradek.log.dir.ServedOffset;
 import io.odradek.log.io.Disk;
 import io.odradek.log.journal.Journal;
-import io.odradek.log.partition.DataFormat;
 import io.odradek.log.partition.FormatMigration;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -286,7 +285,7 @@ enum SweptOperation {
     }
 
     private static void leaveAsRelease3Does(Disk disk, Path directory) throws IOException {
-        DataFormat.change(disk, directory, new Journal(disk, directory), DataFormat.BASE);
+        new Journal(disk, directory).setVisible(false);
         disk.delete(directory.resolve(FormatMigration.FORMAT_FILE));
         disk.rename(directory.resolve(ServedOffset.COPY), directory.resolve(".served-offset.copy"));
         for (Path entry : disk.list(directory)) {

@@ -13,7 +13,7 @@ import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** The stored cluster of release 1 is at {@code security.version} 0, where earlier releases needed super users to enforce ACLs. */
+/** The stored cluster of release 1 is one in which earlier releases needed super users to enforce ACLs. */
 @ExtendWith(LogTails.class)
 @SideBySide
 final class SecurityLevelIT {

@@ -2,7 +2,6 @@ package io.odradek.it.released;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -12,6 +11,7 @@ import io.odradek.it.SideBySide;
 import io.odradek.it.Soak;
 import io.odradek.it.ToolCall;
 import io.odradek.it.cluster.Await;
+import io.odradek.it.cluster.ClusterSpec;
 import io.odradek.it.cluster.Distribution;
 import io.odradek.it.cluster.NodeProcess;
 import io.odradek.it.cluster.ProcessCluster;
@@ -20,28 +20,23 @@ import io.odradek.it.oracle.TopicReader;
 import io.odradek.it.oracle.Verdict;
 import io.odradek.tools.roll.RollingRestartCommand;
 import io.odradek.tools.storage.FeaturesCommand;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.common.config.ConfigResource;
-import org.apache.kafka.common.errors.InvalidRequestException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Upgrades a cluster of an earlier release, with that release's data, by {@code kafka-rolling-restart.sh} while clients
- * write. Old and new nodes replicate from each other, and no record is rejected, lost or duplicated. Then one node
- * returns to the previous release for a while, and all do after a crash. With
- * {@code -Dupgrade.back=true} it also rolls back and forward, and again after finalizing features.
+ * Upgrades a cluster of the previous release, with that release's data, by {@code kafka-rolling-restart.sh} while clients write. Old and new
+ * nodes replicate from each other, and no record is rejected, lost or duplicated. One node returns to the previous release for a while, and all
+ * do after a crash. Then the upgrade is finalized. With {@code -Dupgrade.back=true} it also rolls back and forward, and again after raising
+ * one of Kafka's features.
  */
 @ExtendWith(LogTails.class)
 @SideBySide
@@ -53,27 +48,9 @@ final class UpgradeIT {
 
     private static final Duration SOON = Duration.ofSeconds(60);
 
-    static List<StoredData> olderReleases() throws IOException {
-        return StoredData.all().stream()
-                .filter(data -> !data.equals(StoredData.previous()))
-                .toList();
-    }
-
     @Test
     void nodesAreUpgradedOneByOneWhileClientsWriteAndRead() throws Exception {
-        upgrade(StoredData.previous());
-    }
-
-    /** CI builds only the previous release. StoredDataIT opens the data of these. */
-    @Soak
-    @ParameterizedTest
-    @MethodSource("olderReleases")
-    void soAreThoseOfAnOlderRelease(StoredData release) throws Exception {
-        upgrade(release);
-    }
-
-    private static void upgrade(StoredData release) throws Exception {
-        boolean isPrevious = release.equals(StoredData.previous());
+        StoredData release = StoredData.previous();
         Distribution old = Releases.distribution(release.toString());
         try (var cluster = release.unpacked("upgrade-" + release, old)) {
             cluster.nodes().forEach(NodeProcess::start);
@@ -84,10 +61,10 @@ final class UpgradeIT {
                     var classic = new CommittingMember(client, "classic", "classic", TOPIC);
                     var consumer = new CommittingMember(client, "consumer", "consumer", TOPIC)) {
                 awaitMore(producer);
-                failuresStopTheRoll(cluster, release);
+                failuresStopTheRoll(cluster);
                 theDryRunFindsInvalidValues(cluster);
                 roll(cluster, Distribution.underTest(), producer);
-                if (isPrevious && !Boolean.getBoolean("upgrade.back")) {
+                if (!Boolean.getBoolean("upgrade.back")) {
                     NodeProcess node = cluster.node(KILLED);
                     node.kill();
                     node.install(old);
@@ -100,7 +77,7 @@ final class UpgradeIT {
                     node.start();
                     cluster.awaitWhole();
                 }
-                if (isPrevious && Boolean.getBoolean("upgrade.back")) {
+                if (Boolean.getBoolean("upgrade.back")) {
                     roll(cluster, old, producer);
                     roll(cluster, Distribution.underTest(), producer);
                     new ToolCall(new FeaturesCommand(), cluster, "upgrade", "--feature", "transaction.version=2")
@@ -131,9 +108,46 @@ final class UpgradeIT {
             missing.removeAll(upgraded);
             assertEquals(List.of(), missing, "what the release had stored");
             Repeat.isNoticed(cluster);
-            if (isPrevious) {
-                rollBackAfterACrash(cluster, old, upgraded);
-            }
+            rollBackAfterACrash(cluster, old, upgraded);
+            finalizeUpgrade(cluster, old);
+        }
+    }
+
+    private static void finalizeUpgrade(ProcessCluster cluster, Distribution old) throws Exception {
+        List<String> expected = Inventory.of(cluster);
+        cluster.nodes().forEach(node -> node.stop(SOON));
+        cluster.nodes().forEach(node -> node.install(Distribution.underTest()));
+        StoredDataIT.startAll(cluster);
+        new ToolCall(new FeaturesCommand(), cluster, "upgrade", "--feature", "odradek.version=1")
+                .result()
+                .ok();
+
+        NodeProcess node = cluster.node(KILLED);
+        node.stop(SOON);
+        node.install(old);
+        node.start();
+        node.awaitLog("odradek.version=1");
+        Await.until("the previous release exits", SOON, () -> !node.alive());
+        node.install(Distribution.underTest());
+        node.start();
+        cluster.awaitWhole();
+        StoredDataIT.assertSame(expected, Inventory.of(cluster));
+    }
+
+    /** CI builds only the previous release. */
+    @Soak
+    @Test
+    void aBrokerDoesNotJoinAnOlderRelease() throws Exception {
+        try (var cluster = ProcessCluster.formatted(
+                ClusterSpec.combined("upgrade-refused", 3), Releases.distribution("3551c4f"))) {
+            cluster.nodes().forEach(NodeProcess::start);
+            cluster.awaitWhole();
+            assertTrue(restart(cluster, "--dry-run").result().out().contains("runs 0.4.0 or earlier"));
+            NodeProcess node = cluster.node(1);
+            node.stop(SOON);
+            node.install(Distribution.underTest());
+            node.start();
+            node.awaitLog("This broker cannot join");
         }
     }
 
@@ -150,11 +164,11 @@ final class UpgradeIT {
         Repeat.isNoticed(cluster);
     }
 
-    private static void failuresStopTheRoll(ProcessCluster cluster, StoredData release) throws Exception {
+    private static void failuresStopTheRoll(ProcessCluster cluster) throws Exception {
         String plan =
                 restart(cluster, "--dry-run", "--command", "exit 1").result().ok();
         assertTrue(plan.lines().toList().get(3).contains("(active)"), plan);
-        assertEquals(release.isBeforeRelease3(), plan.contains("An upgrade to this version will tighten:"), plan);
+        assertFalse(plan.contains("This cluster"), plan);
         restart(cluster, "--nodes", "2", "--command", "exit 7").fails("status 7", "go on with --nodes 2");
         restart(cluster, "--command", "true", "--timeout-seconds", "1").fails("gave up");
     }
@@ -201,21 +215,12 @@ final class UpgradeIT {
         configureGroup(cluster, name);
     }
 
-    /** Sets a group config, which the earlier release does not support. Its nodes must keep running. */
+    /** Sets a group config, which the previous release stores in another form. */
     private static void configureGroup(ProcessCluster cluster, String group) throws Exception {
         var set = new ConfigEntry("consumer.session.timeout.ms", "50000");
         var resource = new ConfigResource(ConfigResource.Type.GROUP, group);
         var change = List.of(new AlterConfigOp(set, AlterConfigOp.OpType.SET));
-        try {
-            cluster.admin()
-                    .incrementalAlterConfigs(Map.of(resource, change))
-                    .all()
-                    .get();
-            System.out.println("UpgradeIT: " + group + " is configured");
-        } catch (ExecutionException e) {
-            // The active controller still runs the earlier release.
-            assertInstanceOf(InvalidRequestException.class, e.getCause());
-        }
+        cluster.admin().incrementalAlterConfigs(Map.of(resource, change)).all().get();
     }
 
     private static long committed(CommittingMember member) {

@@ -1,7 +1,6 @@
 package io.odradek.it.transfer;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -17,8 +16,8 @@ import io.odradek.tools.transfer.kraft.KraftSnapshotWriter;
 import io.odradek.tools.transfer.plan.MetadataRecordFactory;
 import io.odradek.wire.codec.Message;
 import io.odradek.wire.codec.WireWriter;
+import io.odradek.wire.control.metadata.DelegationTokenEntry;
 import io.odradek.wire.control.metadata.DelegationTokenRecord;
-import io.odradek.wire.control.metadata.FeatureRecord;
 import io.odradek.wire.control.metadata.MetadataRecord;
 import io.odradek.wire.kraft.KraftAbortTransaction;
 import io.odradek.wire.kraft.KraftBeginTransaction;
@@ -26,10 +25,7 @@ import io.odradek.wire.kraft.KraftConfig;
 import io.odradek.wire.kraft.KraftEndTransaction;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Base64;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -126,35 +122,12 @@ final class KraftLogTest {
                 .setExpiryMs(2)
                 .build();
         List<MetadataRecord> records = List.of(
-                MetadataRecordFactory.config(
-                        MetadataRecordFactory.BROKER, "32/a/group", "consumer.session.timeout.ms", "50000"),
-                MetadataRecordFactory.config(
-                        MetadataRecordFactory.BROKER,
-                        "delegation-token/id",
-                        "token",
-                        Base64.getEncoder().encodeToString(token.toByteArray())));
+                MetadataRecordFactory.config(32, "a/group", "consumer.session.timeout.ms", "50000"),
+                MetadataRecord.newBuilder()
+                        .setDelegationToken(
+                                DelegationTokenEntry.newBuilder().setId("id").setValue(token))
+                        .build());
         KraftSnapshotWriter.write(new NioDisk(), directory, records, null);
         assertEquals(records, read());
-    }
-
-    @Test
-    void theSecurityAndStorageLevelsAreNotExported() throws IOException {
-        KraftSnapshotWriter.write(
-                new NioDisk(),
-                directory,
-                List.of(feature("group.version"), feature("security.version"), feature("storage.version")),
-                null);
-        try (var files = Files.list(directory)) {
-            String bytes = Files.readString(files.findFirst().orElseThrow(), StandardCharsets.ISO_8859_1);
-            assertTrue(bytes.contains("group.version"));
-            assertFalse(bytes.contains("security.version"));
-            assertFalse(bytes.contains("storage.version"));
-        }
-    }
-
-    private static MetadataRecord feature(String name) {
-        return MetadataRecord.newBuilder()
-                .setFeature(FeatureRecord.newBuilder().setName(name).setLevel(1))
-                .build();
     }
 }

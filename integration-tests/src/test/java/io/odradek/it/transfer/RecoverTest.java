@@ -15,11 +15,14 @@ import io.odradek.controller.image.AccessImage;
 import io.odradek.controller.image.AccessRecords;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.ConfigResource;
+import io.odradek.controller.image.DelegationToken;
 import io.odradek.controller.image.DeletedTopic;
 import io.odradek.controller.image.DeletedTopicRecords;
 import io.odradek.controller.image.PartitionImage;
+import io.odradek.controller.image.Principal;
 import io.odradek.controller.image.TieringImage;
 import io.odradek.controller.image.TieringRecords;
+import io.odradek.controller.image.TokenRecords;
 import io.odradek.controller.image.tiering.BackupPin;
 import io.odradek.controller.image.tiering.RemoteLogHead;
 import io.odradek.controller.record.MetadataRecords;
@@ -302,8 +305,8 @@ final class RecoverTest {
     @Test
     void outdatedMetadataGrantsNoAccessUnlessItIsTrusted() throws IOException {
         var acl = new AccessImage.Acl(2, "t", 3, "User:anna", "*", 3, 3);
-        MetadataRecord token =
-                MetadataRecordFactory.config(MetadataRecordFactory.BROKER, "delegation-token/a", "token", "");
+        MetadataRecord token = TokenRecords.token(
+                "a", new DelegationToken(Principal.of("User:anna"), Principal.of("User:anna"), List.of(), 1, 3, 2));
         three.metadataLog(
                 HISTORY,
                 20,
@@ -320,7 +323,7 @@ final class RecoverTest {
 
         assertOutput(recover(all, ALL, "--accept-loss"), 0, "--remove --deny-principal 'User:*'");
         assertEquals(Map.of(), image().access().credentials());
-        assertTrue(stored().getRecordsList().stream().noneMatch(MetadataRecordFactory::isToken));
+        assertTrue(stored().getRecordsList().stream().noneMatch(MetadataRecord::hasDelegationToken));
         assertTrue(image().access().acls().containsValue(new AccessImage.Acl(2, "*", 3, "User:*", "*", 2, 2)));
         assertEquals(7, image().access().acls().size(), "hers, and one for each type of resource");
         assertEquals("compact", configs("_schemas").get("cleanup.policy"));
@@ -328,7 +331,7 @@ final class RecoverTest {
         assertOutput(recover(all, ALL, "--trust-metadata"), 0, "Node 1 is recovered");
         assertEquals(List.of(acl), List.copyOf(image().access().acls().values()));
         assertEquals(1, image().access().credentials().size());
-        assertTrue(stored().getRecordsList().stream().anyMatch(MetadataRecordFactory::isToken));
+        assertTrue(stored().getRecordsList().stream().anyMatch(MetadataRecord::hasDelegationToken));
         assertEquals(Map.of("retention.ms", "1000"), configs("t"));
     }
 
@@ -426,7 +429,7 @@ final class RecoverTest {
         assertEquals(SUSPENDED, configs("t"));
         assertEquals(List.of(3), partition("u", 0).eligibleLeaderReplicas());
         assertEquals(6, image.access().acls().size());
-        assertEquals(1, image.features().get("security.version"));
+        assertEquals(1, image.level());
         assertEquals("2", image.configsOf(ConfigResource.brokerDefault()).get("min.insync.replicas"));
     }
 
@@ -446,10 +449,8 @@ final class RecoverTest {
         one.metadataCopy(
                 30,
                 metadata(live.topics().values().stream()
-                        .flatMap(topic ->
-                                DeletedTopicRecords.retain(
-                                        live, topic, TopicReadersRecord.getDefaultInstance(), 5, 6, 7)
-                                        .stream())
+                        .map(topic -> DeletedTopicRecords.retain(
+                                live, topic, TopicReadersRecord.getDefaultInstance(), 5, 6, 7))
                         .toList()));
         one.log("a/deleted-0", "deleted", 1000, 3);
         one.log("a/renamed-0", "restored", 1000, 3, 5);

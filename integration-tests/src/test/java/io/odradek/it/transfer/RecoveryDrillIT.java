@@ -12,6 +12,7 @@ import io.odradek.it.cluster.Await;
 import io.odradek.it.cluster.ClusterSpec;
 import io.odradek.it.cluster.NodeProcess;
 import io.odradek.it.cluster.ProcessCluster;
+import io.odradek.it.cluster.Tools;
 import io.odradek.log.dir.RecoveryFiles;
 import io.odradek.log.dir.ReplicaFolder;
 import io.odradek.log.io.NioDisk;

@@ -10,11 +10,10 @@ import java.util.Map;
 
 /**
  * The version of a log directory's files, stored in {@link FormatMigration#FORMAT_FILE}. A release refuses a higher one than it
- * knows. Above 4, only the feature level {@code storage.version} changes it, so that a rollback needs no conversion until an operator
- * raises that level. All methods block.
+ * knows. All methods block.
  */
 public final class DataFormat {
-    /** That of 0.4.0, and of feature level 0. */
+    /** That of 0.4.0. */
     public static final int BASE = 4;
 
     /** The journal has a visible name. */
@@ -37,18 +36,14 @@ public final class DataFormat {
     }
 
     /**
-     * Raises or lowers the format of a directory, which may be in use. The stored number is never below what the files need.
-     * A directory whose conversion to {@link #BASE} is incomplete is not raised.
+     * Raises the format of a directory, which may be in use. The stored number is never below what the files need. A directory whose
+     * conversion to {@link #BASE} is incomplete is not raised.
      */
-    public static void change(Disk disk, Path directory, Journal journal, int wanted) throws IOException {
-        long found = read(disk, directory);
-        int format = disk.exists(directory.resolve(FormatMigration.FORMAT_FILE)) ? wanted : BASE;
-        if (format > found) {
-            write(disk, directory, format);
+    public static void raise(Disk disk, Path directory, Journal journal) throws IOException {
+        boolean converted = disk.exists(directory.resolve(FormatMigration.FORMAT_FILE));
+        if (converted && read(disk, directory) < LATEST) {
+            write(disk, directory, LATEST);
         }
-        journal.setVisible(format >= LATEST);
-        if (format < found) {
-            write(disk, directory, format);
-        }
+        journal.setVisible(converted);
     }
 }

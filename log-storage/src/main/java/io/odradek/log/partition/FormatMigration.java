@@ -69,7 +69,7 @@ public final class FormatMigration {
         long format = DataFormat.read(disk, directory);
         if (format > DataFormat.LATEST) {
             throw new IOException(("%s has data format %d, but this release supports only formats up to %d; start the"
-                            + " release that wrote it, and lower the feature storage.version")
+                            + " release that wrote it")
                     .formatted(directory, format, DataFormat.LATEST));
         }
         return disk.exists(file);

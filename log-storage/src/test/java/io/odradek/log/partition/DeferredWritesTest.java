@@ -283,25 +283,23 @@ final class DeferredWritesTest {
     @Test
     void theFormatChangesWhileTheJournalIsInUseAndNeverUnderstatesItsName() throws IOException {
         new FormatMigration(disk, ROOT).finish();
-        for (int format : List.of(5, 4)) {
-            appendToJournal(2);
-            boolean finished = false;
-            for (int n = 0; !finished; n++) {
-                SimDisk copy = disk.copy(new SplittableRandom(n));
-                copy.crashAtOperation(copy.operations() + n + 1);
-                try {
-                    DataFormat.change(copy, ROOT, new Journal(copy, ROOT), format);
-                    finished = true;
-                } catch (SimulatedCrash _) {
-                    copy.crash();
-                    assertTrue(DataFormat.read(copy, ROOT) == 5 || copy.exists(ROOT.resolve(".journal")));
-                }
+        appendToJournal(2);
+        boolean finished = false;
+        for (int n = 0; !finished; n++) {
+            SimDisk copy = disk.copy(new SplittableRandom(n));
+            copy.crashAtOperation(copy.operations() + n + 1);
+            try {
+                DataFormat.raise(copy, ROOT, new Journal(copy, ROOT));
+                finished = true;
+            } catch (SimulatedCrash _) {
+                copy.crash();
+                assertTrue(DataFormat.read(copy, ROOT) == 5 || copy.exists(ROOT.resolve(".journal")));
             }
-            DataFormat.change(disk, ROOT, journal, format);
-            assertEquals(format, DataFormat.read(disk, ROOT));
-            assertEquals(format == 5, disk.exists(ROOT.resolve("journal")));
-            assertEquals(format == 4, disk.exists(ROOT.resolve(".journal")));
         }
+        DataFormat.raise(disk, ROOT, journal);
+        assertEquals(5, DataFormat.read(disk, ROOT));
+        assertTrue(disk.exists(ROOT.resolve("journal")));
+        assertFalse(disk.exists(ROOT.resolve(".journal")));
         disk.crash();
         restart();
         assertComplete();

@@ -23,10 +23,9 @@ final class SnapshotPolicy {
         appliedBytes += bytes;
     }
 
-    /** @param requested whether the state machine needs one now */
-    boolean isDue(long nowNanos, boolean requested) {
+    boolean isDue(long nowNanos) {
         boolean expired = nowNanos - lastNanos >= TimeUnit.MILLISECONDS.toNanos(limits.ageMs());
-        return !running && appliedBytes > 0 && (appliedBytes >= limits.logBytes() || expired || requested);
+        return !running && appliedBytes > 0 && (appliedBytes >= limits.logBytes() || expired);
     }
 
     void began(long nowNanos) {

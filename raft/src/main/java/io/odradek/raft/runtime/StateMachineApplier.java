@@ -192,7 +192,7 @@ final class StateMachineApplier {
     }
 
     private void snapshotIfDue() {
-        if (busy() || !policy.isDue(shard.nanoTime(), machine.needsSnapshot())) {
+        if (busy() || !policy.isDue(shard.nanoTime())) {
             return;
         }
         policy.began(shard.nanoTime());

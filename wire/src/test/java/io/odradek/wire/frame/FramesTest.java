@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.wire.api.ApiKey;
+import io.odradek.wire.api.BrokerTokens;
 import io.odradek.wire.codec.ByteRecords;
 import io.odradek.wire.codec.MalformedMessageException;
 import io.odradek.wire.codec.RecordData;
@@ -14,8 +15,6 @@ import io.odradek.wire.codec.Response;
 import io.odradek.wire.codec.UnsupportedVersionException;
 import io.odradek.wire.codec.WireReader;
 import io.odradek.wire.codec.WireWriter;
-import io.odradek.wire.compat.BrokerTokens;
-import io.odradek.wire.compat.IncarnationIds;
 import io.odradek.wire.message.ApiVersionsResponse;
 import io.odradek.wire.message.FetchRequest;
 import io.odradek.wire.message.FetchResponse;
@@ -263,12 +262,10 @@ final class FramesTest {
     }
 
     @Test
-    void aBrokersTokenTravelsInTheHeaderOrInTheClientIdOfAnEarlierRelease() {
-        UUID token = BrokerTokens.of(2, IncarnationIds.of(new UUID(7, 9)));
+    void aBrokersTokenTravelsOnlyInTheHeader() {
+        UUID token = BrokerTokens.of(new UUID(7, 9));
         assertEquals(token, received(new OutFrame.Identity("any", token)));
-        assertEquals(token, received(new OutFrame.Identity("broker-incarnation-2-" + token)));
-        assertEquals(BrokerTokens.of(2, UUID.randomUUID()), received(new OutFrame.Identity("broker-2-fetcher")));
-        for (String client : List.of("", "broker-2", "broker-incarnation-2-x", "broker-99999999999999999999-fetcher")) {
+        for (String client : List.of("", "broker-2", "broker-2-fetcher", "broker-incarnation-2-" + token)) {
             assertNull(received(new OutFrame.Identity(client)), client);
         }
     }

@@ -211,7 +211,6 @@ final class MirrorAdmin {
                         || (withSchemas && topic.name().equals(SchemasTopic.NAME)))
                 .sorted(Comparator.comparing(TopicImage::name))
                 .toList();
-        StopRequests.requireSupport(options, image);
         ChangePhase.Builder change = ChangePhase.newBuilder()
                 .setAction(action)
                 .setStop(options)

@@ -1,8 +1,6 @@
 package io.odradek.broker.mirror;
 
 import io.odradek.broker.mirror.host.MirrorException;
-import io.odradek.controller.image.ClusterImage;
-import io.odradek.controller.image.owner.TopicOwners;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.api.LeftBehind;
 import io.odradek.wire.api.MirrorAction;
@@ -57,13 +55,6 @@ final class StopRequests {
             return ChangePhase.Action.STOP;
         }
         return request.keepAllRecords() ? ChangePhase.Action.FAIL_OVER_WITH_ALL_RECORDS : ChangePhase.Action.FAIL_OVER;
-    }
-
-    /** A controller of an earlier release would drop the options. It cannot be active at this level. */
-    static void requireSupport(StopOptions options, ClusterImage image) {
-        require(
-                new TopicOwners(image).isEnabled() || options.equals(StopOptions.getDefaultInstance()),
-                "These options need mirror.version 2: upgrade all nodes, and run kafka-features.sh upgrade --feature mirror.version=2.");
     }
 
     private static void require(boolean holds, String otherwise) {

@@ -12,7 +12,6 @@ import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.codec.ByteRecords;
 import io.odradek.wire.codec.Limits;
 import io.odradek.wire.codec.RecordData;
-import io.odradek.wire.compat.CompactionProgress;
 import io.odradek.wire.message.FetchResponse;
 import io.odradek.wire.message.FetchResponse.FetchableTopicResponse;
 import io.odradek.wire.message.FetchResponse.PartitionData;
@@ -159,7 +158,7 @@ final class FetchResponseBuilder {
 
     /** Adds the one that this kind of client needs. */
     private PartitionData.Builder withOwnOffset(PartitionData.Builder data, long lastStable, long compacted) {
-        return call.follower() < 0 ? data.lastStableOffset(lastStable) : CompactionProgress.with(data, compacted);
+        return call.follower() < 0 ? data.lastStableOffset(lastStable) : data.cleanedByAllOffset(compacted);
     }
 
     private void add(FetchSessionPartition partition, PartitionData.Builder data) {

@@ -3,7 +3,6 @@ package io.odradek.broker.fetch;
 import io.odradek.broker.replica.ShardReplicas;
 import io.odradek.broker.replica.request.FetchWatch;
 import io.odradek.broker.replica.request.PartitionReadResult;
-import io.odradek.wire.compat.CompactionProgress;
 import io.odradek.wire.message.FetchRequest;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -83,8 +82,8 @@ final class FollowerFetchSession extends FetchSession {
             if (!starts) {
                 replicas.followerProgress(watch, epoch, fetched.fetchOffset(), fetched.flushedOffset());
             }
-            if (CompactionProgress.of(fetched) > 0) {
-                replicas.followerCleanedTo(watch, epoch, CompactionProgress.of(fetched));
+            if (fetched.cleanedOffset() > 0) {
+                replicas.followerCleanedTo(watch, epoch, fetched.cleanedOffset());
             }
             // A recall from the bucket can lower it to 0; the follower then starts its fetch again.
             if (fetched.logStartOffset() >= (starts ? 0 : 1)) {

@@ -5,7 +5,7 @@ import io.odradek.wire.message.FetchRequest;
 /**
  * How many of a follower's fetch requests the leader may keep waiting. It is one less than the follower's in-flight
  * limit, so that the follower can always report a completed fsync. Each request carries it in the tagged field
- * {@code MaxParkedFetches}. Earlier releases neither send nor read it, and use {@link #DEFAULT}.
+ * {@code MaxParkedFetches}.
  */
 public final class ParkedFetchLimit {
     public static final int DEFAULT = FetchRequest.builder().build().maxParkedFetches();

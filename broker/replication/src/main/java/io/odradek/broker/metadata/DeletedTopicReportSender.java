@@ -17,7 +17,7 @@ public final class DeletedTopicReportSender {
     }
 
     /**
-     * @param callback called on any thread; with UNSUPPORTED_VERSION if the controller runs an earlier release
+     * @param callback called on any thread
      */
     public void send(DeletedTopicReport report, Consumer<ErrorCode> callback) {
         ForwardRequest request = ForwardRequest.newBuilder()

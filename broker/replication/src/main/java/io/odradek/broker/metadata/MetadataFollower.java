@@ -1,6 +1,7 @@
 package io.odradek.broker.metadata;
 
 import io.odradek.common.history.HistorySink;
+import io.odradek.controller.image.BrokerImage;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.ImageBuilder;
 import io.odradek.controller.image.ImageDelta;
@@ -12,6 +13,8 @@ import io.odradek.wire.control.MetadataRequest;
 import io.odradek.wire.control.MetadataUpdate;
 import io.odradek.wire.control.SnapshotPart;
 import io.odradek.wire.control.metadata.MetadataRecord;
+import io.odradek.wire.upgrade.ReleaseLevels;
+import io.odradek.wire.upgrade.StoredRecords;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -151,13 +154,16 @@ public final class MetadataFollower implements ControlTransport.StreamListener<M
         if (builder == null) {
             throw new IllegalStateException("Received part of a metadata snapshot without its first part");
         }
-        builder.replay(knownRecords(part.getRecordsList()));
+        builder.replay(StoredRecords.read(part.getRecordsList()));
         if (part.getLast()) {
             snapshot = null;
             ClusterImage before = view.current();
             if (part.getOffset() > before.offset()) {
                 ClusterImage after = builder.build(part.getOffset(), part.getTerm());
                 requireSameHistory(before, after);
+                if (part.getRelease() < ReleaseLevels.OF_CONTROLLER) {
+                    requireCompatibleBrokers(after);
+                }
                 LOG.info("Loaded metadata as of offset {}.", part.getOffset());
                 view.publish(ImageDelta.between(before, after));
                 events.recordMetadataSnapshot(after.offset());
@@ -174,14 +180,18 @@ public final class MetadataFollower implements ControlTransport.StreamListener<M
         }
     }
 
-    /** Filters out the records that this version does not know. */
-    private static List<MetadataRecord> knownRecords(List<MetadataRecord> records) {
-        if (records.stream().allMatch(ImageBuilder::isKnownRecord)) {
-            return records;
+    /** A controller of this release admits no others, and soon fences those that ran before all nodes were stopped. */
+    private static void requireCompatibleBrokers(ClusterImage image) {
+        List<Integer> outdated = image.brokers().values().stream()
+                .filter(broker -> !broker.fenced() && broker.level() == ReleaseLevels.NO_LEVEL)
+                .map(BrokerImage::id)
+                .sorted()
+                .toList();
+        if (!outdated.isEmpty()) {
+            throw new RegistrationRefusedException(
+                    "This broker cannot join, because the brokers %s run 0.4.0 or earlier. %s"
+                            .formatted(outdated, ReleaseLevels.HOW_TO_UPGRADE));
         }
-        LOG.warn("The metadata log holds records that this version does not know; upgrade this broker"
-                + " to the version of the active controller.");
-        return records.stream().filter(ImageBuilder::isKnownRecord).toList();
     }
 
     private void applyChange(Change change) {
@@ -189,12 +199,13 @@ public final class MetadataFollower implements ControlTransport.StreamListener<M
         if (change.getOffset() <= before.offset()) {
             return;
         }
-        ImageBuilder builder = new ImageBuilder(before).replay(knownRecords(change.getRecordsList()));
+        List<MetadataRecord> records = StoredRecords.read(change.getRecordsList());
+        ImageBuilder builder = new ImageBuilder(before).replay(records);
         ClusterImage after = builder.build(change.getOffset(), change.getTerm());
         view.addDraining(change.getOffset(), change.getDrainingBrokersList());
         view.publish(builder.delta(after));
-        events.recordMetadata(MetadataEvents.change(
-                before, after, change.getRecordsList(), change.getCause(), change.getTimestampMs()));
+        events.recordMetadata(
+                MetadataEvents.change(before, after, records, change.getCause(), change.getTimestampMs()));
         if (change.getAwaited()) {
             view.notifyAckRequested();
         }

@@ -51,11 +51,9 @@ public final class MetadataView {
     /**
      * Forgets the draining brokers that were fenced or had a live session at {@code offset}, unless that is older than
      * what made them draining, or newer than this view, which may not show them as fenced yet.
-     *
-     * @param offset 0 from a controller of release 1, which drains no broker
      */
     void retainDraining(long offset, List<Integer> absent) {
-        boolean applies = offset == 0 || (offset >= drainingOffset && offset <= current.offset());
+        boolean applies = offset >= drainingOffset && offset <= current.offset();
         if (applies && !draining.isEmpty()) {
             setDraining(draining.stream().filter(absent::contains));
         }

@@ -2,15 +2,14 @@ package io.odradek.broker.metadata;
 
 import io.odradek.controller.image.BrokerImage;
 import io.odradek.controller.image.ServedOffsetCodec;
-import io.odradek.controller.image.TieringImage;
 import io.odradek.controller.image.Uuids;
-import io.odradek.wire.api.BrokerFeature;
 import io.odradek.wire.control.Goodbye;
 import io.odradek.wire.control.Heartbeat;
 import io.odradek.wire.control.Register;
 import io.odradek.wire.control.SessionRequest;
 import io.odradek.wire.control.UsageReport;
 import io.odradek.wire.control.metadata.Endpoint;
+import io.odradek.wire.upgrade.ReleaseLevels;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -64,8 +63,8 @@ final class SessionRequestFactory {
                 .setUncleanShutdown(!settings.uncleanLogDirs().isEmpty() && brokerEpoch == NO_EPOCH)
                 .addAllUncleanLogDirs(Uuids.toProto(settings.uncleanLogDirs()))
                 .addAllHistoryIds(servedOffsetStore.histories())
-                .setTieredStorageVersion(settings.hasObjectStore() ? TieringImage.LEVEL : 0)
-                .addAllFeatures(BrokerFeature.NAMES)
+                .setHasObjectStore(settings.hasObjectStore())
+                .addAllFeatures(ReleaseLevels.OF_BROKER)
                 .putAllRackRules(settings.rackRules())
                 .setOpenWithoutAcls(settings.openWithoutAcls())
                 .setPreviousBrokerEpoch(brokerEpoch);

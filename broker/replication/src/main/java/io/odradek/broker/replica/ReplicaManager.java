@@ -483,7 +483,7 @@ public final class ReplicaManager implements MetadataListener {
      *     after startup
      */
     private void applyDelta(ClusterImage newImage, ImageDelta delta, boolean incremental) {
-        store.formats().onMetadata(newImage);
+        store.formats().onMetadata();
         calls.setImage(newImage);
         int self = settings.rules().brokerId();
         if (PartitionUpdateCollector.changesBrokerConfigs(delta, self)) {

@@ -7,7 +7,7 @@ import io.odradek.broker.net.handler.RequestContext;
 import io.odradek.broker.net.handler.Responder;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.FeatureLevels;
-import io.odradek.controller.image.GatedFeature;
+import io.odradek.controller.image.TieringImage;
 import io.odradek.wire.api.ApiKey;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.codec.Response;
@@ -100,6 +100,7 @@ public final class ApiVersionsHandler implements ApiHandler<ApiVersionsRequest> 
                         .toList())
                 .finalizedFeaturesEpoch(image.offset())
                 .finalizedFeatures(image.features().entrySet().stream()
+                        .filter(e -> FeatureLevels.SUPPORTED.containsKey(e.getKey()))
                         .map(e -> new FinalizedFeatureKey(
                                 e.getKey(),
                                 e.getValue().shortValue(),
@@ -137,15 +138,13 @@ public final class ApiVersionsHandler implements ApiHandler<ApiVersionsRequest> 
                         e.getValue().max()))
                 .toList();
 
-        /** A gated feature is listed only while it is on; tiered storage also if some broker has an object store. */
+        /** Tiered storage is listed only while it is on, or some broker has an object store. */
         static List<Range> of(ClusterImage image) {
-            boolean hasStore = !image.tiering().supportingBrokers().isEmpty();
-            List<String> hidden = Stream.of(GatedFeature.values())
-                    .filter(gated -> gated.level() == 1)
-                    .filter(gated -> !gated.isEnabled(image) && !(gated == GatedFeature.TIERED_STORAGE && hasStore))
-                    .map(GatedFeature::feature)
+            boolean tiering = FeatureLevels.hasTieredStorage(image)
+                    || !image.tiering().supportingBrokers().isEmpty();
+            return ALL.stream()
+                    .filter(range -> tiering || !range.name().equals(TieringImage.FEATURE))
                     .toList();
-            return ALL.stream().filter(range -> !hidden.contains(range.name())).toList();
         }
     }
 }

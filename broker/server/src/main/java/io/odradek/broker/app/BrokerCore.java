@@ -97,13 +97,13 @@ import io.odradek.controller.image.config.TopicConfigs;
 import io.odradek.log.io.Disk;
 import io.odradek.log.shard.Shard;
 import io.odradek.wire.api.ApiKey;
-import io.odradek.wire.compat.BrokerTokens;
-import io.odradek.wire.compat.IncarnationIds;
+import io.odradek.wire.api.BrokerTokens;
 import io.odradek.wire.coordinator.CoordinatorRecord;
 import io.odradek.wire.frame.OutFrame;
 import io.odradek.wire.message.CreateTopicsRequest;
 import io.odradek.wire.message.ProbeBrokerRequest;
 import io.odradek.wire.message.ProbeBrokerResponse;
+import io.odradek.wire.upgrade.ReleaseLevels;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -205,10 +205,9 @@ public final class BrokerCore {
         this.plan = plan;
         this.identity = identity;
         this.env = env;
-        this.incarnationId = IncarnationIds.of(KafkaUuid.random(env.random()));
-        UUID token = BrokerTokens.of(plan.nodeId(), incarnationId);
+        this.incarnationId = ReleaseLevels.incarnationId(KafkaUuid.random(env.random()));
         this.peers = new VerifyingPeerTransport(env.peers(), identity.clusterId())
-                .as(new OutFrame.Identity(BrokerTokens.clientId(plan.nodeId(), token), token));
+                .as(new OutFrame.Identity("broker-" + plan.nodeId(), BrokerTokens.of(incarnationId)));
         this.metadataFollower = new MetadataFollower(
                 env.control(),
                 env.transport(),

@@ -13,7 +13,6 @@ import io.odradek.broker.app.security.SaslFactory;
 import io.odradek.broker.app.startup.HostProbe;
 import io.odradek.broker.app.startup.NodeDirectories;
 import io.odradek.broker.app.startup.StartupException;
-import io.odradek.broker.compat.EarlierReleases;
 import io.odradek.broker.history.HistoryHandler;
 import io.odradek.broker.metadata.GrpcControlTransport;
 import io.odradek.broker.metrics.DiskMetrics;
@@ -36,6 +35,7 @@ import io.odradek.broker.schemas.runtime.SchemaClassLoader;
 import io.odradek.broker.schemas.runtime.SchemaModules;
 import io.odradek.broker.schemas.security.BrokerSecurity;
 import io.odradek.broker.schemas.security.KafkaListener;
+import io.odradek.broker.schemas.security.ProxyMetadataHandler;
 import io.odradek.broker.validation.SchemaValidation;
 import io.odradek.broker.validation.SchemaValidation.ValidationLimits;
 import io.odradek.common.history.HistorySink;
@@ -237,7 +237,7 @@ final class BrokerRole implements AutoCloseable {
             HandlerRegistry authorized =
                     AuthorizerSetup.forBroker(config, plan, identity.isBroker(), core.view(), handlers);
             quotas = new ClientQuotaManager(core.view(), quotaTrackers(config), System::nanoTime);
-            open(QuotaEnforcingHandler.around(EarlierReleases.around(authorized, plan.nodeId(), core.view()), quotas));
+            open(QuotaEnforcingHandler.around(ProxyMetadataHandler.around(authorized), quotas));
         } catch (IOException e) {
             stopThreads();
             throw new StartupException(String.valueOf(e.getMessage()), e);

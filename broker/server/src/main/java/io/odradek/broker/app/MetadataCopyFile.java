@@ -10,6 +10,7 @@ import io.odradek.log.io.Disk;
 import io.odradek.log.io.DiskFile;
 import io.odradek.wire.control.metadata.MetadataRecord;
 import io.odradek.wire.control.recovery.MetadataCopy;
+import io.odradek.wire.upgrade.StoredRecords;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -56,7 +57,9 @@ final class MetadataCopyFile {
                 .setOffset(image.offset());
         for (Iterable<MetadataRecord> part : ImageRecords.snapshotParts(image)) {
             for (MetadataRecord record : part) {
-                SecretRecords.describe(record).ifPresentOrElse(chunk::addOmitted, () -> chunk.addRecords(record));
+                SecretRecords.describe(record)
+                        .ifPresentOrElse(
+                                chunk::addOmitted, () -> chunk.addRecords(StoredRecords.write(image.level(), record)));
                 if (chunk.getRecordsCount() >= RECORDS_PER_CHUNK) {
                     append(chunk);
                 }

@@ -6,7 +6,6 @@ import io.odradek.broker.authorizer.acl.NodeAcls.AclIndexCache;
 import io.odradek.broker.net.handler.RequestContext;
 import io.odradek.broker.quota.RegisteredBrokers;
 import io.odradek.controller.image.ClusterImage;
-import io.odradek.wire.compat.BrokerTokens;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -108,7 +107,7 @@ public final class Authorizer {
     /** Whether the sender may be a restarted broker whose registration has not reached this node yet. */
     boolean mayBeRestartedBroker(RequestContext context) {
         return context.listener().equals(policy.interBrokerListener())
-                && BrokerTokens.isSecret(context.brokerToken())
+                && context.brokerToken() != null
                 && !brokerIds.contains(metadata.get(), context.brokerToken());
     }
 }

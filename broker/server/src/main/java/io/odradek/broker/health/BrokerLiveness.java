@@ -8,8 +8,8 @@ import io.odradek.controller.image.BrokerImage;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.MetadataHistory;
 import io.odradek.log.shard.Shard;
+import io.odradek.wire.api.BrokerTokens;
 import io.odradek.wire.api.ErrorCode;
-import io.odradek.wire.compat.BrokerTokens;
 import io.odradek.wire.message.ProbeBrokerRequest;
 import io.odradek.wire.message.ProbeBrokerResponse;
 import java.util.List;
@@ -35,12 +35,12 @@ public final class BrokerLiveness {
             int brokerId, Shard control, MetadataView view, Supplier<InterBrokerRequestSender> newSender) {
         this.control = control;
         this.view = view;
-        this.witness = new WitnessProbes(control, new BrokerProbeSender(newSender.get(), view), this::reportSoon);
+        this.witness = new WitnessProbes(control, new BrokerProbeSender(newSender.get()), this::reportSoon);
         this.peerCheck = new PeerMetadataCheck(
                 brokerId,
                 control,
                 view,
-                new BrokerProbeSender(newSender.get(), view),
+                new BrokerProbeSender(newSender.get()),
                 () -> {
                     @Nullable BrokerSession current = session;
                     return current != null && current.hasController();
@@ -114,7 +114,7 @@ public final class BrokerLiveness {
         @Nullable BrokerImage broker = image.brokers().get(caller.brokerId());
         // Only the registered incarnation can make this broker compute a digest.
         return broker == null
-                || !BrokerTokens.of(broker.id(), broker.incarnationId()).equals(context.brokerToken())
+                || !BrokerTokens.of(broker.incarnationId()).equals(context.brokerToken())
                 || RoleDigest.of(image, broker.id()) != caller.roleDigest();
     }
 }

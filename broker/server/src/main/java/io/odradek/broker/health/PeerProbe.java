@@ -14,6 +14,14 @@ import java.util.TreeMap;
 public final class PeerProbe {
     private static final long TIMEOUT_NANOS = 1_000_000_000;
 
+    /** The first whose header has the broker token, which exempts it from quotas. */
+    private static final short VERSION = 3;
+
+    private static final ApiVersionsRequest REQUEST = ApiVersionsRequest.builder()
+            .clientSoftwareName("odradek-broker")
+            .clientSoftwareVersion("unknown")
+            .build();
+
     private final Shard control;
     private final InterBrokerRequestSender calls;
     private final Map<Integer, Long> unansweredSince = new TreeMap<>();
@@ -29,7 +37,7 @@ public final class PeerProbe {
         calls.closeAllBut(brokers);
         for (int id : brokers) {
             unansweredSince.putIfAbsent(id, control.nanoTime());
-            calls.call(id, ApiVersionsRequest.builder().build(), (short) 0, response -> {
+            calls.call(id, REQUEST, VERSION, response -> {
                 if (response != null) {
                     unansweredSince.remove(id);
                 }

@@ -10,7 +10,6 @@ import io.odradek.controller.image.quota.ClientQuotaLimits;
 import io.odradek.controller.image.quota.QuotaType;
 import io.odradek.wire.codec.Request;
 import io.odradek.wire.codec.Response;
-import io.odradek.wire.compat.BrokerTokens;
 import io.odradek.wire.message.FetchRequest;
 import io.odradek.wire.message.FetchResponse;
 import io.odradek.wire.message.ProduceRequest;
@@ -58,8 +57,7 @@ public final class QuotaEnforcingHandler<Q extends Request> implements Delegatin
             return;
         }
         QuotaResponder metered = new QuotaResponder(context, clientQuotaLimits, request, responder);
-        if ((metered.requestQuota != null || metered.byteQuota != null)
-                && BrokerTokens.isSecret(context.brokerToken())) {
+        if ((metered.requestQuota != null || metered.byteQuota != null) && context.brokerToken() != null) {
             // Closing makes a restarted broker, whose registration has not arrived here yet, reconnect; throttling
             // could mute it for a long time.
             responder.close("its broker token matches no registered broker");

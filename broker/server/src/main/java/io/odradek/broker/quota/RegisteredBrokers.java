@@ -2,7 +2,7 @@ package io.odradek.broker.quota;
 
 import io.odradek.controller.image.BrokerImage;
 import io.odradek.controller.image.ClusterImage;
-import io.odradek.wire.compat.BrokerTokens;
+import io.odradek.wire.api.BrokerTokens;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
@@ -26,7 +26,7 @@ public final class RegisteredBrokers {
                     image.brokers(),
                     image.brokers().values().stream()
                             .filter(broker -> !broker.isAwaitedFromImport())
-                            .map(broker -> BrokerTokens.of(broker.id(), broker.incarnationId()))
+                            .map(broker -> BrokerTokens.of(broker.incarnationId()))
                             .collect(Collectors.toUnmodifiableSet()));
             tokens = last;
         }

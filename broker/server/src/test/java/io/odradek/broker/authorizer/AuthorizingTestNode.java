@@ -16,14 +16,13 @@ import io.odradek.controller.image.ImageRecords;
 import io.odradek.controller.image.PartitionImage;
 import io.odradek.controller.image.TopicImage;
 import io.odradek.wire.api.ApiKey;
+import io.odradek.wire.api.BrokerTokens;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.codec.Request;
 import io.odradek.wire.codec.Response;
-import io.odradek.wire.compat.BrokerTokens;
 import io.odradek.wire.control.metadata.ClusterRecord;
 import io.odradek.wire.control.metadata.MetadataRecord;
 import io.odradek.wire.message.ProduceRequest;
-import io.odradek.wire.message.RequestHeader;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -48,10 +47,12 @@ public final class AuthorizingTestNode {
     /** What the handlers do instead of {@link Responder#noReply}. */
     Consumer<Responder> behaviour = Responder::noReply;
 
+    private static final String TOKEN = "token:";
+
     private ClusterImage image = ClusterImage.EMPTY;
     private final ApiGuards guards;
 
-    /** Creates a node in a cluster at {@code security.version} 0 whose inter-broker listener is plaintext. */
+    /** Creates a node whose inter-broker listener is plaintext. */
     public AuthorizingTestNode(Authorizer.Mode mode, @Nullable PluginAuthorizer plugin) {
         var policy = new Authorizer.Policy(Set.of("User:admin"), false, "User:ANONYMOUS"::equals, INTERNAL);
         guards = new ApiGuards(new Authorizer(policy, mode, () -> image, plugin), false);
@@ -78,11 +79,20 @@ public final class AuthorizingTestNode {
         apply(AccessRecords.acl(new UUID(2, image.offset()), acl));
     }
 
-    /** Returns the broker's client id. */
+    /** Returns a client id whose requests carry the broker's token. */
     public String register(int id, UUID incarnation) {
         var endpoint = new BrokerImage.Endpoint(INTERNAL, "host", 9092, "PLAINTEXT");
         apply(ImageRecords.broker(new BrokerImage(id, 1, incarnation, List.of(endpoint), "", false, false, List.of())));
-        return BrokerTokens.clientId(id, BrokerTokens.of(id, incarnation));
+        return withToken(incarnation);
+    }
+
+    public static String withToken(UUID incarnation) {
+        return TOKEN + BrokerTokens.of(incarnation);
+    }
+
+    /** The token in the header of a request from this client id. */
+    public static @Nullable UUID tokenOf(String clientId) {
+        return clientId.startsWith(TOKEN) ? UUID.fromString(clientId.substring(TOKEN.length())) : null;
     }
 
     /** Returns whether the handler has received a request by now. */
@@ -100,7 +110,7 @@ public final class AuthorizingTestNode {
                 null,
                 TopicPermissions.ALL,
                 null,
-                BrokerTokens.of(new RequestHeader((short) 0, (short) 9, 0, clientId)));
+                tokenOf(clientId));
         guards.around(new Recorder(request.apiKey())).handle(context, request, new Responder() {
             @Override
             public void reply(Response response) {

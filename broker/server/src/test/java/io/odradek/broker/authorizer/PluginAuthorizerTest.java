@@ -17,7 +17,6 @@ import io.odradek.controller.image.SchemasTopic;
 import io.odradek.wire.api.ApiKey;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.codec.Request;
-import io.odradek.wire.compat.IncarnationIds;
 import io.odradek.wire.control.metadata.Endpoint;
 import io.odradek.wire.message.AppendSchemasRequest;
 import io.odradek.wire.message.ConsumerGroupHeartbeatRequest;
@@ -166,7 +165,7 @@ final class PluginAuthorizerTest {
 
     @Test
     void replicationDoesNotWaitForThePlugin() {
-        String broker = node.register(2, IncarnationIds.of(new UUID(7, 7)));
+        String broker = node.register(2, new UUID(7, 7));
         assertTrue(node.send(
                 "User:ANONYMOUS",
                 AuthorizingTestNode.INTERNAL,
@@ -178,7 +177,7 @@ final class PluginAuthorizerTest {
     @Test
     void brokersReadAndConditionallyAppendSchemasWithoutThePlugin() {
         plugin.allows = _ -> false;
-        String broker = node.register(2, IncarnationIds.of(new UUID(7, 7)));
+        String broker = node.register(2, new UUID(7, 7));
         for (String topic : List.of(SchemasTopic.NAME, "orders")) {
             Request append = topic.equals(SchemasTopic.NAME)
                     ? AppendSchemasRequest.builder().build()

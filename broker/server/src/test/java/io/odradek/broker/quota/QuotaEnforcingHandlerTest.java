@@ -2,6 +2,7 @@ package io.odradek.broker.quota;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.odradek.broker.authorizer.AuthorizingTestNode;
 import io.odradek.broker.metadata.MetadataView;
 import io.odradek.broker.net.handler.ApiHandler;
 import io.odradek.broker.net.handler.ClientSoftware;
@@ -19,11 +20,8 @@ import io.odradek.controller.image.ImageRecords;
 import io.odradek.controller.image.quota.QuotaTrackers;
 import io.odradek.wire.api.ApiKey;
 import io.odradek.wire.codec.Response;
-import io.odradek.wire.compat.BrokerTokens;
-import io.odradek.wire.compat.IncarnationIds;
 import io.odradek.wire.message.FetchRequest;
 import io.odradek.wire.message.FetchResponse;
-import io.odradek.wire.message.RequestHeader;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -112,7 +110,7 @@ final class QuotaEnforcingHandlerTest {
                 null,
                 TopicPermissions.ALL,
                 null,
-                BrokerTokens.of(new RequestHeader((short) 1, VERSION, 0, client)));
+                AuthorizingTestNode.tokenOf(client));
         metered.handle(
                 context,
                 FetchRequest.builder().replicaId(replica).maxBytes(1_000).build(),
@@ -133,7 +131,7 @@ final class QuotaEnforcingHandlerTest {
     void otherUsersAndFollowersAreNotThrottled() {
         set("consumer_byte_rate", 1);
         send("other", -1);
-        send(register(IncarnationIds.of(RANDOM)), 2);
+        send(register(RANDOM), 2);
         assertEquals(List.of(1_000, 1_000), requestedBytes);
         assertEquals(List.of("answer 0", "answer 0"), events);
     }
@@ -146,19 +144,9 @@ final class QuotaEnforcingHandlerTest {
     }
 
     @Test
-    void theClientIdOfEarlierReleasesCountsOnlyUntilTheBrokerIsUpgraded() {
-        set("consumer_byte_rate", 1);
-        var _ = register(RANDOM);
-        send("broker-2-fetcher", 2);
-        var _ = register(IncarnationIds.of(RANDOM));
-        send("broker-2-fetcher", 2);
-        assertEquals(List.of(1_000, 10), requestedBytes);
-    }
-
-    @Test
     void anUnregisteredIncarnationIsNeitherServedNorThrottled() {
         set("consumer_byte_rate", 1);
-        send(BrokerTokens.clientId(2, BrokerTokens.of(2, IncarnationIds.of(RANDOM))), 2);
+        send(AuthorizingTestNode.withToken(RANDOM), 2);
         assertEquals(List.of("closed"), events);
     }
 
@@ -167,7 +155,7 @@ final class QuotaEnforcingHandlerTest {
         var broker = new BrokerImage(2, before.offset() + 1, incarnation, List.of(), "", false, false, List.of());
         metadata.publish(
                 ImageDelta.between(before, before.apply(before.offset() + 1, 1, List.of(ImageRecords.broker(broker)))));
-        return BrokerTokens.clientId(2, BrokerTokens.of(2, incarnation));
+        return AuthorizingTestNode.withToken(incarnation);
     }
 
     /** Three seconds of request time exceed the burst allowance of a 10 % quota. */

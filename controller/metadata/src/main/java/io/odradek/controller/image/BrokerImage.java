@@ -1,7 +1,7 @@
 package io.odradek.controller.image;
 
-import io.odradek.wire.api.BrokerFeature;
-import io.odradek.wire.compat.IncarnationIds;
+import io.odradek.wire.api.ClusterLevel;
+import io.odradek.wire.upgrade.ReleaseLevels;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -13,7 +13,7 @@ import java.util.UUID;
  * @param logDirs the ids of its online log directories
  * @param servedOffsets the metadata offset at which each directory last served, as reported by the broker;
  *     includes offline directories, which may come back with replicas
- * @param features as registered, including those of later releases; see {@link #supports}
+ * @param features as registered; see {@link #level}
  */
 public record BrokerImage(
         int id,
@@ -66,11 +66,9 @@ public record BrokerImage(
         return endpoints.isEmpty() && !logDirs.isEmpty();
     }
 
-    /** A broker that has yet to start after an import is of this release. */
-    public boolean supports(BrokerFeature feature) {
-        return features.contains(feature.name())
-                || IncarnationIds.declares(incarnationId, feature)
-                || isAwaitedFromImport();
+    /** The highest cluster level that it supports. A broker that has yet to start after an import is of this release. */
+    public int level() {
+        return isAwaitedFromImport() ? ClusterLevel.LATEST : ReleaseLevels.levelOfBroker(features);
     }
 
     /** Whether that log directory is online, or not known to be offline. */

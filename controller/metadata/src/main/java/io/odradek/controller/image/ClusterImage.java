@@ -2,7 +2,7 @@ package io.odradek.controller.image;
 
 import io.odradek.controller.image.mirror.MirrorImage;
 import io.odradek.controller.image.table.TableImage;
-import io.odradek.wire.api.BrokerFeature;
+import io.odradek.wire.api.ClusterLevel;
 import io.odradek.wire.control.metadata.MetadataRecord;
 import java.util.List;
 import java.util.Optional;
@@ -19,6 +19,8 @@ import org.pcollections.PMap;
  * @param epoch Raft term of that batch
  * @param configs dynamic configs only; absent keys fall back to the broker's static configs
  * @param nextProducerId the first producer id not yet allocated in a block
+ * @param historyId as stored; see {@link MetadataHistory#of}
+ * @param schemaLosses how often the topic of the schemas may have lost records
  */
 public record ClusterImage(
         long offset,
@@ -34,7 +36,9 @@ public record ClusterImage(
         DeletedTopics deletedTopics,
         TieringImage tiering,
         MirrorImage mirrors,
-        TableImage tables) {
+        TableImage tables,
+        String historyId,
+        int schemaLosses) {
 
     public static final ClusterImage EMPTY = new ClusterImage(
             -1,
@@ -74,7 +78,9 @@ public record ClusterImage(
                 DeletedTopics.EMPTY,
                 TieringImage.EMPTY,
                 MirrorImage.EMPTY,
-                TableImage.EMPTY);
+                TableImage.EMPTY,
+                "",
+                0);
     }
 
     public Optional<TopicImage> topic(String name) {
@@ -104,13 +110,9 @@ public record ClusterImage(
         return new ImageBuilder(this).replay(records).build(offset, epoch);
     }
 
-    /** The ids of the registered brokers whose release lacks the feature, in order. */
-    public List<Integer> brokersWithout(BrokerFeature feature) {
-        return brokers().values().stream()
-                .filter(broker -> !broker.supports(feature))
-                .map(BrokerImage::id)
-                .sorted()
-                .toList();
+    /** The {@link ClusterLevel}. */
+    public int level() {
+        return features.getOrDefault(ClusterLevel.FEATURE, 0);
     }
 
     /** Empty for a broker that has no rack or is not registered. */

@@ -3,8 +3,6 @@ package io.odradek.controller.image;
 import io.odradek.wire.control.metadata.ConfigRecord;
 import java.util.Arrays;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * The resource that a dynamic config belongs to, with Kafka's type codes. A broker resource is named by its id, or
@@ -33,30 +31,14 @@ public record ConfigResource(Type type, String name) {
         }
     }
 
-    /**
-     * The metadata log stores resources other than topics and brokers as a broker named {@code <type code>/<name>}.
-     * Nodes of the first release exit on an unknown resource type, but ignore a nonexistent broker.
-     */
-    private static final Pattern ENCODED_TYPE_AND_NAME = Pattern.compile("(?s)(\\d{1,9})/(.*)");
-
     /** The record's resource; empty for types that this version has no configs for. */
     public static Optional<ConfigResource> of(ConfigRecord record) {
-        String name = record.getResourceName();
-        Matcher encoded = ENCODED_TYPE_AND_NAME.matcher(name);
-        return record.getResourceType() == Type.BROKER.code && encoded.matches()
-                ? Type.ofCode(Integer.parseInt(encoded.group(1)))
-                        .map(type -> new ConfigResource(type, encoded.group(2)))
-                : Type.ofCode(record.getResourceType()).map(type -> new ConfigResource(type, name));
+        return Type.ofCode(record.getResourceType()).map(type -> new ConfigResource(type, record.getResourceName()));
     }
 
     /** Starts a config record for this resource. */
     public ConfigRecord.Builder toProto() {
-        return switch (type) {
-            case TOPIC, BROKER ->
-                ConfigRecord.newBuilder().setResourceType(type.code).setResourceName(name);
-            case CLIENT_METRICS, GROUP ->
-                ConfigRecord.newBuilder().setResourceType(Type.BROKER.code).setResourceName(type.code + "/" + name);
-        };
+        return ConfigRecord.newBuilder().setResourceType(type.code).setResourceName(name);
     }
 
     public static ConfigResource topic(String name) {

@@ -1,17 +1,17 @@
 package io.odradek.controller.image;
 
-import com.google.protobuf.MessageLite;
-import io.odradek.common.id.KafkaUuid;
 import io.odradek.wire.control.metadata.ConfigRecord;
 import io.odradek.wire.control.metadata.DeferredMarker;
 import io.odradek.wire.control.metadata.DeferredMarkersRecord;
+import io.odradek.wire.control.metadata.DeletedTopicDefaultEntry;
+import io.odradek.wire.control.metadata.DeletedTopicEntry;
 import io.odradek.wire.control.metadata.DeletedTopicRecord;
 import io.odradek.wire.control.metadata.FormerName;
 import io.odradek.wire.control.metadata.MetadataRecord;
+import io.odradek.wire.control.metadata.NumberEntry;
 import io.odradek.wire.control.metadata.RetainedReplicasRecord;
 import io.odradek.wire.control.metadata.TopicReadersRecord;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -21,51 +21,28 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.HashTreePMap;
 
-/** Encodes {@link DeletedTopics} in the metadata log, as configs of nonexistent brokers; see deleted_topics.proto. */
+/** Encodes {@link DeletedTopics} in the metadata log. */
 public final class DeletedTopicRecords {
     /** The API key under which a broker forwards a {@link DeletedTopicReport}. No Kafka API has it. */
     public static final int REPORT_API_KEY = 10_057;
 
-    static final String BROKER = "deleted-topic/";
-    static final String DEFAULTS = "defaults";
-    static final String INITIAL_RETENTION = "initial.retention.ms";
-    static final String CONTROLLER_RETENTION = "controller.retention.ms";
-    static final String TOPIC = "deleted";
-    static final String RESTORED = "restored.ms";
-    static final String PURGED = "purged.ms";
-    static final String REPLICAS = "replicas/";
-    static final String MARKERS = "markers/";
-
     private DeletedTopicRecords() {}
 
-    public static boolean isDeletedTopic(ConfigRecord record) {
-        return record.getResourceType() == ConfigResource.Type.BROKER.code()
-                && record.getResourceName().startsWith(BROKER);
-    }
-
-    /** Whether the record holds a default retention, and not the state of a deleted topic. */
-    public static boolean isDefault(ConfigRecord record) {
-        return isDeletedTopic(record) && record.getResourceName().equals(BROKER + DEFAULTS);
-    }
-
     /**
-     * The records that retain {@code topic}, which the same batch must remove.
+     * The record that retains {@code topic}, which the same batch must remove.
      *
      * @param offset the metadata offset of that batch
      */
-    public static List<MetadataRecord> retain(
+    public static MetadataRecord retain(
             ClusterImage image,
             TopicImage topic,
             TopicReadersRecord readers,
             long deletedMs,
             long expiresMs,
             long offset) {
-        List<MetadataRecord> records = new ArrayList<>();
         Map<String, FormerName> formerNames = new TreeMap<>();
         @Nullable DeletedTopic earlier = image.deletedTopics().byId().get(topic.id());
         if (earlier != null) {
-            records.add(record(topic.id(), RESTORED, null));
-            sorted(earlier.replicas()).keySet().forEach(id -> records.add(record(topic.id(), REPLICAS + id, null)));
             earlier.formerNames().forEach(former -> formerNames.put(former.getName(), former));
             formerNames.put(
                     earlier.name(),
@@ -74,7 +51,7 @@ public final class DeletedTopicRecords {
                             .setDeletedMs(earlier.deletedMs())
                             .build());
         }
-        records.add(topic(new DeletedTopic(
+        return topic(new DeletedTopic(
                 topic.id(),
                 topic.name(),
                 deletedMs,
@@ -86,25 +63,26 @@ public final class DeletedTopicRecords {
                 readers,
                 DeletedTopic.NOT_RESTORED,
                 HashTreePMap.empty(),
-                HashTreePMap.empty())));
-        return records;
+                HashTreePMap.empty()));
     }
 
     public static MetadataRecord restored(UUID id, long wallMs) {
-        return record(id, RESTORED, Long.toString(wallMs));
+        return record(of(id).setRestoredMs(NumberEntry.newBuilder().setValue(wallMs)));
     }
 
     /** Tells brokers, including those that return later, to erase every copy of the topic. */
     public static MetadataRecord purged(UUID id, long wallMs) {
-        return record(id, PURGED, Long.toString(wallMs));
+        return record(of(id).setPurgedMs(NumberEntry.newBuilder().setValue(wallMs)));
     }
 
     public static MetadataRecord forgetPurge(UUID id) {
-        return record(id, PURGED, null);
+        return record(of(id).setPurgedMs(NumberEntry.newBuilder()));
     }
 
     public static MetadataRecord replicas(UUID id, int brokerId, DeletedTopic.RetainedReplicas replicas) {
-        return record(id, REPLICAS + brokerId, base64(toProto(replicas)));
+        return record(of(id).setReplicas(DeletedTopicEntry.Replicas.newBuilder()
+                .setBrokerId(brokerId)
+                .setValue(toProto(replicas))));
     }
 
     public static RetainedReplicasRecord toProto(DeletedTopic.RetainedReplicas replicas) {
@@ -121,30 +99,28 @@ public final class DeletedTopicRecords {
     }
 
     public static MetadataRecord markers(UUID id, long producerId, List<DeferredMarker> markers) {
-        return record(
-                id,
-                MARKERS + producerId,
-                base64(DeferredMarkersRecord.newBuilder().addAllMarkers(markers).build()));
+        return record(of(id).setMarkers(DeletedTopicEntry.Markers.newBuilder()
+                .setProducerId(producerId)
+                .setValue(DeferredMarkersRecord.newBuilder().addAllMarkers(markers))));
     }
 
-    /** Removes every config of the topic, because earlier releases keep each one until it is removed. */
-    public static List<MetadataRecord> remove(DeletedTopic topic) {
-        List<String> keys = new ArrayList<>(List.of(TOPIC));
-        if (topic.isRestored()) {
-            keys.add(RESTORED);
-        }
-        sorted(topic.replicas()).keySet().forEach(id -> keys.add(REPLICAS + id));
-        sorted(topic.markers()).keySet().forEach(id -> keys.add(MARKERS + id));
-        return keys.stream().map(key -> record(topic.id(), key, null)).toList();
+    public static MetadataRecord remove(UUID id) {
+        return record(of(id).setDeletion(DeletedTopicEntry.Deletion.newBuilder()));
     }
 
     public static MetadataRecord initialRetention(long retentionMs) {
-        return record(DEFAULTS, INITIAL_RETENTION, Long.toString(retentionMs));
+        return MetadataRecord.newBuilder()
+                .setDeletedTopicDefault(DeletedTopicDefaultEntry.newBuilder()
+                        .setInitialMs(NumberEntry.newBuilder().setValue(retentionMs)))
+                .build();
     }
 
     public static MetadataRecord controllerRetention(OptionalLong retentionMs) {
-        return record(
-                DEFAULTS, CONTROLLER_RETENTION, retentionMs.isEmpty() ? null : Long.toString(retentionMs.getAsLong()));
+        var entry = NumberEntry.newBuilder();
+        retentionMs.ifPresent(entry::setValue);
+        return MetadataRecord.newBuilder()
+                .setDeletedTopicDefault(DeletedTopicDefaultEntry.newBuilder().setControllerMs(entry))
+                .build();
     }
 
     static List<MetadataRecord> snapshot(DeletedTopics deleted) {
@@ -184,29 +160,19 @@ public final class DeletedTopicRecords {
         sorted(topic.configs())
                 .forEach((key, text) ->
                         value.addConfigs(ConfigRecord.newBuilder().setKey(key).setValue(text)));
-        return record(topic.id(), TOPIC, base64(value.build()));
+        return record(of(topic.id())
+                .setDeletion(DeletedTopicEntry.Deletion.newBuilder().setValue(value)));
     }
 
     private static <K extends Comparable<K>, V> Map<K, V> sorted(Map<K, V> map) {
         return new TreeMap<>(map);
     }
 
-    private static String base64(MessageLite message) {
-        return Base64.getEncoder().encodeToString(message.toByteArray());
+    private static DeletedTopicEntry.Builder of(UUID id) {
+        return DeletedTopicEntry.newBuilder().setTopicId(Uuids.toProto(id));
     }
 
-    private static MetadataRecord record(UUID id, String key, @Nullable String value) {
-        return record(KafkaUuid.print(id), key, value);
-    }
-
-    private static MetadataRecord record(String resource, String key, @Nullable String value) {
-        ConfigRecord.Builder config = ConfigRecord.newBuilder()
-                .setResourceType(ConfigResource.Type.BROKER.code())
-                .setResourceName(BROKER + resource)
-                .setKey(key);
-        if (value != null) {
-            config.setValue(value);
-        }
-        return MetadataRecord.newBuilder().setConfig(config).build();
+    private static MetadataRecord record(DeletedTopicEntry.Builder entry) {
+        return MetadataRecord.newBuilder().setDeletedTopic(entry).build();
     }
 }

@@ -1,13 +1,12 @@
 package io.odradek.controller.image;
 
-import com.google.protobuf.InvalidProtocolBufferException;
-import io.odradek.common.id.KafkaUuid;
-import io.odradek.wire.control.metadata.ConfigRecord;
 import io.odradek.wire.control.metadata.DeferredMarker;
 import io.odradek.wire.control.metadata.DeferredMarkersRecord;
+import io.odradek.wire.control.metadata.DeletedTopicDefaultEntry;
+import io.odradek.wire.control.metadata.DeletedTopicEntry;
 import io.odradek.wire.control.metadata.DeletedTopicRecord;
+import io.odradek.wire.control.metadata.NumberEntry;
 import io.odradek.wire.control.metadata.RetainedReplicasRecord;
-import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,46 +22,33 @@ import org.pcollections.PMap;
 final class DeletedTopicReplay {
     private DeletedTopicReplay() {}
 
-    /** A record that cannot be parsed, or whose topic is unknown, is skipped, so that no node exits because of it. */
-    static DeletedTopics replay(DeletedTopics deleted, ConfigRecord record, ImageChangeTracker changes) {
-        String resource = record.getResourceName().substring(DeletedTopicRecords.BROKER.length());
-        try {
-            if (resource.equals(DeletedTopicRecords.DEFAULTS)) {
-                return deleted.with(defaults(deleted.defaults(), record));
-            }
-            UUID id = KafkaUuid.parse(resource);
-            changes.deletedTopic(id);
-            return topic(deleted, id, record);
-        } catch (IllegalArgumentException | InvalidProtocolBufferException e) {
-            return deleted;
-        }
+    static DeletedTopics replay(DeletedTopics deleted, DeletedTopicDefaultEntry entry) {
+        DeletedTopics.Defaults old = deleted.defaults();
+        return deleted.with(
+                switch (entry.getEntryCase()) {
+                    case INITIAL_MS ->
+                        new DeletedTopics.Defaults(entry.getInitialMs().getValue(), old.controllerMs());
+                    case CONTROLLER_MS -> new DeletedTopics.Defaults(old.initialMs(), number(entry.getControllerMs()));
+                    case ENTRY_NOT_SET -> throw ImageBuilder.unknownRecord();
+                });
     }
 
-    private static DeletedTopics.Defaults defaults(DeletedTopics.Defaults old, ConfigRecord record) {
-        OptionalLong value = number(record);
-        return switch (record.getKey()) {
-            case DeletedTopicRecords.INITIAL_RETENTION ->
-                new DeletedTopics.Defaults(Math.max(0, value.orElse(0)), old.controllerMs());
-            case DeletedTopicRecords.CONTROLLER_RETENTION -> new DeletedTopics.Defaults(old.initialMs(), value);
-            default -> old;
+    /** A change to an unknown topic is skipped. */
+    static DeletedTopics replay(DeletedTopics deleted, DeletedTopicEntry entry) {
+        UUID id = Uuids.fromProto(entry.getTopicId());
+        @Nullable DeletedTopic old = deleted.byId().get(id);
+        return switch (entry.getEntryCase()) {
+            case PURGED_MS -> deleted.withPurge(id, number(entry.getPurgedMs()));
+            case DELETION ->
+                entry.getDeletion().hasValue()
+                        ? deleted.with(deletion(id, old, entry.getDeletion().getValue()))
+                        : deleted.without(id);
+            case RESTORED_MS, REPLICAS, MARKERS -> old == null ? deleted : deleted.with(change(old, entry));
+            case ENTRY_NOT_SET -> throw ImageBuilder.unknownRecord();
         };
     }
 
-    private static DeletedTopics topic(DeletedTopics deleted, UUID id, ConfigRecord record)
-            throws InvalidProtocolBufferException {
-        if (record.getKey().equals(DeletedTopicRecords.PURGED)) {
-            return deleted.withPurge(id, number(record));
-        }
-        @Nullable DeletedTopic old = deleted.byId().get(id);
-        if (record.getKey().equals(DeletedTopicRecords.TOPIC)) {
-            return record.hasValue() ? deleted.with(deletion(id, old, record)) : deleted.without(id);
-        }
-        return old == null ? deleted : deleted.with(change(old, record));
-    }
-
-    private static DeletedTopic deletion(UUID id, @Nullable DeletedTopic earlier, ConfigRecord record)
-            throws InvalidProtocolBufferException {
-        DeletedTopicRecord value = DeletedTopicRecord.parseFrom(bytes(record));
+    private static DeletedTopic deletion(UUID id, @Nullable DeletedTopic earlier, DeletedTopicRecord value) {
         Map<String, String> configs = new HashMap<>();
         value.getConfigsList().forEach(config -> configs.put(config.getKey(), config.getValue()));
         return new DeletedTopic(
@@ -83,25 +69,27 @@ final class DeletedTopicReplay {
                 earlier == null ? HashTreePMap.empty() : earlier.markers());
     }
 
-    private static DeletedTopic change(DeletedTopic old, ConfigRecord record) throws InvalidProtocolBufferException {
-        String key = record.getKey();
+    private static DeletedTopic change(DeletedTopic old, DeletedTopicEntry entry) {
         long restoredMs = old.restoredMs();
         PMap<Integer, DeletedTopic.RetainedReplicas> replicas = old.replicas();
         PMap<Long, List<DeferredMarker>> markers = old.markers();
-        if (key.equals(DeletedTopicRecords.RESTORED)) {
-            restoredMs = number(record).orElse(DeletedTopic.NOT_RESTORED);
-        } else if (key.startsWith(DeletedTopicRecords.REPLICAS)) {
-            Integer broker = Integer.valueOf(key.substring(DeletedTopicRecords.REPLICAS.length()));
-            replicas = record.hasValue() ? replicas.plus(broker, replicas(record)) : replicas.minus(broker);
-        } else if (key.startsWith(DeletedTopicRecords.MARKERS)) {
-            Long producer = Long.valueOf(key.substring(DeletedTopicRecords.MARKERS.length()));
-            markers = record.hasValue() ? markers.plus(producer, markers(record)) : markers.minus(producer);
+        if (entry.hasRestoredMs()) {
+            restoredMs = number(entry.getRestoredMs()).orElse(DeletedTopic.NOT_RESTORED);
+        } else if (entry.hasReplicas()) {
+            var it = entry.getReplicas();
+            replicas = it.hasValue()
+                    ? replicas.plus(it.getBrokerId(), replicas(it.getValue()))
+                    : replicas.minus(it.getBrokerId());
+        } else {
+            var it = entry.getMarkers();
+            markers = it.hasValue()
+                    ? markers.plus(it.getProducerId(), markers(it.getValue()))
+                    : markers.minus(it.getProducerId());
         }
         return old.with(restoredMs, replicas, markers);
     }
 
-    private static DeletedTopic.RetainedReplicas replicas(ConfigRecord record) throws InvalidProtocolBufferException {
-        RetainedReplicasRecord value = RetainedReplicasRecord.parseFrom(bytes(record));
+    private static DeletedTopic.RetainedReplicas replicas(RetainedReplicasRecord value) {
         return new DeletedTopic.RetainedReplicas(
                 value.getBytes(),
                 Set.copyOf(value.getMissingPartitionsList()),
@@ -113,17 +101,13 @@ final class DeletedTopicReplay {
                                 entry -> Uuids.fromProto(entry.getTracked()))));
     }
 
-    private static List<DeferredMarker> markers(ConfigRecord record) throws InvalidProtocolBufferException {
-        return DeferredMarkersRecord.parseFrom(bytes(record)).getMarkersList().stream()
+    private static List<DeferredMarker> markers(DeferredMarkersRecord value) {
+        return value.getMarkersList().stream()
                 .filter(marker -> marker.getPartitionsCount() == marker.getLeaderEpochsCount())
                 .toList();
     }
 
-    private static OptionalLong number(ConfigRecord record) {
-        return record.hasValue() ? OptionalLong.of(Long.parseLong(record.getValue())) : OptionalLong.empty();
-    }
-
-    private static byte[] bytes(ConfigRecord record) {
-        return Base64.getDecoder().decode(record.getValue());
+    private static OptionalLong number(NumberEntry entry) {
+        return entry.hasValue() ? OptionalLong.of(entry.getValue()) : OptionalLong.empty();
     }
 }

@@ -1,6 +1,6 @@
 package io.odradek.controller.image;
 
-import io.odradek.controller.image.mirror.MirrorImage;
+import io.odradek.wire.api.ClusterLevel;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -22,20 +22,9 @@ public final class FeatureLevels {
             // 2: a produce adds its partition to the transaction, and every commit or abort bumps the epoch (KIP-890).
             Map.entry("transaction.version", new Range(0, 2)),
             Map.entry("eligible.leader.replicas.version", new Range(0, 1)),
-            // Specific to Odradek: see SecurityLevel.
-            Map.entry("security.version", new Range(0, SecurityLevel.STRICT)),
-            // Specific to Odradek: see StorageLevel.
-            Map.entry(StorageLevel.FEATURE, new Range(0, StorageLevel.LATEST)),
-            // Specific to Odradek. 1: topics can be tiered, and every broker has an object store.
-            Map.entry(TieringImage.FEATURE, new Range(0, TieringImage.LEVEL)),
-            // Specific to Odradek: see SchemaValidationLevel.
-            Map.entry(SchemaValidationLevel.FEATURE, new Range(0, SchemaValidationLevel.LEVEL)),
-            // 1: cluster mirrors (KIP-1279). 2, specific to Odradek: see TopicOwners.
-            Map.entry(MirrorImage.FEATURE, new Range(0, GatedFeature.TOPIC_OWNERS.level())),
-            // Specific to Odradek. 1: min.insync.racks and leaders.preference.
-            Map.entry(GatedFeature.RACK_RULES.feature(), new Range(0, 1)),
-            // Specific to Odradek. 1: topics can have Iceberg tables.
-            Map.entry(GatedFeature.ICEBERG_TABLES.feature(), new Range(0, 1))));
+            // The other two are specific to Odradek.
+            Map.entry(ClusterLevel.FEATURE, new Range(0, ClusterLevel.LATEST)),
+            Map.entry(TieringImage.FEATURE, new Range(0, TieringImage.LEVEL))));
 
     public static boolean hasTieredStorage(ClusterImage image) {
         return image.features().getOrDefault(TieringImage.FEATURE, 0) >= TieringImage.LEVEL;

@@ -5,12 +5,16 @@ import static io.odradek.controller.image.Uuids.fromProto;
 import io.odradek.common.id.KafkaUuid;
 import io.odradek.controller.image.mirror.MirrorImage;
 import io.odradek.controller.image.table.TableImage;
+import io.odradek.wire.api.ClusterLevel;
 import io.odradek.wire.control.metadata.BrokerChangeRecord;
 import io.odradek.wire.control.metadata.BrokerRegistrationRecord;
 import io.odradek.wire.control.metadata.ConfigRecord;
+import io.odradek.wire.control.metadata.DeletedTopicEntry;
 import io.odradek.wire.control.metadata.FeatureRecord;
 import io.odradek.wire.control.metadata.MetadataRecord;
+import io.odradek.wire.control.metadata.MirrorEntry;
 import io.odradek.wire.control.metadata.PartitionRecord;
+import io.odradek.wire.control.metadata.TieringEntry;
 import io.odradek.wire.control.metadata.TopicRecord;
 import java.util.HashMap;
 import java.util.List;
@@ -48,6 +52,8 @@ public final class ImageBuilder {
     private DeletedTopics deletedTopics;
     private MirrorImage mirrors;
     private TableImage tables;
+    private String historyId;
+    private int schemaLosses;
 
     /** Null until a record concerns tiered storage. */
     private @Nullable TieringReplay tiering;
@@ -65,15 +71,8 @@ public final class ImageBuilder {
         this.deletedTopics = before.deletedTopics();
         this.mirrors = before.mirrors();
         this.tables = before.tables();
-    }
-
-    /** False for a record type that a newer version introduced. */
-    public static boolean isKnownRecord(MetadataRecord record) {
-        return switch (record.getRecordCase()) {
-            case RECORD_NOT_SET -> false;
-            case CONFIG -> ConfigResource.of(record.getConfig()).isPresent();
-            default -> true;
-        };
+        this.historyId = before.historyId();
+        this.schemaLosses = before.schemaLosses();
     }
 
     public ImageBuilder replay(List<MetadataRecord> records) {
@@ -103,21 +102,17 @@ public final class ImageBuilder {
                 PartitionImage old = topic.partitions().get(change.getPartition());
                 put(topic, partitionReplay.change(old, change));
             }
-            case CONFIG -> {
-                if (TokenRecords.isToken(record.getConfig())) {
-                    access(TokenRecords.replay(access, record.getConfig()));
-                } else if (DeletedTopicRecords.isDeletedTopic(record.getConfig())) {
-                    deletedTopic(record.getConfig());
-                } else if (TieringRecords.isTiering(record.getConfig())) {
-                    tiering(record.getConfig());
-                } else if (MirrorRecords.isMirror(record.getConfig())) {
-                    mirror(record.getConfig());
-                } else if (TableImage.isTable(record.getConfig())) {
-                    tables = tables.replay(record.getConfig());
-                } else {
-                    config(record.getConfig());
-                }
-            }
+            case CONFIG -> config(record.getConfig());
+            case DELEGATION_TOKEN -> access(TokenRecords.replay(access, record.getDelegationToken()));
+            case DELETED_TOPIC -> deletedTopic(record.getDeletedTopic());
+            case DELETED_TOPIC_DEFAULT ->
+                deletedTopics = DeletedTopicReplay.replay(deletedTopics, record.getDeletedTopicDefault());
+            case TIERING -> tiering(record.getTiering());
+            case MIRROR -> mirror(record.getMirror());
+            case TABLE -> tables = tables.replay(record.getTable());
+            case HISTORY_ID -> historyId = record.getHistoryId().getValue();
+            case SCHEMA_LOSSES ->
+                schemaLosses = Math.toIntExact(record.getSchemaLosses().getValue());
             case PRODUCER_IDS -> nextProducerId = record.getProducerIds().getNextProducerId();
             case CLIENT_QUOTA -> access(AccessRecords.quota(access, record.getClientQuota()));
             case SCRAM -> access(AccessRecords.scram(access, record.getScram()));
@@ -128,11 +123,8 @@ public final class ImageBuilder {
                         access.credentials(),
                         access.acls().minus(fromProto(record.getRemoveAcl().getId())),
                         access.tokens()));
-            case REQUIRED_FEATURE -> requireSupported(record.getRequiredFeature());
-            case RECORD_NOT_SET ->
-                throw new IllegalStateException(
-                        "the metadata log contains a record that this version does not know; upgrade this"
-                                + " node to the version of the active controller");
+            case REQUIRED_FEATURE -> {}
+            case RECORD_NOT_SET -> throw unknownRecord();
         }
         return this;
     }
@@ -142,40 +134,41 @@ public final class ImageBuilder {
         changes.access();
     }
 
-    private void deletedTopic(ConfigRecord record) {
-        deletedTopics = DeletedTopicReplay.replay(deletedTopics, record, changes);
-        if (record.getKey().equals(DeletedTopicRecords.RESTORED) && record.hasValue()) {
+    static IllegalStateException unknownRecord() {
+        return new IllegalStateException(
+                "the metadata log contains a record that this version does not know; upgrade this node to the version of the active controller");
+    }
+
+    private void deletedTopic(DeletedTopicEntry entry) {
+        deletedTopics = DeletedTopicReplay.replay(deletedTopics, entry);
+        changes.deletedTopic(fromProto(entry.getTopicId()));
+        if (entry.getRestoredMs().hasValue()) {
             // A fetch session may hold the topic's id, authorized under its former name or while it was unknown.
             access = access.withRenewedAcls();
         }
     }
 
-    private void tiering(ConfigRecord record) {
+    private void tiering(TieringEntry entry) {
         if (tiering == null) {
             tiering = new TieringReplay(before.tiering());
         }
-        tiering.replay(record, changes);
+        tiering.replay(entry, changes);
     }
 
-    private void mirror(ConfigRecord record) {
-        mirrors = MirrorRecords.replay(mirrors, record);
-        MirrorRecords.topicOf(record).ifPresent(changes::mirrorTopic);
-        MirrorRecords.ownedTopicOf(record).ifPresent(changes::mirrorTopic);
-        MirrorRecords.mirrorOf(record)
+    private void mirror(MirrorEntry entry) {
+        mirrors = MirrorRecords.replay(mirrors, entry);
+        MirrorRecords.topicOf(entry).ifPresent(changes::mirrorTopic);
+        MirrorRecords.mirrorOf(entry)
                 .ifPresent(name -> mirrors.topicsOf(name).forEach(topic -> changes.mirrorTopic(topic.id())));
         changes.mirrors();
     }
 
-    private static void requireSupported(FeatureRecord feature) {
-        FeatureLevels.@Nullable Range range = FeatureLevels.SUPPORTED.get(feature.getName());
-        if (range == null || feature.getLevel() > range.max()) {
+    private void feature(FeatureRecord record) {
+        if (record.getName().equals(ClusterLevel.FEATURE) && record.getLevel() > ClusterLevel.LATEST) {
             throw new IllegalStateException(
                     "the metadata requires %s=%d, which this version does not support; upgrade this node"
-                            .formatted(feature.getName(), feature.getLevel()));
+                            .formatted(record.getName(), record.getLevel()));
         }
-    }
-
-    private void feature(FeatureRecord record) {
         features = record.getLevel() == 0
                 ? features.minus(record.getName())
                 : features.plus(record.getName(), record.getLevel());
@@ -272,7 +265,7 @@ public final class ImageBuilder {
     }
 
     private void config(ConfigRecord record) {
-        ConfigResource resource = ConfigResource.of(record).orElseThrow();
+        ConfigResource resource = ConfigResource.of(record).orElseThrow(ImageBuilder::unknownRecord);
         PMap<String, String> values = configs.getOrDefault(resource, HashTreePMap.empty());
         values = record.hasValue() ? values.plus(record.getKey(), record.getValue()) : values.minus(record.getKey());
         configs = values.isEmpty() ? configs.minus(resource) : configs.plus(resource, values);
@@ -313,7 +306,9 @@ public final class ImageBuilder {
                 deletedTopics,
                 tiering == null ? before.tiering() : tiering.build(),
                 mirrors,
-                tables);
+                tables,
+                historyId,
+                schemaLosses);
     }
 
     /** The changes between the initial image and {@code after}, which this builder built. */

@@ -8,6 +8,7 @@ import io.odradek.wire.control.metadata.ClusterRecord;
 import io.odradek.wire.control.metadata.Endpoint;
 import io.odradek.wire.control.metadata.FeatureRecord;
 import io.odradek.wire.control.metadata.MetadataRecord;
+import io.odradek.wire.control.metadata.NumberEntry;
 import io.odradek.wire.control.metadata.PartitionRecord;
 import io.odradek.wire.control.metadata.ProducerIdsRecord;
 import io.odradek.wire.control.metadata.TopicRecord;
@@ -69,6 +70,12 @@ public final class ImageRecords {
                                 (Map.Entry<ConfigResource, ?> e) -> e.getKey().type())
                         .thenComparing(e -> e.getKey().name()))
                 .forEach(e -> new TreeMap<>(e.getValue()).forEach((k, v) -> records.add(config(e.getKey(), k, v))));
+        if (!image.historyId().isEmpty()) {
+            records.add(MetadataHistory.record(image.historyId()));
+        }
+        if (image.schemaLosses() > 0) {
+            records.add(schemaLosses(image.schemaLosses()));
+        }
         records.addAll(AccessRecords.snapshot(image.access()));
         records.addAll(DeletedTopicRecords.snapshot(image.deletedTopics()));
         if (image.nextProducerId() != 0) {
@@ -150,6 +157,12 @@ public final class ImageRecords {
     public static MetadataRecord config(ConfigResource resource, String key, String value) {
         return MetadataRecord.newBuilder()
                 .setConfig(resource.toProto().setKey(key).setValue(value))
+                .build();
+    }
+
+    public static MetadataRecord schemaLosses(int count) {
+        return MetadataRecord.newBuilder()
+                .setSchemaLosses(NumberEntry.newBuilder().setValue(count))
                 .build();
     }
 }

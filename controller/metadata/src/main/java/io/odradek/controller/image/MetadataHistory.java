@@ -1,7 +1,7 @@
 package io.odradek.controller.image;
 
-import io.odradek.wire.control.metadata.ConfigRecord;
 import io.odradek.wire.control.metadata.MetadataRecord;
+import io.odradek.wire.control.metadata.TextEntry;
 import io.odradek.wire.offline.RecoveryGeneration;
 import java.util.List;
 import java.util.UUID;
@@ -9,8 +9,6 @@ import java.util.UUID;
 /**
  * The history id: a random id that the first leader writes to a metadata log. Blank controllers that are formatted with
  * an existing cluster's id generate a different one, which distinguishes their empty metadata from the original.
- *
- * <p>It is stored as a config of a nonexistent broker, because releases 1 and 2 preserve those in their snapshots.
  */
 public final class MetadataHistory {
     /** The id of every log that release 1 or 2 created. */
@@ -24,20 +22,20 @@ public final class MetadataHistory {
     public static final String REPLACED =
             "Stop the controllers that did not take part in the recovery; see 'A node that returns later' in docs/operate/recovery.md.";
 
-    private static final ConfigResource RESOURCE = new ConfigResource(ConfigResource.Type.BROKER, "metadata-history");
-    private static final String KEY = "id";
-
     private MetadataHistory() {}
 
     /** Empty before the cluster's first batch. */
     public static String of(ClusterImage image) {
-        return image.clusterId().isEmpty() ? "" : image.configsOf(RESOURCE).getOrDefault(KEY, LEGACY);
+        if (image.clusterId().isEmpty()) {
+            return "";
+        }
+        return image.historyId().isEmpty() ? LEGACY : image.historyId();
     }
 
     /** Empty unless {@code records} are the cluster's first batch, or a snapshot that includes it. */
     public static String of(List<MetadataRecord> records) {
         List<MetadataRecord> relevant = records.stream()
-                .filter(record -> record.hasCluster() || isIn(record))
+                .filter(record -> record.hasCluster() || record.hasHistoryId())
                 .toList();
         return of(ClusterImage.EMPTY.apply(0, 0, relevant));
     }
@@ -47,7 +45,9 @@ public final class MetadataHistory {
     }
 
     public static MetadataRecord record(String id) {
-        return ImageRecords.config(RESOURCE, KEY, id);
+        return MetadataRecord.newBuilder()
+                .setHistoryId(TextEntry.newBuilder().setValue(id))
+                .build();
     }
 
     /** Explains why two controllers have different history ids, and what to do. */
@@ -66,11 +66,5 @@ public final class MetadataHistory {
         return RecoveryGeneration.ofHistory(broker) < RecoveryGeneration.ofHistory(controllers)
                 ? "The quorum was recovered without this broker's directories; see 'A node that returns later' in docs/operate/recovery.md."
                 : explainConflict(broker, controllers);
-    }
-
-    public static boolean isIn(MetadataRecord record) {
-        ConfigRecord config = record.getConfig();
-        return config.getResourceName().equals(RESOURCE.name())
-                && config.getKey().equals(KEY);
     }
 }

@@ -1,13 +1,13 @@
 package io.odradek.controller.image;
 
-import com.google.protobuf.InvalidProtocolBufferException;
-import com.google.protobuf.MessageLite;
-import com.google.protobuf.Parser;
+import static io.odradek.controller.image.Uuids.fromProto;
+import static io.odradek.controller.image.Uuids.toProto;
+
 import io.odradek.common.id.KafkaUuid;
 import io.odradek.controller.image.mirror.MirrorImage;
 import io.odradek.controller.image.mirror.MirrorTopic;
-import io.odradek.wire.control.metadata.ConfigRecord;
 import io.odradek.wire.control.metadata.MetadataRecord;
+import io.odradek.wire.control.metadata.MirrorEntry;
 import io.odradek.wire.control.mirror.MirrorCheckpoint;
 import io.odradek.wire.control.mirror.MirrorPartitionRecord;
 import io.odradek.wire.control.mirror.MirrorRecord;
@@ -15,76 +15,55 @@ import io.odradek.wire.control.mirror.MirrorSecrets;
 import io.odradek.wire.control.mirror.MirrorTopicRecord;
 import io.odradek.wire.control.mirror.TopicOwnership;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.HashTreePMap;
-import org.pcollections.PMap;
 
-/** Encodes {@link MirrorImage} in the metadata log; see mirror.proto. A null value removes an entry. */
+/** Encodes {@link MirrorImage} in the metadata log. A null value removes an entry. */
 public final class MirrorRecords {
-    private static final String PREFIX = "mirror/";
-    private static final String BY_NAME = PREFIX + "name/";
-    private static final String BY_TOPIC = PREFIX + "topic/";
-    private static final String ACLS = PREFIX + "acls";
-    private static final String OWNERS = PREFIX + "owners";
-    private static final String MIRROR = "mirror";
-    private static final String SECRETS = "secrets";
-    private static final String TOPIC = "topic";
-    private static final String CHECKPOINT = "checkpoint";
-
     private MirrorRecords() {}
 
-    public static boolean isMirror(ConfigRecord record) {
-        return record.getResourceType() == ConfigResource.Type.BROKER.code()
-                && record.getResourceName().startsWith(PREFIX);
+    /** The mirror whose own record or secrets {@code entry} changes; empty for any other entry. */
+    public static Optional<String> mirrorOf(MirrorEntry entry) {
+        return switch (entry.getEntryCase()) {
+            case DEFINITION -> Optional.of(entry.getDefinition().getName());
+            case SECRETS -> Optional.of(entry.getSecrets().getName());
+            default -> Optional.empty();
+        };
     }
 
-    /** The mirror whose secrets {@code record} sets; empty for any other record. */
-    public static Optional<String> secretsOf(ConfigRecord record) {
-        return mirrorOf(record).filter(_ -> record.getKey().equals(SECRETS));
-    }
-
-    /** The mirror whose own record or secrets {@code record} changes; empty for any other record. */
-    public static Optional<String> mirrorOf(ConfigRecord record) {
-        return suffix(record, BY_NAME);
-    }
-
-    /** The topic whose state {@code record} changes; empty for any other record. */
-    public static Optional<UUID> topicOf(ConfigRecord record) {
-        return suffix(record, BY_TOPIC).map(KafkaUuid::parse);
-    }
-
-    /** The topic whose ownership {@code record} changes; empty for any other record. */
-    public static Optional<UUID> ownedTopicOf(ConfigRecord record) {
-        return suffix(record, OWNERS).map(_ -> KafkaUuid.parse(record.getKey()));
-    }
-
-    private static Optional<String> suffix(ConfigRecord record, String prefix) {
-        String name = record.getResourceName();
-        return isMirror(record) && name.startsWith(prefix)
-                ? Optional.of(name.substring(prefix.length()))
-                : Optional.empty();
+    /** The topic whose state or ownership {@code entry} changes; empty for any other entry. */
+    public static Optional<UUID> topicOf(MirrorEntry entry) {
+        return switch (entry.getEntryCase()) {
+            case OWNER -> Optional.of(fromProto(entry.getOwner().getTopicId()));
+            case TOPIC -> Optional.of(fromProto(entry.getTopic().getTopicId()));
+            case CHECKPOINT -> Optional.of(fromProto(entry.getCheckpoint().getTopicId()));
+            case PARTITION -> Optional.of(fromProto(entry.getPartition().getTopicId()));
+            default -> Optional.empty();
+        };
     }
 
     public static MetadataRecord mirror(String name, @Nullable MirrorRecord value) {
-        return record(BY_NAME + name, MIRROR, base64(value));
+        var entry = MirrorEntry.Definition.newBuilder().setName(name);
+        return record(MirrorEntry.newBuilder().setDefinition(value == null ? entry : entry.setValue(value)));
     }
 
     public static MetadataRecord secrets(String name, @Nullable MirrorSecrets value) {
-        return record(BY_NAME + name, SECRETS, base64(value));
+        var entry = MirrorEntry.Secrets.newBuilder().setName(name);
+        return record(MirrorEntry.newBuilder().setSecrets(value == null ? entry : entry.setValue(value)));
     }
 
     public static MetadataRecord acl(UUID id, @Nullable String mirror) {
-        return record(ACLS, KafkaUuid.print(id), mirror);
+        var entry = MirrorEntry.Acl.newBuilder().setId(toProto(id));
+        return record(MirrorEntry.newBuilder().setAcl(mirror == null ? entry : entry.setValue(mirror)));
     }
 
     public static MetadataRecord owner(UUID topicId, @Nullable TopicOwnership value) {
-        return record(OWNERS, KafkaUuid.print(topicId), base64(value));
+        var entry = MirrorEntry.Owner.newBuilder().setTopicId(toProto(topicId));
+        return record(MirrorEntry.newBuilder().setOwner(value == null ? entry : entry.setValue(value)));
     }
 
     /** The records that forget a topic which is being deleted. */
@@ -101,28 +80,25 @@ public final class MirrorRecords {
 
     /** Precedes the topic's other records. Removing it removes them too. */
     public static MetadataRecord topic(UUID id, @Nullable MirrorTopicRecord value) {
-        return record(BY_TOPIC + KafkaUuid.print(id), TOPIC, base64(value));
+        var entry = MirrorEntry.Topic.newBuilder().setTopicId(toProto(id));
+        return record(MirrorEntry.newBuilder().setTopic(value == null ? entry : entry.setValue(value)));
     }
 
     public static MetadataRecord checkpoint(UUID topicId, @Nullable MirrorCheckpoint value) {
-        return record(BY_TOPIC + KafkaUuid.print(topicId), CHECKPOINT, base64(value));
+        var entry = MirrorEntry.Checkpoint.newBuilder().setTopicId(toProto(topicId));
+        return record(MirrorEntry.newBuilder().setCheckpoint(value == null ? entry : entry.setValue(value)));
     }
 
     public static MetadataRecord partition(UUID topicId, int partition, MirrorPartitionRecord value) {
-        return record(BY_TOPIC + KafkaUuid.print(topicId), Integer.toString(partition), base64(value));
+        return record(MirrorEntry.newBuilder()
+                .setPartition(MirrorEntry.Partition.newBuilder()
+                        .setTopicId(toProto(topicId))
+                        .setPartition(partition)
+                        .setValue(value)));
     }
 
-    private static @Nullable String base64(@Nullable MessageLite value) {
-        return value == null ? null : Base64.getEncoder().encodeToString(value.toByteArray());
-    }
-
-    private static MetadataRecord record(String resource, String key, @Nullable String value) {
-        ConfigRecord.Builder config = new ConfigResource(ConfigResource.Type.BROKER, resource)
-                .toProto()
-                .setKey(key);
-        return MetadataRecord.newBuilder()
-                .setConfig(value == null ? config : config.setValue(value))
-                .build();
+    private static MetadataRecord record(MirrorEntry.Builder entry) {
+        return MetadataRecord.newBuilder().setMirror(entry).build();
     }
 
     /** The records that restore the image, in an order that depends on its content alone. */
@@ -140,67 +116,63 @@ public final class MirrorRecords {
         return records;
     }
 
-    /** @throws IllegalStateException if the record is malformed, or its topic is not mirrored */
-    public static MirrorImage replay(MirrorImage image, ConfigRecord record) {
+    /** @throws IllegalStateException if the entry's topic is not mirrored */
+    public static MirrorImage replay(MirrorImage image, MirrorEntry entry) {
         var mirrors = image.mirrors();
         var secrets = image.secrets();
         var acls = image.acls();
         var topics = image.topics();
         var owners = image.owners();
-        Optional<String> name = mirrorOf(record);
-        Optional<UUID> ownedId = ownedTopicOf(record);
-        Optional<UUID> topicId = topicOf(record);
-        if (topicId.isPresent()) {
-            topics = with(topics, topicId.get(), replay(topicId.get(), topics.get(topicId.get()), record));
-        } else if (ownedId.isPresent()) {
-            owners = with(owners, ownedId.get(), parse(record, TopicOwnership.parser()));
-        } else if (name.isEmpty()) {
-            acls = with(acls, KafkaUuid.parse(record.getKey()), record.hasValue() ? record.getValue() : null);
-        } else if (record.getKey().equals(SECRETS)) {
-            secrets = with(secrets, name.get(), parse(record, MirrorSecrets.parser()));
-        } else {
-            mirrors = with(mirrors, name.get(), parse(record, MirrorRecord.parser()));
+        switch (entry.getEntryCase()) {
+            case DEFINITION -> {
+                var it = entry.getDefinition();
+                mirrors = it.hasValue() ? mirrors.plus(it.getName(), it.getValue()) : mirrors.minus(it.getName());
+            }
+            case SECRETS -> {
+                var it = entry.getSecrets();
+                secrets = it.hasValue() ? secrets.plus(it.getName(), it.getValue()) : secrets.minus(it.getName());
+            }
+            case ACL -> {
+                var it = entry.getAcl();
+                UUID id = fromProto(it.getId());
+                acls = it.hasValue() ? acls.plus(id, it.getValue()) : acls.minus(id);
+            }
+            case OWNER -> {
+                var it = entry.getOwner();
+                UUID id = fromProto(it.getTopicId());
+                owners = it.hasValue() ? owners.plus(id, it.getValue()) : owners.minus(id);
+            }
+            case TOPIC, CHECKPOINT, PARTITION -> {
+                UUID id = topicOf(entry).orElseThrow();
+                topics = entry.hasTopic() && !entry.getTopic().hasValue()
+                        ? topics.minus(id)
+                        : topics.plus(id, changed(id, topics.get(id), entry));
+            }
+            case ENTRY_NOT_SET -> throw ImageBuilder.unknownRecord();
         }
         return new MirrorImage(mirrors, secrets, acls, topics, owners);
     }
 
-    private static @Nullable MirrorTopic replay(UUID id, @Nullable MirrorTopic old, ConfigRecord record) {
-        MirrorCheckpoint none = MirrorCheckpoint.getDefaultInstance();
-        if (record.getKey().equals(TOPIC)) {
-            @Nullable MirrorTopicRecord value = parse(record, MirrorTopicRecord.parser());
-            if (value == null) {
-                return null;
-            }
+    private static MirrorTopic changed(UUID id, @Nullable MirrorTopic old, MirrorEntry entry) {
+        if (entry.hasTopic()) {
+            MirrorTopicRecord value = entry.getTopic().getValue();
             return old == null
-                    ? new MirrorTopic(id, value, HashTreePMap.empty(), none)
+                    ? new MirrorTopic(id, value, HashTreePMap.empty(), MirrorCheckpoint.getDefaultInstance())
                     : new MirrorTopic(id, value, old.partitions(), old.checkpoint());
         }
         if (old == null) {
             throw new IllegalStateException(
-                    "the metadata log changes " + record.getResourceName() + ", which is not mirrored");
+                    "the metadata log changes topic id " + KafkaUuid.print(id) + ", which is not mirrored");
         }
-        if (record.getKey().equals(CHECKPOINT)) {
+        if (entry.hasCheckpoint()) {
             return new MirrorTopic(
-                    id,
-                    old.record(),
-                    old.partitions(),
-                    Objects.requireNonNullElse(parse(record, MirrorCheckpoint.parser()), none));
+                    id, old.record(), old.partitions(), entry.getCheckpoint().getValue());
         }
-        var partitions =
-                with(old.partitions(), Integer.valueOf(record.getKey()), parse(record, MirrorPartitionRecord.parser()));
-        return new MirrorTopic(id, old.record(), partitions, old.checkpoint());
-    }
-
-    private static <K, V> PMap<K, V> with(PMap<K, V> map, K key, @Nullable V value) {
-        return value == null ? map.minus(key) : map.plus(key, value);
-    }
-
-    private static <T> @Nullable T parse(ConfigRecord record, Parser<T> parser) {
-        try {
-            return record.hasValue() ? parser.parseFrom(Base64.getDecoder().decode(record.getValue())) : null;
-        } catch (InvalidProtocolBufferException | IllegalArgumentException e) {
-            throw new IllegalStateException(
-                    "the metadata log has a malformed record for " + record.getResourceName(), e);
-        }
+        MirrorEntry.Partition partition = entry.getPartition();
+        return new MirrorTopic(
+                id,
+                old.record(),
+                old.partitions().plus(partition.getPartition(), partition.getValue()),
+                old.checkpoint());
     }
 }

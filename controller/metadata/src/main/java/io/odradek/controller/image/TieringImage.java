@@ -18,7 +18,7 @@ import org.pcollections.PMap;
  * @param untieredStarts by topic id and partition; see {@link #untieredStart}
  * @param purgeTasks by directory
  * @param verifications by broker id
- * @param supportingBrokers the broker epochs of the registrations that support the feature, by broker id
+ * @param supportingBrokers the broker epochs of the registrations with an object store, by broker id
  * @param enabledOffset the metadata offset at which the feature was last raised
  * @param storeId empty until a broker has written the cluster's marker to the bucket
  * @param backup null until a backup is published
@@ -35,6 +35,7 @@ public record TieringImage(
         @Nullable BackupPin backup,
         BackupAttempt backupAttempt) {
 
+    /** No release depends on it. It is on while the cluster uses an object store, which every broker must then have. */
     public static final String FEATURE = "tiered.storage.version";
 
     /** The highest level of {@link #FEATURE}. */
@@ -78,7 +79,7 @@ public record TieringImage(
         return verification != null && verification.verified();
     }
 
-    /** Whether the broker has an object store. The epoch exposes a registration that an earlier release has replaced. */
+    /** Whether the broker has an object store. */
     public boolean isSupportedBy(BrokerImage broker) {
         @Nullable Long epoch = supportingBrokers.get(broker.id());
         return epoch != null && epoch == broker.epoch();

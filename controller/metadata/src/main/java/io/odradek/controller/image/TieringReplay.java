@@ -1,19 +1,14 @@
 package io.odradek.controller.image;
 
-import com.google.protobuf.InvalidProtocolBufferException;
 import io.odradek.controller.image.tiering.BackupPin;
 import io.odradek.controller.image.tiering.PurgeTask;
 import io.odradek.controller.image.tiering.RemoteLogHead;
 import io.odradek.controller.image.tiering.RemoteLogId;
 import io.odradek.controller.image.tiering.StoreVerification;
-import io.odradek.wire.control.metadata.ConfigRecord;
+import io.odradek.wire.control.metadata.TieringEntry;
 import io.odradek.wire.control.tiering.BackupAttempt;
-import io.odradek.wire.control.tiering.BackupPinRecord;
 import io.odradek.wire.control.tiering.PurgeTaskRecord;
-import io.odradek.wire.control.tiering.RemoteLogHeadRecord;
 import io.odradek.wire.control.tiering.StoreVerificationRecord;
-import java.util.Base64;
-import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.HashTreePMap;
@@ -44,35 +39,49 @@ final class TieringReplay {
         backupAttempt = before.backupAttempt();
     }
 
-    /** A record that cannot be parsed is fatal: without its head, a partition would lose its remote records. */
-    void replay(ConfigRecord record, ImageChangeTracker changes) {
-        try {
-            Optional<RemoteLogId> log = TieringRecords.remoteLogOf(record);
-            if (log.isPresent()) {
-                head(log.get(), record);
-                changes.remoteLog(log.get());
-            } else {
-                TieringRecords.untieredLogOf(record).ifPresent(untiered -> untieredStart(untiered, record));
-                other(record);
-                changes.tiering();
+    void replay(TieringEntry entry, ImageChangeTracker changes) {
+        switch (entry.getEntryCase()) {
+            case HEAD -> {
+                var it = entry.getHead();
+                var log = new RemoteLogId(Uuids.fromProto(it.getTopicId()), it.getPartition());
+                heads = with(heads, log, it.hasValue() ? RemoteLogHead.fromProto(it.getValue()) : null);
+                changes.remoteLog(log);
             }
-        } catch (IllegalArgumentException | InvalidProtocolBufferException e) {
-            throw new IllegalStateException(
-                    "the metadata log contains an invalid record %s of %s"
-                            .formatted(record.getKey(), record.getResourceName()),
-                    e);
+            case UNTIERED_START -> {
+                var it = entry.getUntieredStart();
+                var log = new RemoteLogId(Uuids.fromProto(it.getTopicId()), it.getPartition());
+                untieredStarts = with(untieredStarts, log, it.hasValue() ? Long.valueOf(it.getValue()) : null);
+            }
+            case PURGE -> {
+                var it = entry.getPurge();
+                purgeTasks = it.hasValue()
+                        ? purgeTasks.plus(it.getDirectory(), purgeTask(it.getDirectory(), it.getValue()))
+                        : purgeTasks.minus(it.getDirectory());
+            }
+            case VERIFICATION -> {
+                var it = entry.getVerification();
+                verifications = it.hasValue()
+                        ? verifications.plus(it.getBrokerId(), verification(it.getValue()))
+                        : verifications.minus(it.getBrokerId());
+            }
+            case SUPPORT -> {
+                var it = entry.getSupport();
+                supportingBrokers = it.hasValue()
+                        ? supportingBrokers.plus(it.getBrokerId(), it.getValue())
+                        : supportingBrokers.minus(it.getBrokerId());
+            }
+            case ENABLED_OFFSET -> enabledOffset = entry.getEnabledOffset().getValue();
+            case STORE_ID -> storeId = entry.getStoreId().getValue();
+            case BACKUP ->
+                backup = entry.getBackup().hasValue()
+                        ? BackupPin.fromProto(entry.getBackup().getValue())
+                        : null;
+            case BACKUP_ATTEMPT -> backupAttempt = entry.getBackupAttempt().getValue();
+            case ENTRY_NOT_SET -> throw ImageBuilder.unknownRecord();
         }
-    }
-
-    private void head(RemoteLogId log, ConfigRecord record) throws InvalidProtocolBufferException {
-        heads = with(
-                heads,
-                log,
-                record.hasValue() ? RemoteLogHead.fromProto(RemoteLogHeadRecord.parseFrom(bytes(record))) : null);
-    }
-
-    private void untieredStart(RemoteLogId log, ConfigRecord record) {
-        untieredStarts = with(untieredStarts, log, record.hasValue() ? Long.valueOf(record.getValue()) : null);
+        if (!entry.hasHead()) {
+            changes.tiering();
+        }
     }
 
     /** @param value null removes the partition's entry */
@@ -83,55 +92,18 @@ final class TieringReplay {
         return ofTopic.isEmpty() ? all.minus(log.topicId()) : all.plus(log.topicId(), ofTopic);
     }
 
-    /** Skips what a later release has added. */
-    private void other(ConfigRecord record) throws InvalidProtocolBufferException {
-        String key = record.getKey();
-        switch (record.getResourceName()) {
-            case TieringRecords.PURGE ->
-                purgeTasks = record.hasValue() ? purgeTasks.plus(key, purgeTask(record)) : purgeTasks.minus(key);
-            case TieringRecords.VERIFICATION ->
-                verifications = record.hasValue()
-                        ? verifications.plus(Integer.valueOf(key), verification(record))
-                        : verifications.minus(Integer.valueOf(key));
-            case TieringRecords.SUPPORT ->
-                supportingBrokers = record.hasValue()
-                        ? supportingBrokers.plus(Integer.valueOf(key), Long.valueOf(record.getValue()))
-                        : supportingBrokers.minus(Integer.valueOf(key));
-            case TieringRecords.CLUSTER -> cluster(record);
-            default -> {}
-        }
-    }
-
-    private void cluster(ConfigRecord record) throws InvalidProtocolBufferException {
-        switch (record.getKey()) {
-            case TieringRecords.ENABLED_OFFSET ->
-                enabledOffset = record.hasValue() ? Long.parseLong(record.getValue()) : 0;
-            case TieringRecords.STORE_ID -> storeId = record.getValue();
-            case TieringRecords.BACKUP_ATTEMPT -> backupAttempt = BackupAttempt.parseFrom(bytes(record));
-            case TieringRecords.BACKUP ->
-                backup = record.hasValue() ? BackupPin.fromProto(BackupPinRecord.parseFrom(bytes(record))) : null;
-            default -> {}
-        }
-    }
-
-    private static PurgeTask purgeTask(ConfigRecord record) throws InvalidProtocolBufferException {
-        PurgeTaskRecord value = PurgeTaskRecord.parseFrom(bytes(record));
+    private static PurgeTask purgeTask(String directory, PurgeTaskRecord value) {
         return new PurgeTask(
-                record.getKey(),
+                directory,
                 value.getCreatedMs(),
                 value.getMetadataOffset(),
                 value.getInheritedDirectoriesList(),
                 value.getOverridesHolds());
     }
 
-    private static StoreVerification verification(ConfigRecord record) throws InvalidProtocolBufferException {
-        StoreVerificationRecord value = StoreVerificationRecord.parseFrom(bytes(record));
+    private static StoreVerification verification(StoreVerificationRecord value) {
         return new StoreVerification(
                 value.getVerified(), value.getReason(), value.getBrokerEpoch(), value.getSequence());
-    }
-
-    private static byte[] bytes(ConfigRecord record) {
-        return Base64.getDecoder().decode(record.getValue());
     }
 
     TieringImage build() {

@@ -113,7 +113,7 @@ public final class ForwardedRequestHandler {
             return (short) request.getApiVersion();
         }
 
-        /** Older brokers send no request id, so each of their attempts counts as a new request. */
+        /** Without one, each attempt counts as a new request. */
         boolean hasRequestId() {
             return request.hasRequestId();
         }

@@ -24,7 +24,6 @@ import io.odradek.controller.state.context.CommandContext;
 import io.odradek.controller.state.context.ItemRejectedException;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.control.metadata.MetadataRecord;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -134,10 +133,10 @@ public final class ConfigRules {
             throw invalid("The cleanup.policy of " + topic
                     + " must be compact: retention would delete schemas that records still need.");
         }
-        List<MetadataRecord> features = new ArrayList<>(TieredTopicRules.validate(context, image, topic, configs));
-        features.addAll(SchemaValidationFeature.validateTopic(context, image, topic, configs));
-        features.addAll(RackRulesFeature.validate(context, image, ConfigResource.topic(topic), configs));
-        features.addAll(TableFeature.validateTopic(context, image, topic, configs));
+        List<MetadataRecord> features = TieredTopicRules.validate(context, image, topic, configs);
+        SchemaValidationRules.validate(topic, configs);
+        RackConfigRules.validate(image, ConfigResource.topic(topic), configs);
+        TableConfigRules.validate(image, topic, configs);
         requireNotGreater(topic, configs, TopicKeys.LOCAL_RETENTION_MS, TopicKeys.RETENTION_MS);
         requireNotGreater(topic, configs, TopicKeys.LOCAL_RETENTION_BYTES, TopicKeys.RETENTION_BYTES);
         requireNotGreater(topic, configs, TopicKeys.COMPACTION_LAG_MIN_MS, TopicKeys.COMPACTION_LAG_MAX_MS);

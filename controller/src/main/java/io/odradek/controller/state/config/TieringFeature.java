@@ -3,7 +3,6 @@ package io.odradek.controller.state.config;
 import io.odradek.config.TieredStorageKeys;
 import io.odradek.controller.image.BrokerImage;
 import io.odradek.controller.image.ClusterImage;
-import io.odradek.controller.image.ControllerLevel;
 import io.odradek.controller.image.DeletedTopic;
 import io.odradek.controller.image.FeatureLevels;
 import io.odradek.controller.image.TieringImage;
@@ -15,7 +14,6 @@ import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.control.metadata.MetadataRecord;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -24,8 +22,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rules of the feature {@code tiered.storage.version}. At level 1 every node supports tiered storage: a broker
- * without an object store would serve a partition's local part as the whole log.
+ * The rules of the feature {@code tiered.storage.version}. At level 1 every broker has an object store: one
+ * without would serve a partition's local part as the whole log.
  */
 public final class TieringFeature {
 
@@ -45,29 +43,10 @@ public final class TieringFeature {
         if (image.brokers().isEmpty()) {
             return Optional.of("No broker is registered.");
         }
-        if (!brokers.isEmpty()) {
-            return Optional.of(
-                    "Brokers %s have no tiered storage: restart them on this release with %s=true, or unregister those that are gone."
-                            .formatted(brokers, SYSTEM_ENABLE));
-        }
-        List<Integer> controllers = controllersBelow(context, ControllerLevel.TIERED_STORAGE);
-        return controllers.isEmpty()
-                ? Optional.empty()
-                : Optional.of(
-                        "Controllers %s are unreachable, or run a release without tiered storage: start them on this release."
-                                .formatted(controllers));
-    }
-
-    /** The voters that are, or may be, below this {@link ControllerLevel}. */
-    static List<Integer> controllersBelow(CommandContext context, int level) {
-        // A controller that has not been heard from is known by the registration of the broker in its process.
-        return context.voterTieringLevels().get().entrySet().stream()
-                .filter(voter -> voter.getValue().isPresent()
-                        ? voter.getValue().getAsInt() < level
-                        : !context.image().brokers().containsKey(voter.getKey()))
-                .map(Map.Entry::getKey)
-                .sorted()
-                .toList();
+        return Optional.of(
+                        "Brokers %s have no tiered storage: restart them with %s=true, or unregister those that are gone."
+                                .formatted(brokers, SYSTEM_ENABLE))
+                .filter(_ -> !brokers.isEmpty());
     }
 
     /**
@@ -120,13 +99,13 @@ public final class TieringFeature {
                 : TieringRecords.enable(context.nextOffset());
     }
 
-    /** The error is one that brokers of every release treat as fatal. */
+    /** The broker treats the error as fatal. */
     public static void validateRegistration(ClusterImage image, int brokerId, boolean supported)
             throws ItemRejectedException {
         if (!supported && FeatureLevels.hasTieredStorage(image)) {
             throw new ItemRejectedException(
                     ErrorCode.UNSUPPORTED_VERSION,
-                    "Broker %d has no tiered storage, but the cluster is at %s=%d. Start it on a release that has tiered storage, with %s=true and the cluster's object store. To do without one, first switch off or delete all tiered topics, and run kafka-features.sh disable --feature %s."
+                    "Broker %d has no tiered storage, but the cluster is at %s=%d. Start it with %s=true and the cluster's object store. To do without one, first switch off or delete all tiered topics, and run kafka-features.sh disable --feature %s."
                             .formatted(
                                     brokerId,
                                     TieringImage.FEATURE,
@@ -136,7 +115,7 @@ public final class TieringFeature {
         }
     }
 
-    /** Records whether a registration supports the feature, also if a controller of an earlier release accepted it. */
+    /** Records whether a registration has an object store. */
     public static List<MetadataRecord> onRegistration(
             ClusterImage image, int brokerId, long brokerEpoch, boolean supported) {
         @Nullable Long epoch = supported ? Long.valueOf(brokerEpoch) : null;

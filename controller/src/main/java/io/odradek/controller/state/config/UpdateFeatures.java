@@ -1,20 +1,13 @@
 package io.odradek.controller.state.config;
 
-import io.odradek.config.security.AuthorizerKeys;
-import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.FeatureLevels;
-import io.odradek.controller.image.GatedFeature;
 import io.odradek.controller.image.ImageRecords;
-import io.odradek.controller.image.SchemaValidationLevel;
-import io.odradek.controller.image.SecurityLevel;
-import io.odradek.controller.image.StorageLevel;
 import io.odradek.controller.image.TieringImage;
-import io.odradek.controller.image.mirror.MirrorImage;
 import io.odradek.controller.state.context.ApiError;
 import io.odradek.controller.state.context.CommandContext;
 import io.odradek.controller.state.context.Decision;
 import io.odradek.controller.state.context.ItemRejectedException;
-import io.odradek.wire.api.BrokerFeature;
+import io.odradek.wire.api.ClusterLevel;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.control.metadata.MetadataRecord;
 import java.util.ArrayList;
@@ -55,23 +48,13 @@ public record UpdateFeatures(List<Item> features, boolean validateOnly) {
                 int currentLevel = context.image().features().getOrDefault(item.name(), 0);
                 validate(item, currentLevel);
                 if (item.level() != currentLevel) {
-                    if (item.name().equals(SecurityLevel.FEATURE)) {
-                        validateSecurityLevel(item.level(), context.image());
-                    } else if (item.name().equals(StorageLevel.FEATURE) && item.level() > currentLevel) {
-                        requireOfAllBrokers(BrokerFeature.STORAGE_LEVEL_1, item.name(), context.image());
-                    } else if (item.name().equals(SchemaValidationLevel.FEATURE)) {
-                        SchemaValidationFeature.validateUpdate(context, item.level());
-                    } else if (item.name().equals(GatedFeature.RACK_RULES.feature())) {
-                        RackRulesFeature.validateUpdate(context, item.level());
-                    } else if (item.name().equals(GatedFeature.ICEBERG_TABLES.feature())) {
-                        TableFeature.validateUpdate(context, item.level());
+                    if (item.name().equals(ClusterLevel.FEATURE)) {
+                        ClusterLevelRules.validateUpdate(context, item.level());
                     }
                     records.addAll(
-                            switch (item.name()) {
-                                case TieringImage.FEATURE -> TieringFeature.update(context, item.level());
-                                case MirrorImage.FEATURE -> MirrorFeature.update(context, item.level());
-                                default -> List.of(ImageRecords.feature(item.name(), item.level()));
-                            });
+                            item.name().equals(TieringImage.FEATURE)
+                                    ? TieringFeature.update(context, item.level())
+                                    : List.of(ImageRecords.feature(item.name(), item.level())));
                 }
             } catch (ItemRejectedException rejection) {
                 return Decision.reply(new ApiError(
@@ -129,25 +112,6 @@ public record UpdateFeatures(List<Item> features, boolean validateOnly) {
                             .formatted(item.name(), currentLevel, item.level()));
                 }
             }
-        }
-    }
-
-    private static void validateSecurityLevel(int level, ClusterImage image) throws ItemRejectedException {
-        if (level < SecurityLevel.STRICT) {
-            throw invalid(SecurityLevel.FEATURE
-                    + " cannot be lowered. To stop enforcing ACLs on a node, restart it with "
-                    + AuthorizerKeys.AUDIT_ONLY.name() + "=true.");
-        }
-        requireOfAllBrokers(BrokerFeature.SECURITY_LEVEL, SecurityLevel.FEATURE, image);
-    }
-
-    private static void requireOfAllBrokers(BrokerFeature support, String feature, ClusterImage image)
-            throws ItemRejectedException {
-        List<Integer> outdated = image.brokersWithout(support);
-        if (!outdated.isEmpty()) {
-            throw invalid(
-                    "Brokers %s run a release that ignores %s. Upgrade them first, or remove those that are gone with kafka-cluster.sh unregister."
-                            .formatted(outdated, feature));
         }
     }
 

@@ -6,7 +6,6 @@ import io.odradek.controller.image.event.Cause;
 import io.odradek.controller.image.event.CauseCode;
 import io.odradek.controller.state.context.LivenessRule.Contact;
 import io.odradek.controller.state.context.LivenessRule.Evidence;
-import io.odradek.wire.api.BrokerFeature;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -250,13 +249,12 @@ public final class BrokerSessionTracker {
      * The broker's host refuses connections. That ends its session at once, unless another has just done the same: a firewall in front of
      * this controller could be answering for all of them.
      */
-    public void onRefused(ClusterImage image, int brokerId, Cause cause, long nowMs) {
+    public void onRefused(int brokerId, Cause cause, long nowMs) {
         @Nullable TrackedSession session = byBroker.get(brokerId);
         if (session == null) {
             return;
         }
-        if (nowMs >= refusalsNeedWitnessUntilMs
-                || !image.brokersWithout(BrokerFeature.WITNESS).isEmpty()) {
+        if (nowMs >= refusalsNeedWitnessUntilMs) {
             markLost(brokerId, cause);
         }
         session.refused = cause;
@@ -435,9 +433,7 @@ public final class BrokerSessionTracker {
                     absent.add(id);
                 }
             } else if (!health.isUnreachable(id)) {
-                if (broker.supports(BrokerFeature.WITNESS)) {
-                    available.add(broker);
-                }
+                available.add(broker);
                 if (leaderCandidates.contains(id) && !session.reachedByAll) {
                     newcomers.add(id);
                 }

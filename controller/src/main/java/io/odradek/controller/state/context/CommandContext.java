@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param image includes all decisions so far, committed or not
  * @param nowMs monotonic time
  * @param nextOffset the log offset of this command's batch, if it has one
- * @param voterTieringLevels the {@code ControllerLevel} of each voter; empty for one not yet heard from
+ * @param voterLevels the highest cluster level that each voter supports; empty for one not yet heard from
  */
 public record CommandContext(
         ClusterImage image,
@@ -28,7 +28,7 @@ public record CommandContext(
         RandomGenerator random,
         long nowMs,
         long nextOffset,
-        Supplier<Map<Integer, OptionalInt>> voterTieringLevels) {
+        Supplier<Map<Integer, OptionalInt>> voterLevels) {
 
     /** Whether the broker may lead and be in an ISR: it is registered, unfenced, not shutting down and not being fenced. */
     public boolean isActive(int brokerId) {
@@ -71,7 +71,7 @@ public record CommandContext(
 
     /** For a later part of the same decision, which must see the earlier parts. */
     public CommandContext withImage(ClusterImage draft) {
-        return new CommandContext(draft, index, sessions, settings, random, nowMs, nextOffset, voterTieringLevels);
+        return new CommandContext(draft, index, sessions, settings, random, nowMs, nextOffset, voterLevels);
     }
 
     public EffectiveConfigs configs() {

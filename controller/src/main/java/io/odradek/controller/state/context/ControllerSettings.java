@@ -7,8 +7,8 @@ import io.odradek.config.ReplicationKeys;
 import io.odradek.config.security.SecurityKeys;
 import io.odradek.controller.image.AccessImage.ScramCredential;
 import io.odradek.controller.image.AccessImage.ScramUser;
-import io.odradek.controller.image.StorageLevel;
 import io.odradek.controller.image.secret.TokenSecret;
+import io.odradek.wire.api.ClusterLevel;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
@@ -73,8 +73,8 @@ public record ControllerSettings(
                         1,
                         "share.version",
                         2,
-                        "storage.version",
-                        StorageLevel.LATEST,
+                        ClusterLevel.FEATURE,
+                        ClusterLevel.LATEST,
                         "streams.version",
                         1,
                         "transaction.version",

@@ -56,9 +56,9 @@ public record Decision<R>(
         return new Decision<>(records, reply, _ -> {}, continuation, BatchCauses.UNKNOWN);
     }
 
-    public Decision<R> with(MetadataRecord last) {
+    public Decision<R> with(List<MetadataRecord> last) {
         return new Decision<>(
-                Stream.concat(records.stream(), Stream.of(last)).toList(), reply, onAccepted, continuation, causes);
+                Stream.concat(records.stream(), last.stream()).toList(), reply, onAccepted, continuation, causes);
     }
 
     public Decision<R> andThen(Consumer<BrokerSessionTracker> action) {

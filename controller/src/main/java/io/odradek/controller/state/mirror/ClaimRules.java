@@ -68,8 +68,7 @@ record ClaimRules(MirrorDraft draft) {
 
     /** The source's registry also serves the applications that stay. */
     private boolean mayClaim(MirrorTopic topic) {
-        return new TopicOwners(draft.image()).isEnabled()
-                && !draft.hosted(topic).name().equals(SchemasTopic.NAME);
+        return !draft.hosted(topic).name().equals(SchemasTopic.NAME);
     }
 
     void apply(ClaimChanges changes) {

@@ -26,7 +26,6 @@ public final class MirrorCommands {
                 case SYNC_ACLS -> new MirrorAcls(draft).sync(command.getSyncAcls());
                 case CHANGE_PHASE -> new MirrorPhases(draft).change(command.getChangePhase());
                 case RECORD_CUT -> new MirrorPhases(draft).recordCut(command.getRecordCut());
-                case DROP_CUT -> draft.dropCut();
                 case DRAINED -> new MirrorPhases(draft).drained(command.getDrained());
                 case FINAL_OFFSETS -> new MirrorPhases(draft).finalOffsets(command.getFinalOffsets());
                 case REPORTS -> new PartitionReportRules(draft, command.getBrokerId()).apply(command.getReports());

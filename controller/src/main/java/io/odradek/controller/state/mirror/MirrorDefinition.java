@@ -6,7 +6,6 @@ import io.odradek.config.key.ConfigKey;
 import io.odradek.config.key.ValueRule;
 import io.odradek.controller.image.MirrorRecords;
 import io.odradek.controller.state.config.ConfigRules;
-import io.odradek.controller.state.config.MirrorFeature;
 import io.odradek.controller.state.context.ItemRejectedException;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.control.mirror.ConfigureMirror;
@@ -74,7 +73,6 @@ record MirrorDefinition(MirrorDraft draft) {
             throw new ItemRejectedException(
                     ErrorCode.POLICY_VIOLATION, "A cluster can have at most " + MIRRORS_MAX + " mirrors.");
         }
-        draft.addAll(MirrorFeature.require(draft.context()));
         draft.set(MirrorRecord.getDefaultInstance());
     }
 

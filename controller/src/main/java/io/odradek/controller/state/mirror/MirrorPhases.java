@@ -3,9 +3,6 @@ package io.odradek.controller.state.mirror;
 import io.odradek.config.MirrorKeys;
 import io.odradek.controller.image.MirrorRecords;
 import io.odradek.controller.image.mirror.MirrorTopic;
-import io.odradek.controller.image.owner.TopicOwners;
-import io.odradek.controller.record.MetadataRecords;
-import io.odradek.controller.state.config.MirrorFeature;
 import io.odradek.controller.state.context.ItemRejectedException;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.control.metadata.Uuid;
@@ -34,9 +31,6 @@ import org.jspecify.annotations.Nullable;
 record MirrorPhases(MirrorDraft draft) {
     private static final int SKIPPED_GROUPS_MAX = 20;
 
-    /** A higher id was not allocated by a cluster, and would use up this one's. */
-    private static final long PRODUCER_ID_MAX = 1L << 60;
-
     private static final Set<ChangePhase.Action> STOPS = EnumSet.of(
             ChangePhase.Action.STOP, ChangePhase.Action.FAIL_OVER, ChangePhase.Action.FAIL_OVER_WITH_ALL_RECORDS);
 
@@ -61,7 +55,6 @@ record MirrorPhases(MirrorDraft draft) {
     }
 
     private void prepareStop(ChangePhase request) throws ItemRejectedException {
-        draft.addAll(MirrorFeature.raiseIfPossible(draft.context()));
         boolean waits = request.getAction() == ChangePhase.Action.STOP
                 && request.getTopicIdsList().stream()
                         .anyMatch(id ->
@@ -139,7 +132,7 @@ record MirrorPhases(MirrorDraft draft) {
         }
         Map<Uuid, MirrorCheckpoint> checkpoints = new HashMap<>();
         cut.getTopicsList().forEach(checkpoint -> checkpoints.put(checkpoint.getTopicId(), checkpoint));
-        boolean partial = !mirror.getHasCut() && new TopicOwners(draft.image()).isEnabled();
+        boolean partial = !mirror.getHasCut();
         for (MirrorTopic topic : draft.topics()) {
             @Nullable MirrorCheckpoint checkpoint = checkpoints.get(topic.ref().getTopicId());
             if (topic.isRunning() && checkpoint != null) {
@@ -161,9 +154,6 @@ record MirrorPhases(MirrorDraft draft) {
     }
 
     void leaveCut(TopicRefs request) throws ItemRejectedException {
-        if (!new TopicOwners(draft.image()).isEnabled()) {
-            throw MirrorDraft.invalid("Single topics can leave a cut only with mirror.version 2.");
-        }
         for (TopicRef ref : request.getTopicsList()) {
             draft.topic(ref).filter(MirrorTopic::isRunning).ifPresent(topic -> {
                 draft.add(MirrorRecords.checkpoint(topic.id(), null));
@@ -229,26 +219,10 @@ record MirrorPhases(MirrorDraft draft) {
         if (!topic.record().getOffsetsFinal() || !partings.stream().allMatch(Parting::getSealed)) {
             return;
         }
-        if (topic.record().getMoveLeaderEpoch() > 0) {
-            new OwnerRules(draft).onStopped(topic);
-        } else {
-            skipProducerIds(partings);
-        }
+        new OwnerRules(draft).onStopped(topic);
         draft.add(MirrorRecords.checkpoint(topic.id(), null));
         draft.add(MirrorRecords.topic(
                 topic.id(),
                 topic.record().toBuilder().setPhase(MirrorPhase.STOPPED).build()));
-    }
-
-    /** Without a range of its own, the cluster's next producer id must at least be above those of the mirrored records. */
-    private void skipProducerIds(List<Parting> partings) {
-        long highest = partings.stream()
-                .mapToLong(Parting::getMaxProducerId)
-                .filter(id -> id < PRODUCER_ID_MAX)
-                .max()
-                .orElse(-1);
-        if (highest >= draft.image().nextProducerId()) {
-            draft.add(MetadataRecords.producerIds(-1, -1, highest + 1));
-        }
     }
 }

@@ -8,7 +8,6 @@ import io.odradek.controller.image.mirror.MirrorTopic;
 import io.odradek.controller.image.owner.ProducerIdRanges;
 import io.odradek.controller.image.owner.TopicOwners;
 import io.odradek.controller.state.AlterConfigs;
-import io.odradek.controller.state.config.MirrorFeature;
 import io.odradek.controller.state.context.ApiError;
 import io.odradek.controller.state.context.DraftBatch;
 import io.odradek.controller.state.context.ItemRejectedException;
@@ -72,13 +71,6 @@ record MirrorTopics(MirrorDraft draft, PolicyVerdicts policies) {
         }
         for (String regex : request.getExceptionsList()) {
             draft.addRule(TopicRule.newBuilder().setRegex(regex).build());
-        }
-        if (request.getOrdered()) {
-            draft.addAll(MirrorFeature.raiseIfPossible(draft.context()));
-        }
-        if (request.getOrdered() && request.getTopicsCount() > 0 && !new TopicOwners(draft.image()).isEnabled()) {
-            // These topics have transactions from before the cut, and cannot stay outside it.
-            draft.dropCut();
         }
         Map<String, NewMirrorTopic> created = new LinkedHashMap<>();
         for (NewMirrorTopic topic : request.getTopicsList()) {
@@ -170,7 +162,7 @@ record MirrorTopics(MirrorDraft draft, PolicyVerdicts policies) {
                 .addAllUpstream(topic.getUpstreamList())
                 .setGeneration(draft.context().nextOffset())
                 .setStartedMs(wallMs)
-                .setOutsideCut(ordered && new TopicOwners(draft.image()).isEnabled())
+                .setOutsideCut(ordered)
                 .setSourceOwnerEpoch(source.getEpoch())
                 .setSourceLeaderEpoch(topic.getSourceLeaderEpoch());
         if (topic.getSwitching()) {

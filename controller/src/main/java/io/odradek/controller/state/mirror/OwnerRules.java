@@ -7,10 +7,8 @@ import io.odradek.controller.image.Uuids;
 import io.odradek.controller.image.mirror.MirrorTopic;
 import io.odradek.controller.image.owner.TopicOwners;
 import io.odradek.controller.record.MetadataRecords;
-import io.odradek.controller.state.config.MirrorFeature;
 import io.odradek.controller.state.context.ItemRejectedException;
 import io.odradek.controller.state.replica.MirrorEdits;
-import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.control.mirror.ChangeOwners;
 import io.odradek.wire.control.mirror.Move;
 import io.odradek.wire.control.mirror.NewMirrorTopic;
@@ -44,7 +42,6 @@ record OwnerRules(MirrorDraft draft) {
         if (other.equals(own) || !other.matches("[\\w=.-]{1,100}")) {
             throw MirrorDraft.invalid("The request does not name another cluster.");
         }
-        requireEnabled();
         for (ChangeOwners.Item item : request.getTopicsList()) {
             UUID id = Uuids.fromProto(item.getTopicId());
             TopicOwnership old = owners().of(id);
@@ -62,17 +59,6 @@ record OwnerRules(MirrorDraft draft) {
                         item.getRelease() ? own : other,
                         redirects ? wallMs + item.getRedirectMs() : 0);
             }
-        }
-    }
-
-    private void requireEnabled() throws ItemRejectedException {
-        draft.addAll(MirrorFeature.raiseIfPossible(draft.context()));
-        if (!owners().isEnabled()) {
-            // The broker has found every broker able, so a controller is down or about to be upgraded.
-            throw new ItemRejectedException(
-                    ErrorCode.REQUEST_TIMED_OUT,
-                    "The source cannot set mirror.version to 2. "
-                            + MirrorFeature.obstacleToOwners(draft.context()).orElse(""));
         }
     }
 
@@ -110,18 +96,16 @@ record OwnerRules(MirrorDraft draft) {
      * @param before what this cluster knew of the topic, or of the one that it replaces
      */
     void onStarted(UUID id, NewMirrorTopic topic, TopicOwnership before) {
-        if (owners().isEnabled()) {
-            TopicOwnership source = topic.getSourceOwnership();
-            draft.add(MirrorRecords.owner(
-                    id,
-                    TopicOwnership.newBuilder()
-                            .setEpoch(Math.max(before.getEpoch(), Math.min(source.getEpoch(), OWNER_EPOCH_MAX)))
-                            .setOwner(topic.getUpstreamList().getLast())
-                            .addAllMoves(latest(source.getMovesList(), MOVES_MAX))
-                            .setRedirectUntilMs(before.getRedirectUntilMs())
-                            .build()));
-            raiseToLastMove(id);
-        }
+        TopicOwnership source = topic.getSourceOwnership();
+        draft.add(MirrorRecords.owner(
+                id,
+                TopicOwnership.newBuilder()
+                        .setEpoch(Math.max(before.getEpoch(), Math.min(source.getEpoch(), OWNER_EPOCH_MAX)))
+                        .setOwner(topic.getUpstreamList().getLast())
+                        .addAllMoves(latest(source.getMovesList(), MOVES_MAX))
+                        .setRedirectUntilMs(before.getRedirectUntilMs())
+                        .build()));
+        raiseToLastMove(id);
     }
 
     private static List<Move> latest(List<Move> moves, int count) {
@@ -147,7 +131,7 @@ record OwnerRules(MirrorDraft draft) {
         }
     }
 
-    /** The first leader epoch after the stop that begins now; 0 if the cluster has no topic owners. */
+    /** The first leader epoch after the stop that begins now. */
     int moveLeaderEpoch(MirrorTopic topic) {
         long highest = Math.max(
                 topic.record().getSourceLeaderEpoch(),
@@ -156,7 +140,7 @@ record OwnerRules(MirrorDraft draft) {
                         .max()
                         .orElse(0));
         long next = (highest + EPOCH_STEP * 3 / 2) / EPOCH_STEP * EPOCH_STEP;
-        return owners().isEnabled() ? (int) Math.min(next, LEADER_EPOCH_MAX) : 0;
+        return (int) Math.min(next, LEADER_EPOCH_MAX);
     }
 
     /** Makes this cluster the owner of a topic all of whose partitions have parted from the source's. */

@@ -4,7 +4,6 @@ import io.odradek.controller.image.MirrorRecords;
 import io.odradek.controller.image.PartitionImage;
 import io.odradek.controller.image.Uuids;
 import io.odradek.controller.image.mirror.MirrorTopic;
-import io.odradek.controller.image.owner.TopicOwners;
 import io.odradek.controller.image.tiering.RemoteLogHead;
 import io.odradek.controller.state.replica.MirrorEdits;
 import io.odradek.wire.control.metadata.MetadataRecord;
@@ -69,18 +68,13 @@ record PartitionReportRules(MirrorDraft draft, int brokerId) {
         }
     }
 
-    private MirrorFailure cannotRewind(long offset) {
-        boolean automatic = new TopicOwners(draft.image()).isEnabled();
+    private static MirrorFailure cannotRewind(long offset) {
         return MirrorFailure.newBuilder()
-                .setCopyAgain(automatic)
-                .setDiverged(automatic)
+                .setCopyAgain(true)
+                .setDiverged(true)
                 .setMessage(
-                        "Its records from offset %d on differ from the source's, and are already compacted or in the object store. %s"
-                                .formatted(
-                                        offset,
-                                        automatic
-                                                ? "The mirror is replacing the topic by a new copy."
-                                                : "Stop the topic with --force, save those records, delete it, and start it again."))
+                        "Its records from offset %d on differ from the source's, and are already compacted or in the object store. The mirror is replacing the topic by a new copy."
+                                .formatted(offset))
                 .build();
     }
 

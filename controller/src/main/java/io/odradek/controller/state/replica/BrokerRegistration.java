@@ -5,10 +5,7 @@ import io.odradek.controller.image.ImageRecords;
 import io.odradek.controller.image.MetadataHistory;
 import io.odradek.controller.image.event.Cause;
 import io.odradek.controller.image.event.CauseCode;
-import io.odradek.controller.state.config.MirrorFeature;
-import io.odradek.controller.state.config.RackRulesFeature;
-import io.odradek.controller.state.config.SchemaValidationFeature;
-import io.odradek.controller.state.config.TableFeature;
+import io.odradek.controller.state.config.ClusterLevelRules;
 import io.odradek.controller.state.config.TieringFeature;
 import io.odradek.controller.state.context.ApiError;
 import io.odradek.controller.state.context.BrokerSessionTimeouts;
@@ -17,6 +14,7 @@ import io.odradek.controller.state.context.Decision;
 import io.odradek.controller.state.context.ItemRejectedException;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.control.metadata.MetadataRecord;
+import io.odradek.wire.upgrade.ReleaseLevels;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -55,7 +53,7 @@ public record BrokerRegistration(
         List<String> features,
         long stream) {
 
-    /** A registration without served offsets and features. */
+    /** A registration of this release, without served offsets. */
     public BrokerRegistration(
             String clusterId,
             int brokerId,
@@ -79,7 +77,7 @@ public record BrokerRegistration(
                 uncleanShutdown,
                 List.of(),
                 Map.of(),
-                List.of(),
+                ReleaseLevels.OF_BROKER,
                 stream);
     }
 
@@ -97,7 +95,7 @@ public record BrokerRegistration(
      * blocks no broker.
      *
      * @param histories the history ids of its partitions
-     * @param hasStore whether it supports tiered storage
+     * @param hasStore whether it has an object store
      * @param rackRules those in its {@code server.properties}
      */
     public Decision<Reply> decide(
@@ -131,10 +129,7 @@ public record BrokerRegistration(
         try {
             validate(context);
             TieringFeature.validateRegistration(context.image(), brokerId, hasStore);
-            SchemaValidationFeature.validateRegistration(context.image(), image(-1, Map.of()));
-            MirrorFeature.validateRegistration(context.image(), image(-1, Map.of()));
-            RackRulesFeature.validateRegistration(context.image(), image(-1, Map.of()));
-            TableFeature.validateRegistration(context.image(), image(-1, Map.of()));
+            ClusterLevelRules.validateRegistration(context.image(), image(-1, Map.of()));
         } catch (ItemRejectedException rejection) {
             return Decision.reply(new Reply(rejection.error(), -1, -1, List.of()));
         }
@@ -150,7 +145,6 @@ public record BrokerRegistration(
                 && !known.fenced()
                 && !CorrelatedFailures.possiblyFailedSuccessors(context, Set.of(brokerId))
                         .isEmpty()) {
-            // An error that brokers of every release retry.
             ApiError retryLater = new ApiError(
                     ErrorCode.REQUEST_TIMED_OUT,
                     ("The registration of broker %d is deferred until it is known which other brokers"
@@ -196,7 +190,6 @@ public record BrokerRegistration(
         clampedOffsets.replaceAll((_, offset) -> Math.min(offset, epoch));
         records.add(ImageRecords.broker(image(epoch, clampedOffsets)));
         records.addAll(TieringFeature.onRegistration(context.image(), brokerId, epoch, hasStore));
-        records.addAll(SchemaValidationFeature.onRegistration(context.image()));
         return attached(
                         context,
                         records,

@@ -1,8 +1,8 @@
 package io.odradek.controller.state.replica;
 
+import io.odradek.config.RackKeys;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.ConfigResource;
-import io.odradek.controller.image.GatedFeature;
 import io.odradek.controller.image.ImageDelta;
 import io.odradek.controller.image.PartitionImage;
 import io.odradek.controller.image.TopicImage;
@@ -48,11 +48,13 @@ public final class RackRuleReview {
 
     private Map<Integer, BrokerState> brokers = Map.of();
     private boolean first = true;
+    private boolean inUse;
 
     /** What the rules depend on. */
     private record BrokerState(String rack, boolean active, boolean demoted, boolean stable) {}
 
-    public RackRuleReview(ControllerSettings settings) {
+    public RackRuleReview(ControllerSettings settings, ClusterImage image) {
+        this.inUse = image.configs().values().stream().anyMatch(RackKeys::anyIn);
         this.settings = settings;
         this.staticRules = new StaticRackRules(settings.staticConfigs());
     }
@@ -66,14 +68,15 @@ public final class RackRuleReview {
         return staticRules.obstacle(context);
     }
 
-    /** Whether any topic can have a rack rule. */
-    public boolean isInUse(ClusterImage image) {
-        return GatedFeature.RACK_RULES.isEnabled(image);
+    /** Whether the cluster or a topic has had a rack rule in this term. */
+    public boolean isInUse() {
+        return inUse;
     }
 
     public void onChange(ImageDelta delta) {
         ClusterImage image = delta.after();
-        if (!isInUse(image)) {
+        inUse |= delta.configs().stream().map(image::configsOf).anyMatch(RackKeys::anyIn);
+        if (!inUse) {
             return;
         }
         due.addAll(delta.topics().keySet());
@@ -103,7 +106,7 @@ public final class RackRuleReview {
             context.index().withElr().forEach(partition -> due.add(partition.topicId()));
             first = false;
         }
-        if (isInUse(context.image())) {
+        if (inUse) {
             Map<Integer, BrokerState> now = new HashMap<>();
             context.image()
                     .brokers()

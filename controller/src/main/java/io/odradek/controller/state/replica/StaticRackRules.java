@@ -3,10 +3,9 @@ package io.odradek.controller.state.replica;
 import io.odradek.config.RackKeys;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.ConfigResource;
-import io.odradek.controller.image.GatedFeature;
 import io.odradek.controller.image.event.Cause;
 import io.odradek.controller.image.event.CauseCode;
-import io.odradek.controller.state.config.RackRulesFeature;
+import io.odradek.controller.state.config.RackConfigRules;
 import io.odradek.controller.state.context.ApiError;
 import io.odradek.controller.state.context.CommandContext;
 import io.odradek.controller.state.context.Decision;
@@ -23,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The rack rules in the nodes' {@code server.properties}. Leaders and controllers must agree on a rule, so it takes effect by becoming
- * the cluster's default, if there is none, every node knows such rules, and it blocks no partition: files are changed one node at a time, so
+ * the cluster's default, if there is none and it blocks no partition: files are changed one node at a time, so
  * the first rule may arrive before the other brokers' racks. Not replicated; confined to its owner.
  */
 final class StaticRackRules {
@@ -67,10 +66,7 @@ final class StaticRackRules {
         if (rules.isEmpty()) {
             return Optional.empty();
         }
-        Optional<String> obstacle = GatedFeature.RACK_RULES.isEnabled(context.image())
-                ? Optional.empty()
-                : RackRulesFeature.obstacleToRaising(context);
-        return obstacle.or(() -> obstacleInPlacement(context, rules))
+        return obstacleInPlacement(context, rules)
                 .map(reason ->
                         "The settings %s of server.properties are not in force yet. %s".formatted(rules, reason));
     }
@@ -87,7 +83,7 @@ final class StaticRackRules {
     private static Optional<String> blockedPartition(
             CommandContext context, Map<String, String> rules, IntFunction<String> rackOf) {
         var changed = new DraftBatch(context.image());
-        changed.addAll(RackRulesFeature.asDefaults(rules));
+        changed.addAll(RackConfigRules.asDefaults(rules));
         return RackAssignments.obstacleToConfigs(
                 context.configs(),
                 context.withImage(changed.image()).configs(),
@@ -96,8 +92,8 @@ final class StaticRackRules {
     }
 
     /**
-     * Refuses a starting broker whose file would block writes: by another rack, or by a rule that would become the default. Brokers of every
-     * release then exit.
+     * Refuses a starting broker whose file would block writes: by another rack, or by a rule that would become the default. The broker then
+     * exits.
      */
     static Optional<ApiError> refusal(CommandContext context, BrokerRegistration broker, Map<String, String> configs) {
         ClusterImage image = context.image();
@@ -134,7 +130,7 @@ final class StaticRackRules {
     /** Replies with the number of partitions changed. */
     Decision<Integer> decide(CommandContext context) {
         var batch = new DraftBatch(context.image());
-        batch.addAll(RackRulesFeature.asDefaults(missing(context)));
+        batch.addAll(RackConfigRules.asDefaults(missing(context)));
         List<MetadataRecord> changes = EligibleLeaders.afterConfigChange(context, batch.image());
         batch.addAll(changes);
         return Decision.of(batch.records(), changes.size()).because(CAUSE);

@@ -14,7 +14,6 @@ import io.odradek.controller.state.context.Decision;
 import io.odradek.controller.state.context.ItemRejectedException;
 import io.odradek.controller.state.context.MetadataBatchBuilder;
 import io.odradek.controller.state.tiering.RemoteLogRules;
-import io.odradek.wire.api.BrokerFeature;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.control.metadata.MetadataRecord;
 import java.util.ArrayList;
@@ -43,21 +42,18 @@ public final class DeletedTopicRetention {
             CommandContext context, ClusterImage image, TopicImage topic, long wallMs, long retentionMsMin)
             throws ItemRejectedException {
         long retentionMs = Math.max(retentionMsMin, DeletedTopics.retentionMs(image, staticRetentionMs(context)));
-        if (retentionMs == 0
-                || CoordinatorTopics.contains(topic.name())
-                || !image.brokersWithout(BrokerFeature.DELETED_TOPICS).isEmpty()) {
+        if (retentionMs == 0 || CoordinatorTopics.contains(topic.name())) {
             @Nullable DeletedTopic restored = image.deletedTopics().byId().get(topic.id());
             List<MetadataRecord> records =
-                    new ArrayList<>(restored == null ? List.of() : DeletedTopicRecords.remove(restored));
+                    new ArrayList<>(restored == null ? List.of() : List.of(DeletedTopicRecords.remove(restored.id())));
             records.addAll(onFinalDeletion(context, image, topic.id(), wallMs, false));
             return records;
         }
         long expiresMs = wallMs + Math.min(retentionMs, Long.MAX_VALUE - wallMs);
         var readers = new TopicReaders(image, context).toStore(topic.name());
-        List<MetadataRecord> records =
+        MetadataRecord record =
                 DeletedTopicRecords.retain(image, topic, readers, wallMs, expiresMs, context.nextOffset());
-        if (topic.partitions().size() > maxPartitions(context)
-                || records.getLast().getSerializedSize() > RECORD_BYTES_MAX) {
+        if (topic.partitions().size() > maxPartitions(context) || record.getSerializedSize() > RECORD_BYTES_MAX) {
             throw new ItemRejectedException(
                     ErrorCode.POLICY_VIOLATION,
                     "Topic '%s' has too many partitions to be restored later (see %s). To delete it for good, set %s=0 first."
@@ -66,7 +62,7 @@ public final class DeletedTopicRetention {
                                     DeletedTopicKeys.MAX_PARTITIONS.name(),
                                     DeletedTopicKeys.RETENTION_MS.name()));
         }
-        return records;
+        return List.of(record);
     }
 
     /**
@@ -76,7 +72,7 @@ public final class DeletedTopicRetention {
      */
     public static List<MetadataRecord> remove(
             CommandContext context, ClusterImage image, DeletedTopic topic, long wallMs, boolean requested) {
-        List<MetadataRecord> records = new ArrayList<>(DeletedTopicRecords.remove(topic));
+        List<MetadataRecord> records = new ArrayList<>(List.of(DeletedTopicRecords.remove(topic.id())));
         if (!topic.isRestored()) {
             records.addAll(onFinalDeletion(context, image, topic.id(), wallMs, requested));
         }

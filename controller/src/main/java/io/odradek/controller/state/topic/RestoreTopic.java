@@ -15,7 +15,6 @@ import io.odradek.controller.state.config.ConfigRules;
 import io.odradek.controller.state.context.CommandContext;
 import io.odradek.controller.state.context.ItemRejectedException;
 import io.odradek.controller.state.context.PolicyVerdicts;
-import io.odradek.wire.api.BrokerFeature;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.control.metadata.MetadataRecord;
 import io.odradek.wire.plugin.PolicyPlugin;
@@ -82,7 +81,6 @@ public final class RestoreTopic {
             throws ItemRejectedException {
         validateRequest();
         validateReaders();
-        validateBrokers();
         validateData();
         Map<String, String> configs = configs();
         List<MetadataRecord> records =
@@ -143,17 +141,6 @@ public final class RestoreTopic {
                     ErrorCode.POLICY_VIOLATION,
                     "The ACLs let %s read topic '%s', but that principal %s. Choose a name that its ACLs do not match, or remove them until the topic is restored."
                             .formatted(newReader.get(), request.name(), why.formatted(deleted.name())));
-        }
-    }
-
-    /** A broker of an earlier release would create an empty replica, and be elected without a report. */
-    private void validateBrokers() throws ItemRejectedException {
-        List<Integer> incompatible = image.brokersWithout(BrokerFeature.DELETED_TOPICS);
-        if (!incompatible.isEmpty()) {
-            throw new ItemRejectedException(
-                    ErrorCode.INVALID_REQUEST,
-                    "Brokers %s run a release that cannot restore topics. Upgrade or unregister them first."
-                            .formatted(incompatible));
         }
     }
 

@@ -10,11 +10,8 @@ import io.odradek.controller.image.AccessImage.QuotaEntity;
 import io.odradek.controller.image.AccessImage.ScramCredential;
 import io.odradek.controller.image.AccessImage.ScramUser;
 import io.odradek.controller.image.AclFilter;
-import io.odradek.controller.image.BrokerImage;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.ImageRecords;
-import io.odradek.controller.image.SecurityLevel;
-import io.odradek.controller.image.StorageLevel;
 import io.odradek.controller.state.ControllerHarness;
 import io.odradek.controller.state.ControllerState;
 import io.odradek.controller.state.access.AlterQuotas.Operation;
@@ -23,8 +20,6 @@ import io.odradek.controller.state.config.UpdateFeatures;
 import io.odradek.controller.state.config.UpdateFeatures.Direction;
 import io.odradek.controller.state.context.ApiError;
 import io.odradek.controller.state.context.ControllerSettings;
-import io.odradek.controller.state.context.Decision;
-import io.odradek.wire.api.BrokerFeature;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.control.metadata.MetadataRecord;
 import java.util.Arrays;
@@ -36,7 +31,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SplittableRandom;
-import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -187,58 +181,6 @@ final class AccessTest {
                         new UpdateFeatures.Item("metadata.version", 33, Direction.UPGRADE),
                         new UpdateFeatures.Item("no.version", 1, Direction.UPGRADE)));
         assertEquals(30, harness.image().features().get("metadata.version"));
-    }
-
-    @Test
-    void aNewClusterIsStrictAndStaysSo() {
-        assertFalse(SecurityLevel.isLegacy(harness.image()));
-        assertEquals(
-                ErrorCode.INVALID_UPDATE_VERSION,
-                update(false, new UpdateFeatures.Item(SecurityLevel.FEATURE, 0, Direction.UNSAFE_DOWNGRADE)));
-    }
-
-    @Test
-    void theSecurityLevelIsRaisedOnlyOnceNoBrokerRunsAnEarlierRelease() {
-        harness.run((_, _, _) -> Decision.of(List.of(ImageRecords.feature(SecurityLevel.FEATURE, 0)), true));
-        UUID earlier = UUID.fromString("00000000-0000-4000-8000-000000000001");
-        assertFalse(harness.register(harness.registration(9, "", earlier, -1))
-                .error()
-                .isError());
-        var raise = new UpdateFeatures.Item(SecurityLevel.FEATURE, 1, Direction.UPGRADE);
-        assertEquals(ErrorCode.INVALID_UPDATE_VERSION, update(false, raise));
-        assertTrue(SecurityLevel.isLegacy(harness.image()));
-
-        UUID later = UUID.fromString("00000000-0000-8000-8000-000000000001");
-        List<MetadataRecord> upgraded = harness.image().brokers().keySet().stream()
-                .map(id -> ImageRecords.broker(new BrokerImage(id, 99, later, List.of(), "", true, false, List.of())))
-                .toList();
-        harness.run((_, _, _) -> Decision.of(upgraded, true));
-        assertEquals(ErrorCode.NONE, update(false, raise));
-        assertFalse(SecurityLevel.isLegacy(harness.image()));
-    }
-
-    @Test
-    void theStorageLevelCanAlwaysBeLoweredButRaisedOnlyIfEveryBrokerHasIt() {
-        assertEquals(1, StorageLevel.of(harness.image()));
-        setBrokerFeatures(List.of(BrokerFeature.SECURITY_LEVEL.name(), BrokerFeature.MIRRORING.name()));
-        assertEquals(
-                ErrorCode.NONE,
-                update(false, new UpdateFeatures.Item(StorageLevel.FEATURE, 0, Direction.SAFE_DOWNGRADE)));
-        var raise = new UpdateFeatures.Item(StorageLevel.FEATURE, 1, Direction.UPGRADE);
-        assertEquals(ErrorCode.INVALID_UPDATE_VERSION, update(false, raise));
-
-        setBrokerFeatures(BrokerFeature.NAMES);
-        assertEquals(0, StorageLevel.of(harness.image()));
-        assertEquals(ErrorCode.NONE, update(false, raise));
-        assertEquals(1, StorageLevel.of(harness.image()));
-    }
-
-    private void setBrokerFeatures(List<String> features) {
-        for (BrokerImage registered : harness.image().brokers().values()) {
-            var broker = ImageRecords.broker(registered).toBuilder();
-            broker.getBrokerRegistrationBuilder().clearFeatures().addAllFeatures(features);
-            harness.run((_, _, _) -> Decision.of(List.of(broker.build()), true));
-        }
     }
 
     private ErrorCode createForHost(String host) {

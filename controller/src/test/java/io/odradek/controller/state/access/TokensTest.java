@@ -14,9 +14,6 @@ import io.odradek.controller.state.ControllerHarness;
 import io.odradek.controller.state.ControllerState;
 import io.odradek.controller.state.access.ChangeToken.Kind;
 import io.odradek.wire.api.ErrorCode;
-import io.odradek.wire.control.metadata.ConfigRecord;
-import io.odradek.wire.control.metadata.MetadataRecord;
-import java.util.Base64;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -61,20 +58,6 @@ final class TokensTest {
         assertEquals(22, reply.id().length());
         ClusterImage image = harness.image();
         assertEquals(image, ClusterImage.EMPTY.apply(image.offset(), image.epoch(), ImageRecords.snapshot(image)));
-    }
-
-    /** A node that exited on it would exit at every start. */
-    @Test
-    void anUnparsableTokenIsIgnored() {
-        String id = create(-1).id();
-        List<MetadataRecord> corrupt = ImageRecords.snapshot(harness.image()).stream()
-                .map(record -> record.getConfig().getResourceName().endsWith(id)
-                        ? record.toBuilder()
-                                .setConfig(record.getConfig().toBuilder().setValue("?"))
-                                .build()
-                        : record)
-                .toList();
-        assertEquals(Map.of(), ClusterImage.EMPTY.apply(1, 1, corrupt).access().tokens());
     }
 
     @Test
@@ -150,16 +133,11 @@ final class TokensTest {
         assertTrue(harness.last.isEmpty());
     }
 
-    /** The first release exits on unknown record types, but preserves a config of a nonexistent broker. */
     @Test
-    void tokenRecordsAreCompatibleWithTheFirstReleaseAndOmitTheHmac() {
+    void tokenRecordsOmitTheHmac() {
         CreateToken.Reply reply = create(-1);
-        ConfigRecord record = harness.last.getFirst().getConfig();
-        assertEquals(4, record.getResourceType());
-        assertFalse(record.getResourceName().matches("\\d*"));
-        assertTrue(harness.image().configs().keySet().stream()
-                .noneMatch(resource -> resource.name().equals(record.getResourceName())));
-        ByteString value = ByteString.copyFrom(Base64.getDecoder().decode(record.getValue()));
+        ByteString value = harness.last.getFirst().toByteString();
+        assertTrue(contains(value, ByteString.copyFromUtf8(reply.id())));
         assertFalse(contains(value, TokenSecret.of(SECRET).orElseThrow().hmac(reply.id())));
     }
 

@@ -27,7 +27,6 @@ import io.odradek.wire.api.ErrorCode;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalInt;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -49,22 +48,18 @@ final class TieringFeatureTest {
     }
 
     @Test
-    void theFirstTieredTopicRaisesItOnceEveryNodeSupportsIt() {
-        cluster.register(4, 0);
+    void theFirstTieredTopicRaisesItOnceEveryBrokerHasAStore() {
+        cluster.register(4, false);
         assertError(ErrorCode.INVALID_CONFIG, "Brokers [4]", cluster.create("t", TIERED));
         assertError(ErrorCode.INVALID_UPDATE_VERSION, "Brokers [4]", cluster.setLevel(1));
         controller.run(ControllerState.unregisterBroker(new UnregisterBroker(4)));
 
-        controller.state.setVoterTieringLevels(() ->
-                Map.of(1, OptionalInt.empty(), 7, OptionalInt.of(1), 8, OptionalInt.of(0), 9, OptionalInt.empty()));
-        assertError(ErrorCode.INVALID_CONFIG, "Controllers [8, 9]", cluster.create("t", TIERED));
         assertFalse(FeatureLevels.hasTieredStorage(controller.image()));
 
-        controller.state.setVoterTieringLevels(Map::of);
         assertEquals(ApiError.NONE, cluster.create("t", TIERED));
         assertEquals(1, controller.batches);
         assertTrue(FeatureLevels.hasTieredStorage(controller.image()));
-        assertError(ErrorCode.UNSUPPORTED_VERSION, "remote.log.storage.system.enable=true", cluster.register(4, 0));
+        assertError(ErrorCode.UNSUPPORTED_VERSION, "remote.log.storage.system.enable=true", cluster.register(4, false));
     }
 
     @Test
@@ -72,10 +67,10 @@ final class TieringFeatureTest {
         controller.join(4, "");
         var again = controller.registration(
                 4, "", controller.incarnation(4), controller.broker(4).epoch());
-        controller.run(ControllerState.register(again, List.of(), 1));
+        controller.run(ControllerState.register(again, List.of(), true));
         assertTrue(cluster.tiering().isSupportedBy(controller.broker(4)));
         controller.die(4);
-        cluster.register(4, 0);
+        cluster.register(4, false);
         assertEquals(Set.of(1, 2, 3), cluster.tiering().supportingBrokers().keySet());
     }
 
@@ -139,7 +134,7 @@ final class TieringFeatureTest {
 
     @Test
     void aRefusalThatTheDefaultCausesNamesIt() {
-        cluster.register(4, 0);
+        cluster.register(4, false);
         String key = TieredStorageKeys.DEFAULT_ENABLE.name();
         assertFalse(cluster.create("t", TIERED).message().contains(key));
         controller.alterConfig(ConfigResource.brokerDefault(), key, AlterConfigs.Kind.SET, "true");

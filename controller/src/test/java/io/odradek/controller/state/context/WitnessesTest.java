@@ -8,8 +8,6 @@ import io.odradek.controller.image.BrokerImage;
 import io.odradek.controller.image.event.Cause;
 import io.odradek.controller.state.ControllerHarness;
 import io.odradek.controller.state.context.Witnesses.Testimony;
-import io.odradek.controller.state.replica.BrokerRegistration;
-import io.odradek.wire.api.BrokerFeature;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -68,35 +66,15 @@ final class WitnessesTest {
     void aNewControllerAsksAboutABrokerThatRefusesConnections() {
         var harness = new ControllerHarness(Map.of());
         for (int id = 1; id <= 3; id++) {
-            join(harness, id);
+            harness.join(id, "");
         }
         harness.takeover();
-        join(harness, 1);
+        harness.join(1, "");
         BrokerSessionTracker sessions = harness.state.sessions();
-        sessions.onRefused(harness.image(), 2, Cause.UNKNOWN, harness.nowMs);
-        sessions.onRefused(harness.image(), 3, Cause.UNKNOWN, harness.nowMs);
+        sessions.onRefused(2, Cause.UNKNOWN, harness.nowMs);
+        sessions.onRefused(3, Cause.UNKNOWN, harness.nowMs);
         sessions.assignWitnesses(harness.image(), Set.of(), harness.nowMs);
         assertEquals(List.of(3), sessions.witnesses().tasksOf(1));
-    }
-
-    /** Registers a broker that can be a witness. */
-    private static void join(ControllerHarness harness, int id) {
-        BrokerRegistration plain = harness.registration(id, "", new UUID(1, id), -1);
-        var _ = harness.register(new BrokerRegistration(
-                plain.clusterId(),
-                id,
-                plain.incarnationId(),
-                plain.endpoints(),
-                plain.rack(),
-                plain.logDirs(),
-                plain.sessionTimeouts(),
-                -1,
-                false,
-                List.of(),
-                Map.of(),
-                BrokerFeature.NAMES,
-                plain.stream()));
-        assertFalse(harness.heartbeat(id).fenced());
     }
 
     @Test

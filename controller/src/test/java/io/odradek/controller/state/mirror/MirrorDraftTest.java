@@ -2,8 +2,6 @@ package io.odradek.controller.state.mirror;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.odradek.controller.image.ImageRecords;
-import io.odradek.controller.image.mirror.MirrorImage;
 import io.odradek.controller.state.ControllerHarness;
 import io.odradek.controller.state.ControllerState;
 import io.odradek.controller.state.context.Decision;
@@ -11,7 +9,6 @@ import io.odradek.controller.state.context.ItemRejectedException;
 import io.odradek.wire.control.mirror.ConfigureMirror;
 import io.odradek.wire.control.mirror.TopicRule;
 import java.util.Map;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 final class MirrorDraftTest {
@@ -20,11 +17,6 @@ final class MirrorDraftTest {
 
     private interface DraftChange {
         void apply(MirrorDraft draft) throws ItemRejectedException;
-    }
-
-    @BeforeEach
-    void enableMirroring() {
-        assertEquals("", rejection("m", draft -> draft.add(ImageRecords.feature(MirrorImage.FEATURE, 1))));
     }
 
     @Test

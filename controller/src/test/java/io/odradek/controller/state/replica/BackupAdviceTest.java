@@ -52,7 +52,7 @@ final class BackupAdviceTest {
                 Map.of(new UUID(7, disk), 0L),
                 usual.features(),
                 usual.stream());
-        BrokerRegistration.Reply reply = harness.register(registration, 1);
+        BrokerRegistration.Reply reply = harness.register(registration, true);
         assertEquals(ApiError.NONE, reply.error());
         return reply.warnings();
     }

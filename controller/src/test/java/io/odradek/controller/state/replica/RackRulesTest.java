@@ -8,7 +8,6 @@ import io.odradek.common.undelete.DeletedTopicAddress;
 import io.odradek.common.undelete.UndeleteProtocol;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.ConfigResource;
-import io.odradek.controller.image.GatedFeature;
 import io.odradek.controller.image.ImageRecords;
 import io.odradek.controller.image.PartitionImage;
 import io.odradek.controller.image.Uuids;
@@ -16,15 +15,14 @@ import io.odradek.controller.image.event.Cause;
 import io.odradek.controller.state.AlterConfigs;
 import io.odradek.controller.state.ControllerHarness;
 import io.odradek.controller.state.ControllerState;
-import io.odradek.controller.state.config.UpdateFeatures;
 import io.odradek.controller.state.context.ApiError;
 import io.odradek.controller.state.context.EffectiveConfigs;
 import io.odradek.controller.state.topic.CreatePartitions;
 import io.odradek.controller.state.topic.CreateTopics;
 import io.odradek.controller.state.topic.DeleteTopics;
-import io.odradek.wire.api.BrokerFeature;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.control.HealthReport;
+import io.odradek.wire.upgrade.ReleaseLevels;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -50,12 +48,13 @@ final class RackRulesTest {
     }
 
     private void join(int id) {
-        assertEquals(ApiError.NONE, register(id, BrokerFeature.NAMES));
+        assertEquals(ApiError.NONE, register(id));
         assertFalse(harness.heartbeatOn(id, streams).fenced());
     }
 
-    private ApiError register(int id, List<String> features) {
-        return harness.registerWith(id, "abcc".substring((id - 1) / 2, (id + 1) / 2), features, ++streams);
+    private ApiError register(int id) {
+        return harness.registerWith(
+                id, "abcc".substring((id - 1) / 2, (id + 1) / 2), ReleaseLevels.OF_BROKER, ++streams);
     }
 
     private void kill(int... brokers) {
@@ -276,7 +275,7 @@ final class RackRulesTest {
     void aPartitionInOneRackIsNotMovedToOneOtherRack() {
         harness.createWith("t", Map.of(MIN_RACKS, "2"), 1, 3);
         kill(3);
-        harness.registerWith(3, "a", BrokerFeature.NAMES, ++streams);
+        harness.registerWith(3, "a", ReleaseLevels.OF_BROKER, ++streams);
         assertEquals(ErrorCode.INVALID_REPLICA_ASSIGNMENT, harness.reassign("t", 5, 6));
         assertEquals(ErrorCode.NONE, harness.reassign("t", 1, 5));
     }
@@ -296,7 +295,7 @@ final class RackRulesTest {
         kill(3);
         assertTrue(startWithRule(3, "a").message().contains("t-0"));
         assertTrue(startWithRule(3, "").message().contains("t-0"));
-        assertEquals(ApiError.NONE, harness.registerWith(3, "c", BrokerFeature.NAMES, ++streams));
+        assertEquals(ApiError.NONE, startWithRule(3, "c"));
     }
 
     @Test
@@ -306,7 +305,7 @@ final class RackRulesTest {
         kill(3);
         assertEquals(ApiError.NONE, harness.run(ControllerState.unregisterBroker(new UnregisterBroker(3))));
         assertTrue(startWithRule(3, "a").message().contains("t-0"));
-        assertEquals(ApiError.NONE, harness.registerWith(3, "c", BrokerFeature.NAMES, ++streams));
+        assertEquals(ApiError.NONE, startWithRule(3, "c"));
     }
 
     @Test
@@ -333,7 +332,7 @@ final class RackRulesTest {
 
     private ApiError startWithRule(int id, String rack) {
         var registration = harness.registration(id, rack, new UUID(id, ++streams), -1);
-        return harness.run(ControllerState.register(registration, List.of(), 0, Map.of(MIN_RACKS, "2")))
+        return harness.run(ControllerState.register(registration, List.of(), false, Map.of(MIN_RACKS, "2")))
                 .error();
     }
 
@@ -503,41 +502,15 @@ final class RackRulesTest {
         assertTrue(set(ConfigResource.topic("t"), MIN_RACKS, "4").message().endsWith("are [a, b, c]."));
         assertTrue(set(ConfigResource.topic("t"), LEADERS, "racks:A").message().contains("a rack without brokers"));
         assertTrue(set(ConfigResource.broker(1), MIN_RACKS, "2").message().contains("--entity-default"));
-        assertFalse(GatedFeature.RACK_RULES.isEnabled(harness.image()));
     }
 
     @Test
-    void rulesAndEarlierReleasesExcludeEachOther() {
-        harness.create("t", 1, 3);
-        register(7, List.of());
-        assertTrue(set(ConfigResource.topic("t"), MIN_RACKS, "2").message().contains("Brokers [7]"));
-        kill(7);
-        join(7);
-        assertEquals(ApiError.NONE, set(ConfigResource.topic("t"), MIN_RACKS, "2"));
-        assertEquals(ErrorCode.UNSUPPORTED_VERSION, register(8, List.of()).code());
-        assertTrue(disable().message().contains("topic 't'"));
-
-        set(ConfigResource.topic("t"), MIN_RACKS, "1");
-        assertEquals(ApiError.NONE, disable());
-        assertEquals(ApiError.NONE, register(8, List.of()));
-    }
-
-    @Test
-    void rulesInABrokersFileBecomeTheDefaultsOnceNoEarlierReleaseIsLeft() {
-        register(7, List.of());
+    void rulesInABrokersFileBecomeTheDefaults() {
         harness.state.rackRulesReported(2, Map.of(MIN_RACKS, " 2", LEADERS, "nonsense"));
         harness.state.rackRulesReported(3, Map.of(MIN_RACKS, "3"));
         review();
-        assertFalse(defaults(harness).containsKey(MIN_RACKS));
-        assertTrue(
-                harness.state.obstacleToRackRules(harness.nowMs).orElseThrow().contains("Brokers [7]"));
-
-        kill(7);
-        join(7);
-        review();
         assertEquals("2", defaults(harness).get(MIN_RACKS));
         assertFalse(defaults(harness).containsKey(LEADERS));
-        assertEquals(ErrorCode.UNSUPPORTED_VERSION, register(8, List.of()).code());
 
         assertEquals(ApiError.NONE, set(ConfigResource.brokerDefault(), MIN_RACKS, "1"));
         review();
@@ -560,16 +533,9 @@ final class RackRulesTest {
         assertTrue(restarted.state.rackReviewDue(restarted.nowMs));
         restarted.run(ControllerState.reviewRackRules());
         assertEquals("2", defaults(restarted).get(MIN_RACKS));
-        assertTrue(GatedFeature.RACK_RULES.isEnabled(restarted.image()));
     }
 
     private static Map<String, String> defaults(ControllerHarness of) {
         return of.image().configsOf(ConfigResource.brokerDefault());
-    }
-
-    private ApiError disable() {
-        var item =
-                new UpdateFeatures.Item(GatedFeature.RACK_RULES.feature(), 0, UpdateFeatures.Direction.SAFE_DOWNGRADE);
-        return harness.run(ControllerState.updateFeatures(new UpdateFeatures(List.of(item), false)));
     }
 }

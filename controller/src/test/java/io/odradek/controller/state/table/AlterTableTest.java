@@ -2,7 +2,6 @@ package io.odradek.controller.state.table;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.common.id.KafkaUuid;
 import io.odradek.controller.image.ClusterImage;
@@ -14,17 +13,15 @@ import io.odradek.controller.image.table.TableImage;
 import io.odradek.controller.state.AlterConfigs;
 import io.odradek.controller.state.ControllerHarness;
 import io.odradek.controller.state.ControllerState;
-import io.odradek.controller.state.config.UpdateFeatures;
 import io.odradek.controller.state.context.ApiError;
 import io.odradek.controller.state.context.Decision;
-import io.odradek.controller.state.replica.UnregisterBroker;
 import io.odradek.controller.state.topic.DeleteTopics;
-import io.odradek.wire.api.BrokerFeature;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.api.TableAction;
 import io.odradek.wire.control.metadata.MetadataRecord;
 import io.odradek.wire.control.tables.TableRecord;
 import io.odradek.wire.message.AlterTableRequest;
+import io.odradek.wire.upgrade.ReleaseLevels;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -41,7 +38,7 @@ final class AlterTableTest {
     private final ControllerHarness harness = new ControllerHarness(Map.of());
 
     AlterTableTest() {
-        assertEquals(ApiError.NONE, registerBroker(1, BrokerFeature.NAMES));
+        assertEquals(ApiError.NONE, registerBroker(1, ReleaseLevels.OF_BROKER));
         assertFalse(harness.heartbeatOn(1, 1).fenced());
     }
 
@@ -176,7 +173,7 @@ final class AlterTableTest {
     void aRestoredTableIsWrittenOnlyAfterATakeOver() {
         register(ENABLED);
         MetadataRecord restored = TableImage.restored(
-                harness.image().tables().snapshot().getFirst().getConfig());
+                harness.image().tables().snapshot().getFirst().getTable());
         harness.run(ControllerState.Command.of(_ -> Decision.of(List.of(restored), true)));
         assertEquals(ErrorCode.FENCED_INSTANCE_ID, run(commit("", "1")));
         UUID next = new UUID(2, 2);
@@ -225,46 +222,6 @@ final class AlterTableTest {
                     name);
         }
         assertEquals(ApiError.NONE, set("other", "iceberg.table", "lake.a_b"));
-    }
-
-    @Test
-    void tablesAndBrokersOfEarlierReleasesExcludeEachOther() {
-        harness.create("old", 1);
-        assertEquals(ApiError.NONE, registerBroker(2, List.of()));
-        assertTrue(set("old", "iceberg.mode", "key_value").message().contains("Brokers [2]"));
-        harness.run(ControllerState.Command.of(new UnregisterBroker(2)::decide));
-        register(ENABLED);
-        assertEquals(ErrorCode.UNSUPPORTED_VERSION, registerBroker(3, List.of()).code());
-    }
-
-    @Test
-    void theFeatureCanBeLoweredOnceConfigsAndTablesAreGone() {
-        register(ENABLED);
-        assertTrue(lowerFeature().message().contains("configs from topic 't'"));
-        set("t", "iceberg.mode", null);
-        assertTrue(lowerFeature().message().contains("remove table kafka.t"));
-        run(request(TableAction.DELETE).keepFiles(true));
-        assertEquals(ApiError.NONE, lowerFeature());
-    }
-
-    /** A release that does not know the configs would restore the topic with them, and no table would follow. */
-    @Test
-    void aDeletedTopicsConfigsKeepTheFeatureUntilItsPurge() {
-        harness.alterConfig(
-                ConfigResource.brokerDefault(), "deleted.topic.retention.ms", AlterConfigs.Kind.SET, "1000");
-        harness.createWith("t", ENABLED, 1);
-        UUID id = harness.topic("t").id();
-        deleteTopic("t");
-        String refusal = lowerFeature().message();
-        assertTrue(refusal.contains("deleted topic 't'"), refusal);
-        deleteTopic("deleted:t:" + KafkaUuid.print(id));
-        assertEquals(ApiError.NONE, lowerFeature());
-    }
-
-    private ApiError lowerFeature() {
-        return harness.run(ControllerState.updateFeatures(new UpdateFeatures(
-                List.of(new UpdateFeatures.Item("iceberg.version", 0, UpdateFeatures.Direction.SAFE_DOWNGRADE)),
-                false)));
     }
 
     @Test

@@ -211,7 +211,7 @@ final class AlterTieringTest {
         assertFalse(cluster.tiering().isVerified(2));
 
         controller.die(2);
-        cluster.register(2, 1);
+        cluster.register(2, true);
         cluster.send(2, report(true, 1));
         assertTrue(cluster.tiering().isVerified(2));
         controller.run(ControllerState.unregisterBroker(new UnregisterBroker(2)));
@@ -292,7 +292,7 @@ final class AlterTieringTest {
         cluster.send(1, cluster.commit("t", 0, own("a", 10, 20), 0));
         controller.die(1);
         for (int id : List.of(2, 3)) {
-            cluster.register(id, 1);
+            cluster.register(id, true);
             controller.heartbeat(id);
             // Broker 2 has the later epoch, but diverges below the end of the remote log.
             Map<Integer, Long> epochs = id == 2 ? Map.of(0, 15L, 1, 40L) : Map.of(0, 20L);

@@ -306,13 +306,10 @@ final class DeletedTopicsTest {
     }
 
     @Test
-    void internalTopicsAndClustersWithAnOlderBrokerRetainNothing() {
-        DeletedTopicAddress earlier = createAndDelete("earlier");
-        createAndDelete("__consumer_offsets");
-        join(harness, 4, 4);
+    void internalTopicsAreNotRetained() {
         createAndDelete("t");
-        assertEquals(List.of("earlier"), retained());
-        assertEquals(ErrorCode.INVALID_REQUEST, restore(earlier, "earlier", Map.of()));
+        createAndDelete("__consumer_offsets");
+        assertEquals(List.of("t"), retained());
     }
 
     @Test

@@ -24,6 +24,7 @@ import io.odradek.wire.control.metadata.MetadataBatch;
 import io.odradek.wire.control.metadata.MetadataRecord;
 import io.odradek.wire.control.metadata.PartitionChangeRecord;
 import io.odradek.wire.control.raft.RaftEnvelope;
+import io.odradek.wire.upgrade.StoredRecords;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -192,9 +193,8 @@ public final class ControlParsers {
     }
 
     private static void replay(byte[] input) throws InvalidProtocolBufferException {
-        List<MetadataRecord> records = MetadataBatch.parseFrom(input).getRecordsList().stream()
-                .filter(ImageBuilder::isKnownRecord)
-                .toList();
+        List<MetadataRecord> records =
+                StoredRecords.read(MetadataBatch.parseFrom(input).getRecordsList());
         ImageBuilder builder = new ImageBuilder(ClusterImage.EMPTY).replay(records);
         ClusterImage image = builder.build(1, 1);
         var _ = builder.delta(image);

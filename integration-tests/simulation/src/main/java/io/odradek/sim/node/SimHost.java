@@ -16,7 +16,6 @@ import io.odradek.controller.ControllerConfig;
 import io.odradek.controller.ControllerCore;
 import io.odradek.controller.QuorumConfig;
 import io.odradek.controller.image.BrokerImage;
-import io.odradek.controller.image.ControllerLevel;
 import io.odradek.controller.runtime.BrokerLivenessMonitor;
 import io.odradek.controller.runtime.ForwardChecks;
 import io.odradek.controller.runtime.LivenessProbe;
@@ -41,6 +40,7 @@ import io.odradek.raft.sim.SimNetwork;
 import io.odradek.raft.sim.SimProcess;
 import io.odradek.raft.store.CorruptStoreException;
 import io.odradek.sim.net.StreamNetwork;
+import io.odradek.wire.api.ClusterLevel;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -486,7 +486,8 @@ public final class SimHost {
                             plan.properties(),
                             InitialUsers.NONE,
                             ByteString.EMPTY,
-                            InitialFeatures.NONE,
+                            // The first leader decides, so seeds run at both levels.
+                            new InitialFeatures(Map.of(ClusterLevel.FEATURE, id() % 2)),
                             ForwardChecks.NONE),
                     new ControllerCore.ControllerContext(
                             ioThreads.pausing(world.bugs().disk(id(), disk)),
@@ -751,7 +752,7 @@ public final class SimHost {
             @Override
             public void received(int from, RaftMessage message) {
                 ioThreads.runOnLoop(() -> {
-                    if (livenessMonitor.tieringLevels().admits(from, ControllerLevel.CURRENT)) {
+                    if (livenessMonitor.peerLevels().admits(from, ClusterLevel.LATEST)) {
                         receiver.received(from, message);
                     }
                 });

@@ -16,21 +16,6 @@ import java.util.stream.IntStream;
 
 /** One wrong line of code each, planted where a broker reports to the controller. */
 public enum PlantedMirrorBug implements BugHooks {
-    /** A partition becomes writable with the source's producers. Like the next one, it matters only without topic owners. */
-    PRODUCERS_ARE_KEPT(
-            "a new producer with the id|cannot be read beyond",
-            command -> forEachReport(command, report -> {
-                if (report.hasParting()) {
-                    report.getPartingBuilder().setSealed(true);
-                }
-            })),
-    NEXT_PRODUCER_ID_IS_NOT_RAISED(
-            "the next producer id",
-            command -> forEachReport(command, report -> {
-                if (report.hasParting()) {
-                    report.getPartingBuilder().setMaxProducerId(-1);
-                }
-            })),
     /** A failback is told that the clusters share more than they do. */
     FAILBACK_KEEPS_TOO_MUCH(
             "another record|do not continue|differs below|ends at offset",

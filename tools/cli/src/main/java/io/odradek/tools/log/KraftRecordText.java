@@ -115,7 +115,7 @@ record KraftRecordText(MetadataSecrets secrets) implements PayloadText {
             List.of("salt", "storedKey", "serverKey").forEach(field -> data.put(field, MetadataSecrets.HIDDEN));
         } else if (message instanceof KraftConfig config
                 && config.value() != null
-                && secrets.hidesConfig(config.resourceType(), config.resourceName(), config.name())) {
+                && secrets.hidesConfig(config.resourceType(), config.name())) {
             data.put("value", MetadataSecrets.HIDDEN);
         }
     }

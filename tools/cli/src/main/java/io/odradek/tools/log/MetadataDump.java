@@ -9,6 +9,7 @@ import io.odradek.wire.control.metadata.MetadataBatch;
 import io.odradek.wire.control.metadata.MetadataRecord;
 import io.odradek.wire.offline.MetadataFiles;
 import io.odradek.wire.offline.MetadataFiles.Frame;
+import io.odradek.wire.upgrade.StoredRecords;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.ByteBuffer;
@@ -60,9 +61,9 @@ final class MetadataDump implements MetadataFiles.Visitor {
             out.println(batchLine(frame, encoded.size(), false, timestampMs) + annotations(batch));
             for (ByteString record : encoded) {
                 out.println(recordPrefix(frame, timestampMs, record.size()) + " payload: "
-                        + records.payload(MetadataRecord.parseFrom(record)));
+                        + records.payload(StoredRecords.read(MetadataRecord.parseFrom(record))));
             }
-        } catch (IOException e) {
+        } catch (IOException | IllegalStateException e) {
             problem("the batch at position %d cannot be read: %s".formatted(frame.position(), e.getMessage()));
         }
     }

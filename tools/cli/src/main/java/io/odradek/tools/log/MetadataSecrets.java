@@ -15,14 +15,21 @@ record MetadataSecrets(Predicate<String> isPublicBrokerConfig) {
     static final String HIDDEN = "[hidden]";
 
     /** Fields that {@link #mayBeSecret} and are. */
-    static final Set<String> SECRET =
-            Set.of("Answered.answer", "ScramRecord.salt", "ScramRecord.stored_key", "ScramRecord.server_key");
+    static final Set<String> SECRET = Set.of(
+            "Answered.answer",
+            "ScramRecord.salt",
+            "ScramRecord.stored_key",
+            "ScramRecord.server_key",
+            "ConfigsEntry.value");
 
     /** Fields that {@link #mayBeSecret} but are not. {@link #hidesConfig} decides about a config's value. */
     static final Set<String> PUBLIC = Set.of(
             "ConfigRecord.key",
             "ConfigRecord.value",
             "ClientQuotaRecord.key",
+            "ConfigsEntry.key",
+            "Acl.value",
+            "TextEntry.value",
             "RemoteLogHeadRecord.manifest",
             "TopicReadersRecord.digest");
 
@@ -48,9 +55,8 @@ record MetadataSecrets(Predicate<String> isPublicBrokerConfig) {
     }
 
     /** As in DescribeConfigs, an unknown broker config counts as a password, because it may be a plug-in's. */
-    boolean hidesConfig(int resourceType, String resourceName, String key) {
-        boolean isBroker = resourceType == BROKER && resourceName.chars().allMatch(Character::isDigit);
-        return isBroker
+    boolean hidesConfig(int resourceType, String key) {
+        return resourceType == BROKER
                 ? !isPublicBrokerConfig.test(key)
                 : SECRET_CONFIG.matcher(key).find();
     }

@@ -48,7 +48,7 @@ record ProtobufJson(MetadataSecrets secrets) {
         }
         if (message instanceof ConfigRecord config
                 && config.hasValue()
-                && secrets.hidesConfig(config.getResourceType(), config.getResourceName(), config.getKey())) {
+                && secrets.hidesConfig(config.getResourceType(), config.getKey())) {
             json.put("value", MetadataSecrets.HIDDEN);
         }
         if (!message.getUnknownFields().isEmpty()) {

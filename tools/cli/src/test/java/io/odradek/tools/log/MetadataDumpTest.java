@@ -67,20 +67,28 @@ final class MetadataDumpTest {
         var head = RemoteLogHeadRecord.newBuilder()
                 .setDirectory("d/")
                 .setManifest(ByteString.copyFrom(ManifestRef.empty(42, 3).toBytes()));
-        var config = ConfigRecord.newBuilder()
-                .setResourceType(4)
-                .setResourceName("tiered-storage/topic/x")
-                .setKey("0")
-                .setValue(Base64.getEncoder().encodeToString(head.build().toByteArray()));
-        String payload = new MetadataRecordJson(new ProtobufJson(SECRETS))
-                .payload(MetadataRecord.newBuilder().setConfig(config).build());
+        MetadataRecord.Builder record = MetadataRecord.newBuilder();
+        record.getTieringBuilder().getHeadBuilder().setValue(head);
+        String payload = new MetadataRecordJson(new ProtobufJson(SECRETS)).payload(record.build());
         assertTrue(payload.contains("\"directory\":\"d/\"") && payload.contains("\"endOffset\":42"), payload);
+    }
+
+    @Test
+    void aMirrorsPasswordIsHidden() {
+        MetadataRecord.Builder record = MetadataRecord.newBuilder();
+        record.getMirrorBuilder()
+                .getSecretsBuilder()
+                .setName("m")
+                .getValueBuilder()
+                .putConfigs("sasl.jaas.config", "hunter2");
+        String payload = new MetadataRecordJson(new ProtobufJson(SECRETS)).payload(record.build());
+        assertTrue(payload.contains("sasl.jaas.config") && !payload.contains("hunter2"), payload);
     }
 
     @Test
     void everyFieldThatMayHoldASecretIsClassified() {
         Set<Descriptor> types = new HashSet<>();
-        MetadataRecordJson.rootTypes().forEach(root -> addWithFieldTypes(root, types));
+        addWithFieldTypes(MetadataBatch.getDescriptor(), types);
         Set<String> suspects = new TreeSet<>();
         types.forEach(type -> type.getFields().stream()
                 .filter(MetadataSecrets::mayBeSecret)

@@ -51,7 +51,6 @@ public record TransferReport(PrintWriter out, List<MetadataRecord> records) {
     }
 
     void summary(NodeLogTransfer logs, TransferFindings findings) {
-        long tokens = count(MetadataRecordFactory::isToken);
         section(
                 "Transferred",
                 List.of(
@@ -59,11 +58,11 @@ public record TransferReport(PrintWriter out, List<MetadataRecord> records) {
                                 .formatted(count(MetadataRecord::hasTopic), count(MetadataRecord::hasPartition)),
                         "settings: %d, ACLs: %d, quotas: %d, SCRAM credentials: %d, delegation tokens: %d"
                                 .formatted(
-                                        count(MetadataRecord::hasConfig) - tokens,
+                                        count(MetadataRecord::hasConfig),
                                         count(MetadataRecord::hasAcl),
                                         count(MetadataRecord::hasClientQuota),
                                         count(MetadataRecord::hasScram),
-                                        tokens),
+                                        count(MetadataRecord::hasDelegationToken)),
                         "replicas on this node: %d; %s linked, %s copied, %s converted from message formats 0 and 1"
                                 .formatted(
                                         logs.replicas().size(),

@@ -143,11 +143,6 @@ public final class HistoryClient {
         if (error == denialOf(query.subject())) {
             throw ClientLibrary.exception(response.errorCode(), response.errorMessage());
         }
-        // An earlier release takes the query for one of the cluster's configs.
-        if (error == ErrorCode.CLUSTER_AUTHORIZATION_FAILED) {
-            merger.addMissing(broker, "unsupported", "it runs a release without history");
-            return false;
-        }
         try {
             merger.add(HistoryProtocol.decodeResponse(response.history()));
             return true;

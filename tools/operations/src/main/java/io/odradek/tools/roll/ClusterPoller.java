@@ -1,13 +1,12 @@
 package io.odradek.tools.roll;
 
 import io.odradek.common.rack.IsrRequirement;
-import io.odradek.tools.cluster.NodeSecurity;
 import io.odradek.tools.partitions.AdminResults;
 import io.odradek.tools.partitions.ReplicationThrottles;
 import io.odradek.tools.state.ClusterReader;
-import io.odradek.tools.state.ConfigView;
 import io.odradek.tools.state.PartitionView;
 import io.odradek.tools.state.QuorumView;
+import io.odradek.wire.upgrade.RetiredFeatures;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,24 +14,21 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.Future;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.DescribeClusterOptions;
 import org.apache.kafka.clients.admin.DescribeConfigsOptions;
+import org.apache.kafka.clients.admin.FeatureMetadata;
 import org.apache.kafka.clients.admin.QuorumInfo;
 import org.apache.kafka.common.ElectionType;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.acl.AclBindingFilter;
 import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.RetriableException;
-import org.apache.kafka.common.errors.SecurityDisabledException;
 
 /** Reads the cluster's state for a rolling restart. Every call blocks for a bounded time. */
 final class ClusterPoller {
     private static final int SHORT_TIMEOUT_MS = 2_000;
-    private static final int CONFIG_TIMEOUT_MS = 5_000;
 
     private final Admin admin;
     private final ClusterReader reader;
@@ -113,37 +109,11 @@ final class ClusterPoller {
         }
     }
 
-    /** Reads the configs of the unfenced brokers; one that does not respond or denies the request is omitted. */
-    UpgradeSecurityReport securityChanges(RollSnapshot now) {
-        Map<Integer, NodeSecurity> brokers = new TreeMap<>();
-        admin.describeConfigs(
-                        now.serving().stream().map(ReplicationThrottles::broker).toList(),
-                        new DescribeConfigsOptions().timeoutMs(CONFIG_TIMEOUT_MS))
-                .values()
-                .forEach((broker, reply) -> ifAvailable(reply)
-                        .ifPresent(config -> brokers.put(
-                                Integer.valueOf(broker.name()),
-                                new NodeSecurity(ConfigView.ofBroker(config).values()))));
-        boolean hasAcls = brokers.values().stream().anyMatch(node -> node.isEarlierRelease() && node.hasAuthorizer());
-        return new UpgradeSecurityReport(
-                brokers,
-                now.serving().stream()
-                        .filter(id -> !brokers.containsKey(id))
-                        .sorted()
-                        .toList(),
-                NodeSecurity.isLegacy(AdminResults.of(admin.describeFeatures().featureMetadata())),
-                hasAcls
-                        ? ifAvailable(admin.describeAcls(AclBindingFilter.ANY).values())
-                                .orElse(List.of())
-                        : List.of());
-    }
-
-    private static <T> Optional<T> ifAvailable(Future<T> reply) {
-        try {
-            return Optional.of(AdminResults.of(reply));
-        } catch (RetriableException | AuthorizationException | SecurityDisabledException _) {
-            return Optional.empty();
-        }
+    Optional<String> upgradeWarning() {
+        FeatureMetadata features = AdminResults.of(admin.describeFeatures().featureMetadata());
+        Map<String, Integer> levels = new TreeMap<>();
+        features.finalizedFeatures().forEach((name, range) -> levels.put(name, (int) range.maxVersionLevel()));
+        return RetiredFeatures.upgradeWarning(features.supportedFeatures().keySet(), levels);
     }
 
     /** What must be verified before the snapshot can be trusted for this node. Anything unknown counts as unsafe. */

@@ -124,7 +124,7 @@ public final class RollingRestartCommand extends Tool {
                         out(),
                         List.of("NODE", "HOST", "ROLES", "NOW"),
                         chosen.stream().map(n -> row(poller, now, n)).toList());
-                poller.securityChanges(now).lines().forEach(out()::println);
+                poller.upgradeWarning().ifPresent(out()::println);
                 checkConfigFiles(AdminResults.of(admin.describeCluster().clusterId()), chosen);
             }
             chosen.forEach(node -> checkRestartable(now, node));

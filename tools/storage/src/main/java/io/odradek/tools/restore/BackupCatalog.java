@@ -10,6 +10,7 @@ import io.odradek.wire.control.backup.BackupIndex;
 import io.odradek.wire.control.backup.BackupPart;
 import io.odradek.wire.control.backup.BackupPartRef;
 import io.odradek.wire.control.backup.SchemaRecords;
+import io.odradek.wire.upgrade.StoredRecords;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -107,7 +108,10 @@ record BackupCatalog(ObjectStore store) {
         if (!key.directory().equals(index.getRoot() + "backups/") || key.id() != index.getId()) {
             throw corrupt(key.toString(), "it is a backup of " + name(index.getRoot()) + " that was moved or renamed");
         }
-        return index;
+        return index.toBuilder()
+                .clearRecords()
+                .addAllRecords(StoredRecords.read(index.getRecordsList()))
+                .build();
     }
 
     /** The cluster's newest index that can be read; one with empty fields if there is none. */

@@ -1,8 +1,6 @@
 package io.odradek.tools.restore;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.MessageLite;
-import io.odradek.common.id.KafkaUuid;
 import io.odradek.log.dir.InitialUsers;
 import io.odradek.log.remote.ManifestRef;
 import io.odradek.log.remote.RemoteLogRestore;
@@ -14,6 +12,8 @@ import io.odradek.wire.control.metadata.FeatureRecord;
 import io.odradek.wire.control.metadata.MetadataRecord;
 import io.odradek.wire.control.metadata.PartitionRecord;
 import io.odradek.wire.control.metadata.ScramRecord;
+import io.odradek.wire.control.metadata.TextEntry;
+import io.odradek.wire.control.metadata.TieringEntry;
 import io.odradek.wire.control.metadata.Uuid;
 import io.odradek.wire.control.tiering.PurgeTaskRecord;
 import io.odradek.wire.control.tiering.RemoteLogHeadRecord;
@@ -31,7 +31,6 @@ import org.apache.kafka.clients.admin.ScramMechanism;
  */
 final class RestoredMetadata {
 
-    private static final String TIERING = "tiered-storage/";
     private static final String KRAFT_VERSION = "kraft.version";
     private static final long UNKNOWN_END = -1;
     private static final int FIRST_TERM = 1;
@@ -110,10 +109,7 @@ final class RestoredMetadata {
     }
 
     private boolean isSetting(MetadataRecord record) {
-        return record.hasAcl()
-                || record.hasScram()
-                || record.hasClientQuota()
-                || (record.hasConfig() && !isOfOldBroker(record.getConfig(), plan.cluster()));
+        return MetadataRecordFactory.isSetting(record) && !isOfOldBroker(record.getConfig(), plan.cluster());
     }
 
     /** Whether the config belongs to a broker id that is gone, to the old disks, or to an old reassignment. */
@@ -140,9 +136,8 @@ final class RestoredMetadata {
                 .build());
     }
 
-    /** See tiered_storage.proto. */
     private void addTiering(List<ManifestRef> manifests) {
-        addTiering("cluster", "store.id", plan.fingerprint());
+        add(TieringEntry.newBuilder().setStoreId(TextEntry.newBuilder().setValue(plan.fingerprint())));
         for (int i = 0; i < manifests.size(); i++) {
             VerifiedBackup.Log log = plan.backup().logs().get(i);
             RemoteLogHeadRecord head = log.partition().getHead().toBuilder()
@@ -154,23 +149,24 @@ final class RestoredMetadata {
                     .clearInheritedDirectories()
                     .addAllInheritedDirectories(SourceHandover.inherited(log, plan.options()))
                     .build();
-            addTiering(
-                    "topic/" + KafkaUuid.print(log.topicId()),
-                    Integer.toString(log.partition().getPartition()),
-                    base64(head));
+            add(TieringEntry.newBuilder()
+                    .setHead(TieringEntry.Head.newBuilder()
+                            .setTopicId(log.partition().getTopicId())
+                            .setPartition(log.partition().getPartition())
+                            .setValue(head)));
         }
         PurgeTaskRecord task = PurgeTaskRecord.newBuilder()
                 .setCreatedMs(plan.backup().index().getTimeMs())
                 .setMetadataOffset(offset())
                 .build();
-        plan.purged().forEach(directory -> addTiering("purge", directory, base64(task)));
+        plan.purged()
+                .forEach(directory -> add(TieringEntry.newBuilder()
+                        .setPurge(TieringEntry.Purge.newBuilder()
+                                .setDirectory(directory)
+                                .setValue(task))));
     }
 
-    private void addTiering(String resource, String key, String value) {
-        metadata.accept(MetadataRecordFactory.config(MetadataRecordFactory.BROKER, TIERING + resource, key, value));
-    }
-
-    private static String base64(MessageLite message) {
-        return Base64.getEncoder().encodeToString(message.toByteArray());
+    private void add(TieringEntry.Builder entry) {
+        metadata.accept(MetadataRecordFactory.tiering(entry));
     }
 }

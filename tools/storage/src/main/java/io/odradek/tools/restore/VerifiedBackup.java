@@ -19,6 +19,7 @@ import io.odradek.wire.control.metadata.MetadataBatch;
 import io.odradek.wire.control.metadata.MetadataRecord;
 import io.odradek.wire.control.metadata.Uuid;
 import io.odradek.wire.control.tiering.RemoteLogHeadRecord;
+import io.odradek.wire.upgrade.StoredRecords;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -176,7 +177,7 @@ record VerifiedBackup(
                 .orElseThrow(
                         () -> new CommandException("remote.log.backup.secret does not decrypt the backup: " + remedy));
         try {
-            return MetadataBatch.parseFrom(plaintext).getRecordsList();
+            return StoredRecords.read(MetadataBatch.parseFrom(plaintext).getRecordsList());
         } catch (InvalidProtocolBufferException e) {
             throw new CommandException("The backup's secrets are malformed: pass --without-secrets.", e);
         }

@@ -1,6 +1,7 @@
 package io.odradek.tools.storage;
 
 import io.odradek.tools.cli.CommandException;
+import io.odradek.wire.api.ClusterLevel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -18,21 +19,15 @@ final class FeatureCatalog {
     static final String METADATA_VERSION = "metadata.version";
     static final String KRAFT_VERSION = "kraft.version";
 
-    /** Specific to Odradek. A new cluster always has level 1. */
-    static final String SECURITY_VERSION = "security.version";
-
     /** Specific to Odradek. The controller raises it when the first topic is tiered. */
     private static final String TIERED_STORAGE_VERSION = "tiered.storage.version";
 
-    /** Specific to Odradek. The controller raises it when the first topic is validated. */
-    private static final String SCHEMA_VALIDATION_VERSION = "schema.validation.version";
-
     /** Specific to Odradek, so its default is the same at every metadata version. */
-    private static final Feature STORAGE = new Feature("storage.version", List.of(0));
+    private static final Feature OWN = new Feature(ClusterLevel.FEATURE, List.of(0));
 
     /** The features that a new cluster can start with at any level. */
     static final List<String> SELECTABLE =
-            List.of("group.version", "share.version", STORAGE.name(), "streams.version", "transaction.version");
+            List.of("group.version", OWN.name(), "share.version", "streams.version", "transaction.version");
 
     /** A metadata version: its level and name. */
     record MetadataVersion(int level, String name) {
@@ -151,20 +146,6 @@ final class FeatureCatalog {
                 }
                 return;
             }
-            if (name.equals(SCHEMA_VALIDATION_VERSION)) {
-                if (level != 0) {
-                    throw new CommandException(
-                            "A new cluster has schema.validation.version=0. The controller raises it when the first topic gets schema validation.");
-                }
-                return;
-            }
-            if (name.equals(SECURITY_VERSION)) {
-                if (level != 1) {
-                    throw new CommandException(
-                            "A new cluster always has security.version=1. To introduce ACLs gradually, set authorizer.audit.only=true.");
-                }
-                return;
-            }
             Feature feature = feature(name)
                     .orElseThrow(() -> new CommandException(
                             "Unsupported feature: %s. Supported features are: %s".formatted(name, featureNames())));
@@ -183,10 +164,7 @@ final class FeatureCatalog {
             return "%s (%s) has no dependencies."
                     .formatted(label, metadataLevel(level).name());
         }
-        if ((name.equals(SECURITY_VERSION)
-                        || name.equals(TIERED_STORAGE_VERSION)
-                        || name.equals(SCHEMA_VALIDATION_VERSION))
-                && level <= 1) {
+        if (name.equals(TIERED_STORAGE_VERSION) && level <= 1) {
             return label + " has no dependencies.";
         }
         Feature feature = feature(name).orElseThrow(() -> new CommandException("Unknown feature: " + name));
@@ -210,7 +188,7 @@ final class FeatureCatalog {
     }
 
     private static Optional<Feature> feature(String name) {
-        return Stream.concat(FEATURES.stream(), Stream.of(STORAGE))
+        return Stream.concat(FEATURES.stream(), Stream.of(OWN))
                 .filter(f -> f.name().equals(name))
                 .findFirst();
     }

@@ -141,7 +141,7 @@ final class FormatCommand extends Tool {
                 release == null ? FeatureCatalog.latest() : FeatureCatalog.version(release);
         if (release != null || !FeatureCatalog.SELECTABLE.containsAll(levels.keySet())) {
             err().println(
-                            "Note: the feature levels are valid, but only those of group.version, share.version, storage.version, streams.version and transaction.version take effect.");
+                            "Note: the feature levels are valid, but only those of group.version, odradek.version, share.version, streams.version and transaction.version take effect.");
         }
         return level == null ? version : FeatureCatalog.metadataLevel(level);
     }

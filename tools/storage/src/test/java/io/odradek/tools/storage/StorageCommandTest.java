@@ -428,13 +428,13 @@ class StorageCommandTest {
     }
 
     @Test
-    void aNewClusterCanStartAtStorageLevel0() throws IOException {
+    void aNewClusterCanStartAtLevel0() throws IOException {
         assertEquals(
-                "Feature level 2 is not supported for feature storage.version (0 to 1 are)",
-                format(config(), "-f", "storage.version=2").firstErrorLine());
-        assertEquals(0, format(config(), "-f", "storage.version=0").status());
+                "Feature level 2 is not supported for feature odradek.version (0 to 1 are)",
+                format(config(), "-f", "odradek.version=2").firstErrorLine());
+        assertEquals(0, format(config(), "-f", "odradek.version=0").status());
         assertEquals(
-                Map.of("storage.version", 0),
+                Map.of("odradek.version", 0),
                 InitialFeatures.read(disk, temp.resolve("data")).levels());
     }
 

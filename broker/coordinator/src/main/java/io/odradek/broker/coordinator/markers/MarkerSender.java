@@ -228,12 +228,8 @@ public final class MarkerSender implements ReplyTo<PendingMarkers> {
                     shard.execute(() -> release(targets.size()));
                     return;
                 }
-                // A controller of an earlier release cannot store it, and must not block the transaction.
                 replicas.deletedTopicReports()
-                        .send(
-                                report,
-                                error -> shard.execute(() -> next.accept(
-                                        targets, error == ErrorCode.NONE || error == ErrorCode.UNSUPPORTED_VERSION)));
+                        .send(report, error -> shard.execute(() -> next.accept(targets, error == ErrorCode.NONE)));
             };
             Objects.requireNonNull(coordinators)
                     .submit(

@@ -1,15 +1,12 @@
 package io.odradek.broker.mirror.cluster;
 
 import io.odradek.broker.mirror.host.Async;
-import io.odradek.broker.mirror.host.MirrorException;
 import io.odradek.broker.mirror.host.MirrorHost;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.PartitionImage;
 import io.odradek.controller.image.TopicImage;
 import io.odradek.controller.image.Uuids;
 import io.odradek.controller.image.owner.TopicOwners;
-import io.odradek.wire.api.BrokerFeature;
-import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.control.mirror.ChangeOwners;
 import io.odradek.wire.control.mirror.MirrorCommand;
 import io.odradek.wire.message.TopicOwnersRequest;
@@ -52,12 +49,6 @@ public record OwnersHandler(MirrorHost host) {
                         .setRedirectMs(change.redirectMs()));
         if (command.getTopicsCount() == 0) {
             return CompletableFuture.completedFuture(true);
-        }
-        if (!image.brokersWithout(BrokerFeature.TOPIC_OWNERS).isEmpty()) {
-            throw new MirrorException(
-                    ErrorCode.UNSUPPORTED_VERSION,
-                    "Its brokers %s run an earlier release."
-                            .formatted(image.brokersWithout(BrokerFeature.TOPIC_OWNERS)));
         }
         return host.submit("", MirrorCommand.newBuilder().setChangeOwners(command), host.loop());
     }

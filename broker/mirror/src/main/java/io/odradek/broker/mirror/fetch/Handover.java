@@ -30,8 +30,7 @@ final class Handover {
         this.log = log;
     }
 
-    /** @param mayCopyAgain whether the controller replaces a topic that cannot be rewound */
-    Optional<PartitionReport.Builder> join(Rejoin rejoin, boolean mayCopyAgain) {
+    Optional<PartitionReport.Builder> join(Rejoin rejoin) {
         PartitionReport.Builder report = PartitionReport.newBuilder();
         if (log.end() <= rejoin.getOffset()) {
             return Optional.of(report.setJoinedAt(log.end()));
@@ -45,12 +44,8 @@ final class Handover {
             return Optional.empty();
         }
         boolean clean = canRewind(rejoin.getStableOffset());
-        return clean || mayCopyAgain
-                ? Optional.of(
-                        report.setRewind(rewind(rejoin.getOffset()).toBuilder().setCopyAgain(!clean)))
-                : failure(
-                        "Its records from offset %d on differ from the source's, and are already compacted or in the object store. Stop the topic with --force, save those records, delete it, and start it again."
-                                .formatted(rejoin.getStableOffset()));
+        return Optional.of(
+                report.setRewind(rewind(rejoin.getOffset()).toBuilder().setCopyAgain(!clean)));
     }
 
     private static Optional<PartitionReport.Builder> failure(String message) {
@@ -77,10 +72,6 @@ final class Handover {
         MirrorPartitionRecord state = topic.partition(partition);
         if (state.hasParting() && !sealed) {
             log.abortOpenTransactions();
-            if (topic.record().getMoveLeaderEpoch() == 0) {
-                // Without producer ids of its own, this cluster may give out those in the log.
-                log.forgetProducers();
-            }
             log.leaveUnused(
                     state.getParting().getOffset() + topic.record().getStop().getSkipOffsets());
             sealed = true;
@@ -127,11 +118,7 @@ final class Handover {
                 .setSourceEndOffset(source.end())
                 .setSourceSeenMs(source.seenMs())
                 .setAbortedTotal(open.size())
-                .setBeyondCheckpoint(beyondCheckpoint)
-                .setMaxProducerId(log.hosted().log().producers().stream()
-                        .mapToLong(ProducerState::producerId)
-                        .max()
-                        .orElse(-1));
+                .setBeyondCheckpoint(beyondCheckpoint);
         open.stream()
                 .limit(ABORTED_MAX)
                 .forEach(producer -> parting.addAbortedBuilder()

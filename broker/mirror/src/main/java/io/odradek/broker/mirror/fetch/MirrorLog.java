@@ -265,13 +265,6 @@ final class MirrorLog {
         }
     }
 
-    /** An empty log has none. */
-    void forgetProducers() {
-        if (end() > 0) {
-            writeOwn(ProducerReset.batch(end(), hosted.context().wallClockMs()));
-        }
-    }
-
     /** Whether a transaction may have ended at this offset or later. */
     boolean mayHaveMarkerFrom(long offset) {
         return lastMarker >= offset;

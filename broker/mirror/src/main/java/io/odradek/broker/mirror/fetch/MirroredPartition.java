@@ -10,7 +10,6 @@ import io.odradek.config.TopicKeys;
 import io.odradek.controller.image.PartitionImage;
 import io.odradek.controller.image.Uuids;
 import io.odradek.controller.image.mirror.MirrorTopic;
-import io.odradek.controller.image.owner.TopicOwners;
 import io.odradek.log.batch.BatchIdentity;
 import io.odradek.log.batch.MalformedRecordException;
 import io.odradek.log.batch.RecordBatchView;
@@ -161,8 +160,7 @@ final class MirroredPartition {
             } else if (stage instanceof CopyStage.Failing(MirrorFailure failure)) {
                 await(report(Optional.of(PartitionReport.newBuilder().setFailure(failure))));
             } else if (state.hasRejoin()) {
-                await(report(Objects.requireNonNull(handover)
-                        .join(state.getRejoin(), new TopicOwners(shard.image()).isEnabled())));
+                await(report(Objects.requireNonNull(handover).join(state.getRejoin())));
             } else {
                 copy(open);
             }

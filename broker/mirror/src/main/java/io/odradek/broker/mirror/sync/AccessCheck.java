@@ -46,7 +46,7 @@ record AccessCheck(SyncContext context, Map<String, MirrorTopic> topics, Finding
                             LeftBehind.SETTINGS,
                             false,
                             Stream.of(
-                                            "Quotas are not copied. That needs Kafka 2.6, DescribeConfigs on the source cluster and mirror.version 2.")
+                                            "Quotas are not copied. That needs Kafka 2.6, and DescribeConfigs on the source cluster.")
                                     .filter(_ -> quotas.isEmpty()
                                             && context.settings().get(MirrorKeys.QUOTAS))));
         });

@@ -6,11 +6,9 @@ import io.odradek.broker.mirror.host.MirrorException;
 import io.odradek.broker.mirror.source.SourceClient;
 import io.odradek.broker.mirror.source.SourceConnection;
 import io.odradek.config.MirrorKeys;
-import io.odradek.config.key.ConfigKey;
 import io.odradek.controller.image.AccessImage;
 import io.odradek.controller.image.AccessRecords;
 import io.odradek.controller.image.mirror.MirrorTopic;
-import io.odradek.controller.image.owner.TopicOwners;
 import io.odradek.wire.api.ApiKey;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.control.metadata.ClientQuotaRecord;
@@ -81,7 +79,7 @@ record AccessSync(SyncContext context) {
 
     /** Empty if they are not copied. */
     private CompletableFuture<Optional<ExportedAccess>> users(SourceConnection connection) {
-        if (!isOn(MirrorKeys.USERS) || connection.highest(ApiKey.EXPORT_USERS) < 0) {
+        if (!context.settings().get(MirrorKeys.USERS) || connection.highest(ApiKey.EXPORT_USERS) < 0) {
             return CompletableFuture.completedFuture(Optional.empty());
         }
         return SourceClient.call(
@@ -97,11 +95,6 @@ record AccessSync(SyncContext context) {
                 });
     }
 
-    /** A controller of an earlier release lacks the command. */
-    private boolean isOn(ConfigKey<Boolean> key) {
-        return context.settings().get(key) && new TopicOwners(context.host().image()).isEnabled();
-    }
-
     private static boolean isAllowed(short errorCode, String action) {
         if (errorCode == ErrorCode.CLUSTER_AUTHORIZATION_FAILED.code()) {
             return false;
@@ -112,7 +105,7 @@ record AccessSync(SyncContext context) {
 
     /** Empty if they are not copied. */
     CompletableFuture<Optional<List<ClientQuotaRecord>>> quotas(SourceConnection connection) {
-        if (!isOn(MirrorKeys.QUOTAS) || connection.highest(ApiKey.DESCRIBE_CLIENT_QUOTAS) < 0) {
+        if (!context.settings().get(MirrorKeys.QUOTAS) || connection.highest(ApiKey.DESCRIBE_CLIENT_QUOTAS) < 0) {
             return CompletableFuture.completedFuture(Optional.empty());
         }
         var all = new DescribeClientQuotasRequest(List.of(), false);

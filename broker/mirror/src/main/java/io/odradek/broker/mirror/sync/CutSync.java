@@ -6,7 +6,6 @@ import io.odradek.config.MirrorKeys;
 import io.odradek.config.key.ConfigKey;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.mirror.MirrorTopic;
-import io.odradek.controller.image.owner.TopicOwners;
 import io.odradek.wire.api.ApiKey;
 import io.odradek.wire.control.mirror.Checkpoints;
 import io.odradek.wire.control.mirror.MirrorCheckpoint;
@@ -106,10 +105,6 @@ final class CutSync {
         return context.host().image().mirrors().endsAtCheckpoint(topic);
     }
 
-    private boolean mayBePartial() {
-        return new TopicOwners(context.host().image()).isEnabled();
-    }
-
     private CompletableFuture<?> giveUpOverdue() {
         Map<String, MirrorTopic> running = running();
         confirmed
@@ -140,10 +135,7 @@ final class CutSync {
         }
         var refs = TopicRefs.newBuilder()
                 .addAllTopics(leaving.values().stream().map(MirrorTopic::ref).toList());
-        return context.submit(
-                        mayBePartial()
-                                ? MirrorCommand.newBuilder().setLeaveCut(refs)
-                                : MirrorCommand.newBuilder().setDropCut(true))
+        return context.submit(MirrorCommand.newBuilder().setLeaveCut(refs))
                 .thenRun(() -> LOG.warn(
                         "Mirror {} gave up a cut, because {}. {}",
                         context.settings().name(),
@@ -193,15 +185,14 @@ final class CutSync {
                                     .isPresent())) {
                 changed.remove(name);
                 confirmed.put(topic.ref(), new Confirmation(gone ? 0 : cut.takenMs(), now()));
-                var _ = gone && mayBePartial() && leaving.add(name);
+                var _ = gone && leaving.add(name);
             } else if (topic.isCopying()
                     && topic.partitions().values().stream().noneMatch(MirrorPartitionRecord::hasFailure)) {
                 checkpoint.ifPresent(found -> ready.put(name, new Member(topic, found)));
             }
         });
         addMissingTopics(cut, changed);
-        boolean separable = cut.cut().hasHistory()
-                && (mayBePartial() || context.settings().record().getHasCut());
+        boolean separable = cut.cut().hasHistory();
         groups = CutGroups.of(changed.values(), separable ? cut.cut().getHistory() : null);
         // An earlier cut can still arrive while the source is unavailable, but not once the copy has stopped.
         pending.removeIf(earlier -> earlier.members.keySet().stream()

@@ -40,9 +40,6 @@ final class SourceWatch {
             return SyncLoop.Round.IDLE.done();
         }
         var next = new SyncLoop.Round(context.settings().get(MirrorKeys.REFRESH_MS), "");
-        if (!new TopicOwners(image).isEnabled()) {
-            return next.done();
-        }
         // The other loops report a source that cannot be reached.
         return context.source()
                 .metadata(copying.keySet())

@@ -7,7 +7,6 @@ import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.CoordinatorTopics;
 import io.odradek.controller.image.SchemasTopic;
 import io.odradek.controller.image.mirror.MirrorTopic;
-import io.odradek.controller.image.owner.TopicOwners;
 import io.odradek.wire.api.ApiKey;
 import io.odradek.wire.api.LeftBehind;
 import io.odradek.wire.control.mirror.CommitOffsets;
@@ -162,8 +161,7 @@ public final class SwitchCheck {
     /** The groups whose offsets this cluster's coordinators would not store. Members that have just moved away expire soon. */
     private CompletableFuture<?> conflicts(List<GroupOffsets> offsets) {
         ClusterImage image = context.host().image();
-        if (!new TopicOwners(image).isEnabled()
-                || image.topic(CoordinatorTopics.GROUPS).isEmpty()) {
+        if (image.topic(CoordinatorTopics.GROUPS).isEmpty()) {
             return CompletableFuture.completedFuture(true);
         }
         var request = CommitOffsets.newBuilder()

@@ -6,7 +6,6 @@ import io.odradek.broker.mirror.source.SourceMetadata;
 import io.odradek.broker.mirror.source.SourceOwners;
 import io.odradek.controller.image.SchemasTopic;
 import io.odradek.controller.image.mirror.MirrorTopic;
-import io.odradek.controller.image.owner.TopicOwners;
 import io.odradek.wire.api.LeftBehind;
 import io.odradek.wire.api.MirrorState;
 import io.odradek.wire.control.mirror.Claim;
@@ -41,8 +40,7 @@ record SwitchGate(SyncContext context) {
     boolean needsClaim(String name, MirrorTopic topic) {
         return topic.record().getClaim().getState() == Claim.State.UNCLAIMED
                 && topic.record().getStop().getFence() != StopOptions.Fence.NONE
-                && !name.equals(SchemasTopic.NAME)
-                && new TopicOwners(context.host().image()).isEnabled();
+                && !name.equals(SchemasTopic.NAME);
     }
 
     /** Empty unless the claim is on its way, or has failed in a way that holds up the switch. */

@@ -13,7 +13,6 @@ import io.odradek.log.partition.LogException;
 import io.odradek.log.shard.Shard;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.codec.ByteRecords;
-import io.odradek.wire.compat.CompactionProgress;
 import io.odradek.wire.message.FetchRequest;
 import io.odradek.wire.message.FetchResponse.PartitionData;
 import java.util.LinkedHashMap;
@@ -205,9 +204,7 @@ final class ReplicaFetcher implements ReplicaFetchSession.Fetcher, FollowerFetch
         var replicaLog = partition.partition().log();
         boolean start = partition.pendingUpdate() == PartitionFetchState.PendingUpdate.START;
         var request = FetchRequest.FetchPartition.builder();
-        return (partition.partition().isCompacted()
-                        ? CompactionProgress.with(request, replicaLog.cleanedTo())
-                        : request)
+        return (partition.partition().isCompacted() ? request.cleanedOffset(replicaLog.cleanedTo()) : request)
                 .partition(key.partition())
                 .currentLeaderEpoch(partition.leaderEpoch())
                 .fetchOffset(
@@ -290,7 +287,7 @@ final class ReplicaFetcher implements ReplicaFetchSession.Fetcher, FollowerFetch
             scheduleUpdate(key);
             return;
         }
-        if (partition.asFollower().missedCompaction(CompactionProgress.of(data))) {
+        if (partition.asFollower().missedCompaction(data.cleanedByAllOffset())) {
             // Below a tiered leader's local start, the next fetch leads to a restart from the bucket, with its
             // producers.
             PartitionAccess access = partition.access();
@@ -326,7 +323,7 @@ final class ReplicaFetcher implements ReplicaFetchSession.Fetcher, FollowerFetch
         }
         quota.onFetched(key, state, size, partition.log().logEndOffset() >= data.highWatermark());
         partition.asFollower().updateLeaderOffsets(state.leaderEpoch(), data.highWatermark(), data.logStartOffset());
-        partition.cleanedByAll(CompactionProgress.of(data));
+        partition.cleanedByAll(data.cleanedByAllOffset());
         partition.asFollower().storeCleanedByAll();
         if (size > 0 && partition.mustDelayAppend()) {
             awaitBudget(key, state);

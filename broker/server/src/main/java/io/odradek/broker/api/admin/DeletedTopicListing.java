@@ -13,7 +13,6 @@ import io.odradek.controller.image.PartitionImage;
 import io.odradek.controller.image.config.ConfigSource;
 import io.odradek.controller.image.config.TopicConfigs;
 import io.odradek.controller.image.tiering.RemoteLogHead;
-import io.odradek.wire.api.BrokerFeature;
 import io.odradek.wire.message.DescribeConfigsResponse.DescribeConfigsResourceResult;
 import io.odradek.wire.offline.RecoveryGeneration;
 import java.util.ArrayList;
@@ -29,14 +28,8 @@ final class DeletedTopicListing {
     static List<DescribeConfigsResourceResult> entries(ClusterImage image, TopicConfigs configs) {
         List<DescribeConfigsResourceResult> entries = new ArrayList<>();
         long retentionMs = DeletedTopics.retentionMs(image);
-        List<Integer> incompatible = image.brokersWithout(BrokerFeature.DELETED_TOPICS);
-        entries.add(entry(UndeleteProtocol.RETENTION_MS, Long.toString(incompatible.isEmpty() ? retentionMs : 0)));
-        if (retentionMs > 0 && !incompatible.isEmpty()) {
-            entries.add(entry(
-                    UndeleteProtocol.WARNING,
-                    "Topics can be neither retained nor restored while brokers %s run an earlier release."
-                            .formatted(incompatible)));
-        } else if (retentionMs == 0 && isSetOnlyHere(image, configs)) {
+        entries.add(entry(UndeleteProtocol.RETENTION_MS, Long.toString(retentionMs)));
+        if (retentionMs == 0 && isSetOnlyHere(image, configs)) {
             entries.add(entry(
                     UndeleteProtocol.WARNING,
                     DeletedTopicKeys.RETENTION_MS.name()

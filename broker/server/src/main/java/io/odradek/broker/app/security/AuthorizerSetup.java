@@ -56,10 +56,7 @@ public final class AuthorizerSetup {
         Authorizer.Policy policy = policy(config, _ -> false, "");
         return new ForwardChecks(
                 (shard, committed) -> new ControllerAuthorizer(
-                        shard,
-                        committed,
-                        listener,
-                        new Authorizer(policy, mode(config), committed, plugin(config, plan, false))),
+                        shard, listener, new Authorizer(policy, mode(config), committed, plugin(config, plan, false))),
                 config.plugins());
     }
 

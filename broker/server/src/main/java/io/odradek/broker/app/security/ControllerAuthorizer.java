@@ -10,12 +10,9 @@ import io.odradek.broker.net.handler.ClientSoftware;
 import io.odradek.broker.net.handler.RequestContext;
 import io.odradek.broker.net.handler.Responder;
 import io.odradek.broker.net.handler.TopicPermissions;
-import io.odradek.controller.image.ClusterImage;
-import io.odradek.controller.image.CoordinatorTopics;
 import io.odradek.controller.runtime.ForwardAuthorizer;
 import io.odradek.log.shard.Shard;
 import io.odradek.wire.api.ApiKey;
-import io.odradek.wire.api.BrokerFeature;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.codec.MalformedMessageException;
 import io.odradek.wire.codec.Request;
@@ -27,7 +24,6 @@ import io.odradek.wire.control.ForwardRequest;
 import io.odradek.wire.control.ForwardResponse;
 import io.odradek.wire.control.metadata.Uuid;
 import io.odradek.wire.frame.Frames;
-import io.odradek.wire.message.CreateTopicsRequest;
 import io.odradek.wire.message.Messages;
 import io.odradek.wire.plugin.PluginPrincipal;
 import java.nio.ByteBuffer;
@@ -35,7 +31,6 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -49,7 +44,6 @@ final class ControllerAuthorizer implements ForwardAuthorizer {
     private static final Logger LOG = LoggerFactory.getLogger(ControllerAuthorizer.class);
 
     private final Shard shard;
-    private final Supplier<ClusterImage> committed;
     private final String listener;
     private final ApiGuards guards;
 
@@ -59,9 +53,8 @@ final class ControllerAuthorizer implements ForwardAuthorizer {
     /**
      * @param listener the controller listener's name, which is passed to an authorizer plug-in
      */
-    ControllerAuthorizer(Shard shard, Supplier<ClusterImage> committed, String listener, Authorizer authorizer) {
+    ControllerAuthorizer(Shard shard, String listener, Authorizer authorizer) {
         this.shard = shard;
-        this.committed = committed;
         this.listener = listener;
         this.guards = new ApiGuards(authorizer, false);
     }
@@ -78,15 +71,6 @@ final class ControllerAuthorizer implements ForwardAuthorizer {
         }
         ForwardedCall forwardedCall = new ForwardedCall(request, execute, callback);
         forwardedCall.runGuarded(forwardedCall::start);
-    }
-
-    /**
-     * Releases 1 and 2 create the coordinators' internal topics with the principal of the client that first needs them.
-     */
-    private boolean isInternalTopicOfEarlierRelease(Request request) {
-        return request instanceof CreateTopicsRequest create
-                && create.topics().stream().allMatch(topic -> CoordinatorTopics.contains(topic.name()))
-                && !committed.get().brokersWithout(BrokerFeature.SECURITY_LEVEL).isEmpty();
     }
 
     /** One forwarded request. */
@@ -126,10 +110,6 @@ final class ControllerAuthorizer implements ForwardAuthorizer {
             }
             Request request = Messages.readRequest(
                     handler.key(), new WireReader(forwarded.getBody().asReadOnlyByteBuffer()), version);
-            if (isInternalTopicOfEarlierRelease(request)) {
-                execute.accept(forwarded, this::respond);
-                return;
-            }
             guards.around(handler).handle(context(), request, this);
             if (!executing && !responded && forwarded.hasRequestId()) {
                 delayed.put(forwarded.getRequestId(), this);

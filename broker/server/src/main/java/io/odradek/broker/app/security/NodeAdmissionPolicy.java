@@ -123,10 +123,8 @@ final class NodeAdmissionPolicy implements ControllerAdmission {
         return authorizer.equals(AuthorizerKeys.STANDARD) && !superUsers.contains(principal);
     }
 
-    /** At {@code security.version} 0, ACLs were not always enforced, so any client may have written them. */
     private boolean admitsByAcl() {
-        return authorizer.equals(AuthorizerKeys.STANDARD)
-                && !listenerContext.securityLegacy().getAsBoolean();
+        return authorizer.equals(AuthorizerKeys.STANDARD);
     }
 
     private boolean hasAlterAcl(String principal, String host) {
@@ -148,10 +146,6 @@ final class NodeAdmissionPolicy implements ControllerAdmission {
     private Optional<String> checkByPermission(String principal, String host) {
         if (superUsers.contains(principal) || (principal.startsWith(USER) && isOwnUser.test(user(principal)))) {
             return Optional.empty();
-        }
-        // Earlier releases admitted no other certificate, and an upgrade alone must not admit more.
-        if (byCertificate && listenerContext.securityLegacy().getAsBoolean()) {
-            return Optional.of("not a node identity: set node.principal, or add it to super.users");
         }
         return hasClusterAction(principal, host) || (alsoAnonymous && hasClusterAction(ANONYMOUS, host))
                 ? Optional.empty()

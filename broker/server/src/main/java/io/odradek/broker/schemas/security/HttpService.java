@@ -3,13 +3,12 @@ package io.odradek.broker.schemas.security;
 import io.odradek.config.SchemaKeys;
 import io.odradek.config.key.ConfigKey;
 import io.odradek.config.security.HttpSecurityKeys;
-import io.odradek.wire.compat.ClientIds;
 import java.util.Locale;
 
 /** The HTTP listeners that authenticate the users of a Kafka listener. */
 public enum HttpService {
     REGISTRY(SchemaKeys.REGISTRY, "schema registry", "odradek-schema-registry"),
-    PROXY(SchemaKeys.PROXY, "REST proxy", ClientIds.REST_PROXY),
+    PROXY(SchemaKeys.PROXY, "REST proxy", ProxyMetadataHandler.CLIENT_ID),
     CATALOG(SchemaKeys.CATALOG, "Iceberg catalog", "odradek-iceberg-catalog");
 
     @SuppressWarnings("ImmutableEnumChecker") // Keys never change.

@@ -4,14 +4,11 @@ import io.odradek.broker.metadata.MetadataView;
 import io.odradek.broker.net.peer.InterBrokerRequestSender;
 import io.odradek.broker.net.peer.PeerTransport;
 import io.odradek.common.schemas.SchemaLogException;
-import io.odradek.controller.image.BrokerImage;
 import io.odradek.log.shard.Shard;
-import io.odradek.wire.api.BrokerFeature;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.codec.ByteRecords;
 import io.odradek.wire.codec.Request;
 import io.odradek.wire.codec.Response;
-import io.odradek.wire.compat.ConditionalProduce;
 import io.odradek.wire.message.AppendSchemasRequest;
 import io.odradek.wire.message.AppendSchemasResponse;
 import io.odradek.wire.message.FetchRequest;
@@ -19,7 +16,6 @@ import io.odradek.wire.message.FetchRequest.FetchPartition;
 import io.odradek.wire.message.FetchRequest.FetchTopic;
 import io.odradek.wire.message.FetchResponse;
 import io.odradek.wire.message.FetchResponse.PartitionData;
-import io.odradek.wire.message.ProduceResponse;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
@@ -89,15 +85,7 @@ final class LeaderClient {
     private CompletableFuture<AppendSchemasResponse> produce(
             InterBrokerRequestSender sender, Leader leader, @Nullable ByteRecords records) {
         var request = new AppendSchemasRequest(leader.topicId(), APPEND_TIMEOUT_MS, records);
-        @Nullable BrokerImage broker = metadata.current().brokers().get(leader.broker());
-        return broker != null && broker.supports(BrokerFeature.APPEND_SCHEMAS)
-                ? call(sender, leader, request, (short) 0, AppendSchemasResponse.class::cast)
-                : call(
-                        sender,
-                        leader,
-                        ConditionalProduce.wrap(request),
-                        ConditionalProduce.VERSION,
-                        response -> ConditionalProduce.unwrap((ProduceResponse) response));
+        return call(sender, leader, request, (short) 0, AppendSchemasResponse.class::cast);
     }
 
     /** The result's records are {@link ByteRecords} on the heap, or null. */

@@ -9,10 +9,8 @@ import io.odradek.broker.authorizer.PluginAuthorizer;
 import io.odradek.broker.support.ManualShard;
 import io.odradek.controller.image.AccessImage.Acl;
 import io.odradek.controller.image.AccessRecords;
-import io.odradek.controller.image.BrokerImage;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.CoordinatorTopics;
-import io.odradek.controller.image.ImageRecords;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.codec.Request;
 import io.odradek.wire.codec.Response;
@@ -64,7 +62,6 @@ final class ControllerAuthorizerTest {
     private final List<ForwardRequest> executed = new ArrayList<>();
     private final ControllerAuthorizer authorizer = new ControllerAuthorizer(
             new ManualShard(),
-            () -> image,
             "CONTROLLER",
             new Authorizer(
                     new Authorizer.Policy(Set.of("User:admin"), false, _ -> false, ""),
@@ -209,18 +206,9 @@ final class ControllerAuthorizerTest {
     }
 
     @Test
-    void onlyABrokerOfAnEarlierReleaseCreatesInternalTopicsForAClient() {
+    void aClientNeedsPermissionToCreateAnInternalTopic() {
         var _ = forward(byAnna(create(CoordinatorTopics.GROUPS), VERSION));
         assertEquals(0, executed.size());
-        UUID earlier = UUID.fromString("00000000-0000-4000-8000-000000000001");
-        image = image.apply(
-                1,
-                1,
-                List.of(ImageRecords.broker(new BrokerImage(2, 1, earlier, List.of(), "", false, false, List.of()))));
-        var _ = forward(byAnna(create(CoordinatorTopics.GROUPS, "other"), VERSION));
-        assertEquals(0, executed.size());
-        var _ = forward(byAnna(create(CoordinatorTopics.GROUPS), VERSION));
-        assertEquals(1, executed.size());
     }
 
     @Test
@@ -235,7 +223,6 @@ final class ControllerAuthorizerTest {
         var policy = new Authorizer.Policy(Set.of(), false, _ -> false, "");
         var slow = new ControllerAuthorizer(
                 shard,
-                () -> image,
                 "CONTROLLER",
                 new Authorizer(
                         policy,

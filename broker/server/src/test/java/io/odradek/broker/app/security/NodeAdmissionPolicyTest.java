@@ -13,18 +13,15 @@ import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.server.ControlAccess;
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
-/** Tests how {@code security.version} and the authorizer decide which peers are nodes. */
+/** Tests how the authorizer decides which peers are nodes. */
 final class NodeAdmissionPolicyTest {
     private static final PeerIdentity PLAINTEXT = new PeerIdentity.Unknown("the connection does not use TLS");
     private static final PeerIdentity OTHER = new PeerIdentity.Authenticated("User:CN=other", "10.0.0.2");
     private static final String AUTHORIZER =
             "authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer";
     private static final String REQUIRED = "ssl.client.auth=required";
-
-    private final AtomicBoolean legacy = new AtomicBoolean();
 
     private NodeAdmissionPolicy nodes(String... settings) {
         Map<String, String> properties = TestNode.properties(Path.of("/data"), 9093);
@@ -38,7 +35,7 @@ final class NodeAdmissionPolicyTest {
                 config,
                 NodeTopology.of(config),
                 "CN=own"::equals,
-                new ControlAccess.ListenerContext(() -> ClusterImage.EMPTY, () -> -1, legacy::get, Map.of()));
+                new ControlAccess.ListenerContext(() -> ClusterImage.EMPTY, () -> -1, Map.of()));
     }
 
     private static boolean admits(NodeAdmissionPolicy nodes, PeerIdentity peer) {
@@ -46,24 +43,16 @@ final class NodeAdmissionPolicyTest {
     }
 
     @Test
-    void requestedAdmitsNoPlaintextAtAnyLevel() {
-        for (boolean isLegacy : new boolean[] {true, false}) {
-            legacy.set(isLegacy);
-            NodeAdmissionPolicy nodes = nodes("listener.name.controller.ssl.client.auth=requested");
-            assertFalse(nodes.allowsPlaintext() || admits(nodes, PLAINTEXT));
-            assertFalse(admits(nodes(), PLAINTEXT));
-            assertTrue(admits(nodes("controller.listener.allow.plaintext=true"), PLAINTEXT));
-        }
+    void requestedAdmitsNoPlaintext() {
+        NodeAdmissionPolicy nodes = nodes("listener.name.controller.ssl.client.auth=requested");
+        assertFalse(nodes.allowsPlaintext() || admits(nodes, PLAINTEXT));
+        assertFalse(admits(nodes(), PLAINTEXT));
+        assertTrue(admits(nodes("controller.listener.allow.plaintext=true"), PLAINTEXT));
     }
 
     @Test
-    void anUpgradeAloneAdmitsNoFurtherCertificate() {
-        legacy.set(true);
-        NodeAdmissionPolicy nodes = nodes();
-        assertFalse(admits(nodes, OTHER));
-        assertTrue(admits(nodes, new PeerIdentity.Authenticated("User:CN=own", "10.0.0.2")));
-        legacy.set(false);
-        assertTrue(admits(nodes, OTHER));
+    void withoutAnAuthorizerEveryTrustedCertificateIsAdmitted() {
+        assertTrue(admits(nodes(), OTHER));
     }
 
     @Test

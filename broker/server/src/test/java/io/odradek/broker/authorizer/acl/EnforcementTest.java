@@ -11,8 +11,6 @@ import io.odradek.broker.authorizer.AuthorizingTestNode;
 import io.odradek.controller.image.AccessImage.Acl;
 import io.odradek.controller.image.AclFilter;
 import io.odradek.wire.codec.Request;
-import io.odradek.wire.compat.BrokerTokens;
-import io.odradek.wire.compat.IncarnationIds;
 import io.odradek.wire.message.AddPartitionsToTxnRequest;
 import io.odradek.wire.message.DeleteShareGroupStateRequest;
 import io.odradek.wire.message.FetchRequest;
@@ -31,7 +29,7 @@ import org.junit.jupiter.api.Test;
 final class EnforcementTest {
     private static final String ANONYMOUS = "User:ANONYMOUS";
     private static final String ANNA = "User:anna";
-    private static final UUID INCARNATION = IncarnationIds.of(new UUID(7, 7));
+    private static final UUID INCARNATION = new UUID(7, 7);
 
     /** Every request that brokers send each other without an ACL. */
     private static final List<Request> INTER_BROKER_REQUESTS = List.of(
@@ -92,7 +90,7 @@ final class EnforcementTest {
     }
 
     @Test
-    void aBrokerOfAnEarlierReleaseKeepsItsPermissionsUntilItIsUpgraded() {
+    void aTokenEndsWithItsIncarnation() {
         String broker = node.register(2, UUID.fromString("00000000-0000-4000-8000-000000000001"));
         assertTrue(node.send(ANONYMOUS, INTERNAL, broker, produce("dlq")));
         var _ = node.register(2, INCARNATION);
@@ -115,8 +113,7 @@ final class EnforcementTest {
 
     @Test
     void aBrokerWhoseRegistrationHasNotArrivedIsClosedWithoutAnError() {
-        assertFalse(node.send(
-                ANONYMOUS, INTERNAL, BrokerTokens.clientId(2, BrokerTokens.of(2, INCARNATION)), produce("dlq")));
+        assertFalse(node.send(ANONYMOUS, INTERNAL, AuthorizingTestNode.withToken(INCARNATION), produce("dlq")));
         assertEquals(1, node.outcomes.size());
         assertTrue(node.outcomes.getFirst().toString().startsWith("closed"));
     }

@@ -7,12 +7,8 @@ import io.odradek.config.security.AuthorizerKeys;
 import io.odradek.controller.image.BucketLayout;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.DeletedTopic;
-import io.odradek.controller.image.DeletedTopicRecords;
 import io.odradek.controller.image.DeletedTopics;
 import io.odradek.controller.image.ImageRecords;
-import io.odradek.controller.image.MetadataHistory;
-import io.odradek.controller.image.MirrorRecords;
-import io.odradek.controller.image.TieringRecords;
 import io.odradek.controller.image.Uuids;
 import io.odradek.controller.image.config.TopicConfigs;
 import io.odradek.controller.image.secret.SecretRecords;
@@ -20,11 +16,11 @@ import io.odradek.controller.image.table.TableImage;
 import io.odradek.controller.image.tiering.PurgeTask;
 import io.odradek.wire.backup.BackupCipher;
 import io.odradek.wire.control.backup.BackupIndex;
-import io.odradek.wire.control.metadata.ConfigRecord;
 import io.odradek.wire.control.metadata.MetadataBatch;
 import io.odradek.wire.control.metadata.MetadataRecord;
 import io.odradek.wire.control.recovery.OmittedSecret;
 import io.odradek.wire.control.tiering.BackupAttempt;
+import io.odradek.wire.upgrade.StoredRecords;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -81,17 +77,17 @@ final class BackupIndexBuilder {
         for (List<MetadataRecord> part : ImageRecords.snapshotParts(image)) {
             for (MetadataRecord record : part) {
                 // A restored mirror topic is an ordinary one: its log no longer ends where the mirror's state says.
-                if (MirrorRecords.isMirror(record.getConfig())) {
+                if (record.hasMirror()) {
                     continue;
                 }
                 Optional<OmittedSecret> described = SecretRecords.describe(record);
                 if (described.isPresent()) {
                     index.addSecretDescriptions(described.get().getDescription());
-                    secrets.addRecords(record);
-                } else if (TableImage.isTable(record.getConfig())) {
-                    index.addRecords(TableImage.restored(record.getConfig()));
+                    secrets.addRecords(StoredRecords.write(image.level(), record));
+                } else if (record.hasTable()) {
+                    index.addRecords(StoredRecords.write(image.level(), TableImage.restored(record.getTable())));
                 } else if (isRestorable(record)) {
-                    index.addRecords(record);
+                    index.addRecords(StoredRecords.write(image.level(), record));
                 }
             }
         }
@@ -114,11 +110,10 @@ final class BackupIndexBuilder {
     }
 
     private static boolean isRestorable(MetadataRecord record) {
-        ConfigRecord config = record.getConfig();
         return !record.hasBrokerRegistration()
-                && !MetadataHistory.isIn(record)
-                && !TieringRecords.isTiering(config)
-                && (!DeletedTopicRecords.isDeletedTopic(config) || DeletedTopicRecords.isDefault(config));
+                && !record.hasHistoryId()
+                && !record.hasTiering()
+                && !record.hasDeletedTopic();
     }
 
     /** What remains to be deleted of other clusters' directories, apart from those of the live partitions. */

@@ -3,7 +3,6 @@ package io.odradek.controller.image.config;
 import io.odradek.config.table.TableKeys;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.ConfigResource;
-import io.odradek.controller.image.GatedFeature;
 import io.odradek.controller.image.TopicImage;
 import io.odradek.controller.image.Uuids;
 import io.odradek.controller.image.table.TableImage;
@@ -23,13 +22,11 @@ public record TopicTables(ClusterImage image) {
     /** The names of the tables that topics' configs ask for, by topic. */
     public SortedMap<String, String> wanted() {
         SortedMap<String, String> tables = new TreeMap<>();
-        if (GatedFeature.ICEBERG_TABLES.isEnabled(image)) {
-            image.configs().forEach((resource, configs) -> {
-                if (resource.type() == ConfigResource.Type.TOPIC && TableKeys.isEnabled(configs)) {
-                    tables.put(resource.name(), TableKeys.tableName(resource.name(), configs));
-                }
-            });
-        }
+        image.configs().forEach((resource, configs) -> {
+            if (resource.type() == ConfigResource.Type.TOPIC && TableKeys.isEnabled(configs)) {
+                tables.put(resource.name(), TableKeys.tableName(resource.name(), configs));
+            }
+        });
         return tables;
     }
 

@@ -10,7 +10,6 @@ import io.odradek.config.key.ConfigKey;
 import io.odradek.controller.image.ConfigResource;
 import io.odradek.wire.control.metadata.ConfigRecord;
 import java.util.Objects;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Derives the events of dynamic configs. Like DescribeConfigs, it hides passwords and the values of unknown keys. */
@@ -18,8 +17,7 @@ record ConfigEvents(BatchEvents batch) {
     private static final int VALUE_CHARS_MAX = 500;
 
     void changed(ConfigRecord record) {
-        ConfigResource.of(record)
-                .ifPresent(resource -> subject(resource).ifPresent(subject -> changed(resource, subject, record)));
+        ConfigResource.of(record).ifPresent(resource -> changed(resource, subject(resource), record));
     }
 
     private void changed(ConfigResource resource, HistorySubject subject, ConfigRecord record) {
@@ -32,21 +30,14 @@ record ConfigEvents(BatchEvents batch) {
         }
     }
 
-    /** Empty for the nonexistent brokers under whose names the metadata stores internal state. */
-    private static Optional<HistorySubject> subject(ConfigResource resource) {
+    private static HistorySubject subject(ConfigResource resource) {
         String name = resource.name();
         return switch (resource.type()) {
-            case TOPIC -> Optional.of(HistorySubject.topic(name));
-            case GROUP -> Optional.of(HistorySubject.group(name));
-            case CLIENT_METRICS -> Optional.of(HistorySubject.CLUSTER);
-            case BROKER -> {
-                if (name.isEmpty()) {
-                    yield Optional.of(HistorySubject.CLUSTER);
-                }
-                yield name.chars().allMatch(Character::isDigit)
-                        ? Optional.of(new HistorySubject(HistorySubject.Type.BROKER, name))
-                        : Optional.empty();
-            }
+            case TOPIC -> HistorySubject.topic(name);
+            case GROUP -> HistorySubject.group(name);
+            case CLIENT_METRICS -> HistorySubject.CLUSTER;
+            case BROKER ->
+                name.isEmpty() ? HistorySubject.CLUSTER : new HistorySubject(HistorySubject.Type.BROKER, name);
         };
     }
 

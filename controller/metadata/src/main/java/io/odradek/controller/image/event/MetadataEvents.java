@@ -5,11 +5,6 @@ import io.odradek.common.history.HistoryEvent;
 import io.odradek.common.history.HistorySink;
 import io.odradek.common.history.HistorySubject;
 import io.odradek.controller.image.ClusterImage;
-import io.odradek.controller.image.DeletedTopicRecords;
-import io.odradek.controller.image.MirrorRecords;
-import io.odradek.controller.image.TieringRecords;
-import io.odradek.controller.image.TokenRecords;
-import io.odradek.controller.image.table.TableImage;
 import io.odradek.wire.control.metadata.BatchCause;
 import io.odradek.wire.control.metadata.FeatureRecord;
 import io.odradek.wire.control.metadata.MetadataRecord;
@@ -55,25 +50,27 @@ public final class MetadataEvents {
                 case REMOVE_TOPIC -> topics.deleted(record.getRemoveTopic());
                 case PARTITION -> topics.partitionCreated(record.getPartition());
                 case PARTITION_CHANGE -> partitions.changed(record.getPartitionChange(), position);
-                case CONFIG -> {
-                    if (TokenRecords.isToken(record.getConfig())) {
-                        access.token(TokenRecords.tokenId(record.getConfig()));
-                    } else if (TieringRecords.isTiering(record.getConfig())) {
-                        new TieringEvents(batch).changed(record.getConfig());
-                    } else if (TableImage.isTable(record.getConfig())) {
-                        new TableEvents(batch).changed(record.getConfig().getKey());
-                    } else if (!MirrorRecords.isMirror(record.getConfig())) {
-                        configs.changed(record.getConfig());
-                    }
-                }
+                case CONFIG -> configs.changed(record.getConfig());
+                case DELEGATION_TOKEN ->
+                    access.token(record.getDelegationToken().getId());
+                case TIERING -> new TieringEvents(batch).changed(record.getTiering());
+                case TABLE -> new TableEvents(batch).changed(record.getTable().getName());
                 case CLIENT_QUOTA -> access.quota(record.getClientQuota());
                 case SCRAM -> access.scram(record.getScram());
                 case ACL -> access.aclCreated(record.getAcl());
                 case REMOVE_ACL -> access.aclDeleted(record.getRemoveAcl());
-                case CLUSTER, PRODUCER_IDS, REQUIRED_FEATURE, RECORD_NOT_SET -> {}
+                case CLUSTER,
+                        PRODUCER_IDS,
+                        REQUIRED_FEATURE,
+                        DELETED_TOPIC,
+                        DELETED_TOPIC_DEFAULT,
+                        MIRROR,
+                        HISTORY_ID,
+                        SCHEMA_LOSSES,
+                        RECORD_NOT_SET -> {}
             }
         }
-        if (records.stream().anyMatch(record -> DeletedTopicRecords.isDeletedTopic(record.getConfig()))) {
+        if (records.stream().anyMatch(record -> record.hasDeletedTopic() || record.hasDeletedTopicDefault())) {
             new DeletedTopicEvents(batch).derive();
         }
         new MirrorEvents(batch).derive(records);

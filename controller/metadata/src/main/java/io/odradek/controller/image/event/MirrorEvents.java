@@ -31,9 +31,8 @@ record MirrorEvents(BatchEvents batch) {
         Set<String> mirrors = new LinkedHashSet<>();
         Set<UUID> topics = new LinkedHashSet<>();
         for (MetadataRecord record : records) {
-            MirrorRecords.mirrorOf(record.getConfig()).ifPresent(mirrors::add);
-            MirrorRecords.topicOf(record.getConfig()).ifPresent(topics::add);
-            MirrorRecords.ownedTopicOf(record.getConfig()).ifPresent(topics::add);
+            MirrorRecords.mirrorOf(record.getMirror()).ifPresent(mirrors::add);
+            MirrorRecords.topicOf(record.getMirror()).ifPresent(topics::add);
         }
         mirrors.forEach(this::mirror);
         topics.forEach(id -> batch.after().topic(id).ifPresent(this::topic));

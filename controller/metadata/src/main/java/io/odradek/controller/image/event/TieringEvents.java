@@ -4,24 +4,33 @@ import io.odradek.common.history.EventKind;
 import io.odradek.common.history.HistoryEvent;
 import io.odradek.common.history.HistorySubject;
 import io.odradek.controller.image.BucketLayout;
-import io.odradek.controller.image.TieringRecords;
 import io.odradek.controller.image.TopicImage;
+import io.odradek.controller.image.Uuids;
 import io.odradek.controller.image.tiering.RemoteLogHead;
 import io.odradek.controller.image.tiering.RemoteLogId;
 import io.odradek.controller.image.tiering.StoreVerification;
-import io.odradek.wire.control.metadata.ConfigRecord;
+import io.odradek.wire.control.metadata.TieringEntry;
 import org.jspecify.annotations.Nullable;
 
 /** Derives the events of tiered storage. Uploads and backups are routine, and have none. */
 record TieringEvents(BatchEvents batch) {
 
-    void changed(ConfigRecord record) {
-        TieringRecords.remoteLogOf(record).ifPresent(this::head);
-        TieringRecords.purgedDirectoryOf(record).ifPresent(directory -> purge(directory, record.hasValue()));
-        TieringRecords.verifiedBrokerOf(record).ifPresent(this::verification);
-        String storeId = batch.after().tiering().storeId();
-        if (!storeId.equals(batch.before().tiering().storeId())
-                && record.equals(TieringRecords.storeId(storeId).getConfig())) {
+    void changed(TieringEntry entry) {
+        switch (entry.getEntryCase()) {
+            case HEAD ->
+                head(new RemoteLogId(
+                        Uuids.fromProto(entry.getHead().getTopicId()),
+                        entry.getHead().getPartition()));
+            case PURGE ->
+                purge(entry.getPurge().getDirectory(), entry.getPurge().hasValue());
+            case VERIFICATION -> verification(entry.getVerification().getBrokerId());
+            case STORE_ID -> storeId(entry.getStoreId().getValue());
+            default -> {}
+        }
+    }
+
+    private void storeId(String id) {
+        if (!id.isEmpty() && !id.equals(batch.before().tiering().storeId())) {
             batch.add(batch.event(EventKind.STORE_ID_ASSIGNED, HistorySubject.CLUSTER)
                     .change("", BucketLayout.of(batch.after()).root()));
         }

@@ -32,7 +32,6 @@ public record MirrorImage(
         PMap<UUID, String> acls,
         PMap<UUID, MirrorTopic> topics,
         PMap<UUID, TopicOwnership> owners) {
-    public static final String FEATURE = "mirror.version";
 
     public static final MirrorImage EMPTY =
             new MirrorImage(HashTreePMap.empty(), HashTreePMap.empty(), HashTreePMap.empty(), HashTreePMap.empty());

@@ -1,12 +1,11 @@
 package io.odradek.controller.image.owner;
 
 import io.odradek.controller.image.ClusterImage;
-import io.odradek.controller.image.GatedFeature;
 import java.nio.charset.StandardCharsets;
 import java.util.zip.CRC32C;
 
 /**
- * Keeps the producer ids of clusters apart, so that a producer can move without a restart. With {@code mirror.version} 2, bits
+ * Keeps the producer ids of clusters apart, so that a producer can move without a restart. While a cluster takes part in mirroring, bits
  * 32 to 51 of a new id are a tag of the cluster id. The tag is never 0, as it is in the ids that count up from 0. Pure.
  */
 public final class ProducerIdRanges {
@@ -32,7 +31,7 @@ public final class ProducerIdRanges {
 
     /** False if the cluster has no range of its own. */
     public static boolean isOutsideOwn(ClusterImage image, long producerId) {
-        return GatedFeature.TOPIC_OWNERS.isEnabled(image)
+        return !(image.mirrors().mirrors().isEmpty() && image.mirrors().owners().isEmpty())
                 && (producerId >>> COUNTER_BITS) % TAGS != tag(image.clusterId());
     }
 

@@ -1,7 +1,6 @@
 package io.odradek.controller.image.owner;
 
 import io.odradek.controller.image.ClusterImage;
-import io.odradek.controller.image.GatedFeature;
 import io.odradek.controller.image.PartitionImage;
 import io.odradek.controller.image.mirror.MirrorTopic;
 import io.odradek.wire.api.ErrorCode;
@@ -13,15 +12,11 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which cluster owns a topic, with {@code mirror.version} 2. Only the owner accepts writes. A topic is <i>fenced</i> where
+ * Which cluster owns a topic. Only the owner accepts writes. A topic is <i>fenced</i> where
  * another cluster owns it and no mirror copies it. Pure.
  */
 public record TopicOwners(ClusterImage image) {
     private static final int MIRROR_EPOCHS = 25_000;
-
-    public boolean isEnabled() {
-        return GatedFeature.TOPIC_OWNERS.isEnabled(image);
-    }
 
     public TopicOwnership of(UUID topicId) {
         @Nullable TopicOwnership stored = stored(topicId);
@@ -98,7 +93,7 @@ public record TopicOwners(ClusterImage image) {
             }
         }
         @Nullable MirrorTopic topic = image.mirrors().readOnly(topicId);
-        if (topic == null || !isEnabled()) {
+        if (topic == null) {
             // A mirror of this owner has only committed records.
             return ofMirror ? OptionalLong.of(logEnd) : OptionalLong.empty();
         }

@@ -15,23 +15,17 @@ import java.util.Optional;
 
 /**
  * A number that rises whenever {@link SchemasTopic} may have lost records, and with them ids that are in use. The
- * registry then continues in a new range of ids. The topic cannot hold this number, so the controller counts the losses
- * in a config of a nonexistent broker. A restore or quorum recovery may roll that count back, and therefore adds more.
+ * registry then continues in a new range of ids. The topic cannot hold this number, so the controller counts the losses.
+ * A restore or quorum recovery may roll that count back, and therefore adds more.
  */
 public final class SchemaIdEpoch {
 
-    private static final ConfigResource RESOURCE = new ConfigResource(ConfigResource.Type.BROKER, "schema-ids");
-    private static final String LOSSES = "losses";
     private static final int EPOCHS_PER_GENERATION = 10;
 
     private SchemaIdEpoch() {}
 
     public static int of(ClusterImage image) {
-        return RecoveryGeneration.ofOffset(image.offset()) * EPOCHS_PER_GENERATION + losses(image);
-    }
-
-    private static int losses(ClusterImage image) {
-        return Integer.parseInt(image.configsOf(RESOURCE).getOrDefault(LOSSES, "0"));
+        return RecoveryGeneration.ofOffset(image.offset()) * EPOCHS_PER_GENERATION + image.schemaLosses();
     }
 
     /**
@@ -43,7 +37,7 @@ public final class SchemaIdEpoch {
                 .map(topic -> Uuids.toProto(topic.id()))
                 .filter(id ->
                         batch.stream().anyMatch(record -> mayLoseRecords(record, id) || endsRetention(before, record)))
-                .map(_ -> ImageRecords.config(RESOURCE, LOSSES, Integer.toString(losses(before) + 1)));
+                .map(_ -> ImageRecords.schemaLosses(before.schemaLosses() + 1));
     }
 
     private static boolean endsRetention(ClusterImage before, MetadataRecord record) {

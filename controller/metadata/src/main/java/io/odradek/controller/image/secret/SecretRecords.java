@@ -5,22 +5,16 @@ import io.odradek.config.BrokerKeys;
 import io.odradek.config.key.ConfigKey;
 import io.odradek.controller.image.AccessImage.ScramUser;
 import io.odradek.controller.image.ConfigResource;
-import io.odradek.controller.image.MirrorRecords;
 import io.odradek.controller.image.ScramHash;
-import io.odradek.controller.image.TokenRecords;
 import io.odradek.wire.control.metadata.ConfigRecord;
 import io.odradek.wire.control.metadata.MetadataRecord;
 import io.odradek.wire.control.metadata.ScramRecord;
 import io.odradek.wire.control.recovery.OmittedSecret;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Identifies the metadata records that hold secrets, and describes them without the secret. */
 public final class SecretRecords {
-    /** A broker id, or the cluster-wide default. Other broker resources encode metadata that is not a config. */
-    private static final Pattern BROKER_NAME = Pattern.compile("\\d*");
-
     private SecretRecords() {}
 
     /** Empty for a record that may be stored outside the controllers. */
@@ -33,15 +27,17 @@ public final class SecretRecords {
             // The salt changes with the password, and is sent to any client that names the user.
             return secret("the " + mechanism + " credential of user " + scram.getUser(), scram.getSalt());
         }
-        ConfigRecord config = record.getConfig();
-        if (TokenRecords.isToken(config)) {
+        if (record.hasDelegationToken()) {
             // Its HMAC is derived from its random id, so only a digest is published.
-            return secret("a delegation token", ScramHash.SHA_256.hash(config.toByteString()));
+            return secret("a delegation token", ScramHash.SHA_256.hash(record.toByteString()));
         }
-        Optional<String> mirror = MirrorRecords.secretsOf(config);
-        if (mirror.isPresent()) {
-            return secret("the credentials of mirror " + mirror.get(), ByteString.EMPTY);
+        if (record.getMirror().hasSecrets()) {
+            return secret(
+                    "the credentials of mirror "
+                            + record.getMirror().getSecrets().getName(),
+                    ByteString.EMPTY);
         }
+        ConfigRecord config = record.getConfig();
         if (isPassword(config)) {
             String broker = config.getResourceName().isEmpty() ? "all brokers" : "broker " + config.getResourceName();
             return secret("the config " + config.getKey() + " of " + broker, ByteString.EMPTY);
@@ -51,8 +47,7 @@ public final class SecretRecords {
 
     /** A key that this version does not know counts as a password. */
     private static boolean isPassword(ConfigRecord config) {
-        if (config.getResourceType() != ConfigResource.Type.BROKER.code()
-                || !BROKER_NAME.matcher(config.getResourceName()).matches()) {
+        if (config.getResourceType() != ConfigResource.Type.BROKER.code()) {
             return false;
         }
         @Nullable ConfigKey<?> key = BrokerKeys.find(config.getKey());

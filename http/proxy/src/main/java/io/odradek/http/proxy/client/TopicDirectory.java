@@ -2,7 +2,6 @@ package io.odradek.http.proxy.client;
 
 import io.odradek.common.http.Caller;
 import io.odradek.common.http.ClientIdentity;
-import io.odradek.wire.compat.ClientIds;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -35,10 +34,10 @@ public final class TopicDirectory implements AutoCloseable {
             CommonClientConfigs.DEFAULT_API_TIMEOUT_MS_CONFIG,
             (int) TIMEOUT.toMillis());
 
-    /** See {@link ClientIds#REST_PROXY}. */
+    /** A broker creates no topic for the proxy's usual client id. */
     private static final Map<String, Object> CREATOR_SETTINGS = Map.of(
             CommonClientConfigs.CLIENT_ID_CONFIG,
-            ClientIds.REST_PROXY_TOPIC_CREATION,
+            "odradek-rest-proxy-topic-creation",
             ConsumerConfig.ALLOW_AUTO_CREATE_TOPICS_CONFIG,
             true,
             ConsumerConfig.GROUP_PROTOCOL_CONFIG,

@@ -5,6 +5,7 @@ import io.odradek.tools.transfer.plan.MetadataRecordFactory;
 import io.odradek.wire.codec.WireReader;
 import io.odradek.wire.control.metadata.AclRecord;
 import io.odradek.wire.control.metadata.ClientQuotaRecord;
+import io.odradek.wire.control.metadata.DelegationTokenEntry;
 import io.odradek.wire.control.metadata.DelegationTokenRecord;
 import io.odradek.wire.control.metadata.IntList;
 import io.odradek.wire.control.metadata.MetadataRecord;
@@ -35,7 +36,6 @@ import io.odradek.wire.kraft.KraftUnregisterBroker;
 import io.odradek.wire.kraft.KraftUnregisterController;
 import io.odradek.wire.kraft.KraftUserScramCredential;
 import io.odradek.wire.kraft.KraftZkMigrationState;
-import java.util.Base64;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -43,9 +43,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Converts a KRaft metadata record of Apache Kafka into an Odradek metadata record. Stateless. */
 final class KraftRecordDecoder {
-
-    /** See {@link DelegationTokenRecord}. */
-    static final String TOKEN_PREFIX = "delegation-token/";
 
     private static final int SAME_LEADER = -2;
 
@@ -84,10 +81,11 @@ final class KraftRecordDecoder {
                         .getRemoveAclBuilder()
                         .setId(MetadataRecordFactory.id(
                                 KraftRemoveAccessControlEntry.read(in, version).id()));
-            case KraftDelegationToken.TYPE -> converted.mergeFrom(token(KraftDelegationToken.read(in, version)));
+            case KraftDelegationToken.TYPE ->
+                converted.setDelegationToken(token(KraftDelegationToken.read(in, version)));
             case KraftRemoveDelegationToken.TYPE ->
-                converted.mergeFrom(
-                        token(KraftRemoveDelegationToken.read(in, version).tokenId(), null));
+                converted.setDelegationToken(DelegationTokenEntry.newBuilder()
+                        .setId(KraftRemoveDelegationToken.read(in, version).tokenId()));
             case KraftRegisterBroker.TYPE,
                     KraftUnregisterBroker.TYPE,
                     KraftBrokerRegistrationChange.TYPE,
@@ -139,14 +137,8 @@ final class KraftRecordDecoder {
     }
 
     private static MetadataRecord config(KraftConfig config) {
-        int type = config.resourceType();
-        return type == MetadataRecordFactory.TOPIC || type == MetadataRecordFactory.BROKER
-                ? MetadataRecordFactory.config(type, config.resourceName(), config.name(), config.value())
-                : MetadataRecordFactory.config(
-                        MetadataRecordFactory.BROKER,
-                        type + "/" + config.resourceName(),
-                        config.name(),
-                        config.value());
+        return MetadataRecordFactory.config(
+                config.resourceType(), config.resourceName(), config.name(), config.value());
     }
 
     private static ClientQuotaRecord.Builder quota(KraftClientQuota quota) {
@@ -179,7 +171,7 @@ final class KraftRecordDecoder {
                 .setPermission(acl.permissionType());
     }
 
-    private static MetadataRecord token(KraftDelegationToken token) {
+    private static DelegationTokenEntry.Builder token(KraftDelegationToken token) {
         DelegationTokenRecord converted = DelegationTokenRecord.newBuilder()
                 .setOwner(token.owner())
                 .setRequester(token.requester())
@@ -188,10 +180,6 @@ final class KraftRecordDecoder {
                 .setMaxMs(token.maxTimestamp())
                 .setExpiryMs(token.expirationTimestamp())
                 .build();
-        return token(token.tokenId(), Base64.getEncoder().encodeToString(converted.toByteArray()));
-    }
-
-    private static MetadataRecord token(String id, @Nullable String value) {
-        return MetadataRecordFactory.config(MetadataRecordFactory.BROKER, TOKEN_PREFIX + id, "token", value);
+        return DelegationTokenEntry.newBuilder().setId(token.tokenId()).setValue(converted);
     }
 }

@@ -7,6 +7,7 @@ import io.odradek.wire.control.metadata.AclRecord;
 import io.odradek.wire.control.metadata.BrokerRegistrationRecord;
 import io.odradek.wire.control.metadata.ClientQuotaRecord;
 import io.odradek.wire.control.metadata.ConfigRecord;
+import io.odradek.wire.control.metadata.DelegationTokenEntry;
 import io.odradek.wire.control.metadata.DelegationTokenRecord;
 import io.odradek.wire.control.metadata.MetadataRecord;
 import io.odradek.wire.control.metadata.PartitionRecord;
@@ -22,18 +23,13 @@ import io.odradek.wire.kraft.KraftProducerIds;
 import io.odradek.wire.kraft.KraftRegisterBroker;
 import io.odradek.wire.kraft.KraftTopic;
 import io.odradek.wire.kraft.KraftUserScramCredential;
-import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.Base64;
 import java.util.List;
 import java.util.UUID;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** Serializes an Odradek metadata record of an export plan as a KRaft metadata record. Stateless. */
 final class KraftRecordEncoder {
 
-    private static final Pattern TYPED_RESOURCE = Pattern.compile("(?s)(\\d{1,2})/(.*)");
     private static final int WITH_LOG_DIRS = 3;
     private static final int WITH_ELIGIBLE_LEADERS = 2;
 
@@ -45,7 +41,7 @@ final class KraftRecordEncoder {
     /**
      * @param eligibleLeaders whether the cluster has eligible leader replicas (KIP-966) enabled
      */
-    static ByteBuffer write(MetadataRecord record, boolean eligibleLeaders) throws IOException {
+    static ByteBuffer write(MetadataRecord record, boolean eligibleLeaders) {
         return switch (record.getRecordCase()) {
             case FEATURE ->
                 framed(
@@ -63,6 +59,7 @@ final class KraftRecordEncoder {
                                 MetadataRecordFactory.id(record.getTopic().getTopicId())));
             case PARTITION -> partition(record.getPartition(), eligibleLeaders);
             case CONFIG -> config(record.getConfig());
+            case DELEGATION_TOKEN -> token(record.getDelegationToken());
             case PRODUCER_IDS ->
                 framed(
                         KraftProducerIds.TYPE,
@@ -78,6 +75,13 @@ final class KraftRecordEncoder {
                     REMOVE_TOPIC,
                     PARTITION_CHANGE,
                     REMOVE_ACL,
+                    DELETED_TOPIC,
+                    DELETED_TOPIC_DEFAULT,
+                    TIERING,
+                    MIRROR,
+                    TABLE,
+                    HISTORY_ID,
+                    SCHEMA_LOSSES,
                     RECORD_NOT_SET ->
                 throw new IllegalArgumentException(
                         "unexpected record type in an export plan: " + record.getRecordCase());
@@ -121,30 +125,27 @@ final class KraftRecordEncoder {
         return ids.stream().map(MetadataRecordFactory::id).toList();
     }
 
-    private static ByteBuffer config(ConfigRecord config) throws IOException {
-        String name = config.getResourceName();
-        if (name.startsWith(KraftRecordDecoder.TOKEN_PREFIX)) {
-            var token = DelegationTokenRecord.parseFrom(Base64.getDecoder().decode(config.getValue()));
-            return framed(
-                    KraftDelegationToken.TYPE,
-                    0,
-                    new KraftDelegationToken(
-                            token.getOwner(),
-                            token.getRequester(),
-                            token.getRenewersList(),
-                            token.getIssuedMs(),
-                            token.getMaxMs(),
-                            token.getExpiryMs(),
-                            name.substring(KraftRecordDecoder.TOKEN_PREFIX.length())));
-        }
-        Matcher other = TYPED_RESOURCE.matcher(name);
+    private static ByteBuffer token(DelegationTokenEntry entry) {
+        DelegationTokenRecord token = entry.getValue();
+        return framed(
+                KraftDelegationToken.TYPE,
+                0,
+                new KraftDelegationToken(
+                        token.getOwner(),
+                        token.getRequester(),
+                        token.getRenewersList(),
+                        token.getIssuedMs(),
+                        token.getMaxMs(),
+                        token.getExpiryMs(),
+                        entry.getId()));
+    }
+
+    private static ByteBuffer config(ConfigRecord config) {
         return framed(
                 KraftConfig.TYPE,
                 0,
-                other.matches()
-                        ? new KraftConfig(
-                                Byte.parseByte(other.group(1)), other.group(2), config.getKey(), config.getValue())
-                        : new KraftConfig((byte) config.getResourceType(), name, config.getKey(), config.getValue()));
+                new KraftConfig(
+                        (byte) config.getResourceType(), config.getResourceName(), config.getKey(), config.getValue()));
     }
 
     private static ByteBuffer quota(ClientQuotaRecord quota) {

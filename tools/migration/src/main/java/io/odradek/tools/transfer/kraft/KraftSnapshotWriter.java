@@ -78,8 +78,6 @@ public final class KraftSnapshotWriter {
                 records.stream().anyMatch(record -> isFeature(record, "eligible.leader.replicas.version"));
         List<MetadataRecord> ordered = records.stream()
                 .filter(record -> !isFeature(record, "kraft.version"))
-                // Apache Kafka refuses to start with a feature that it does not know.
-                .filter(record -> !isFeature(record, "security.version") && !isFeature(record, "storage.version"))
                 .sorted(Comparator.comparing(record -> !isFeature(record, "metadata.version")))
                 .toList();
         for (MetadataRecord record : ordered) {

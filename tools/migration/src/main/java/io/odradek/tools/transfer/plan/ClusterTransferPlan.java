@@ -87,8 +87,10 @@ public final class ClusterTransferPlan {
         if (export) {
             TieredExport.requireLocalTopics(before);
             MirrorExport.requireStoppedTopics(before);
-            shared = MirrorExport.without(TieredExport.without(settings, findings), findings);
-            shared = OdradekOnlyConfigs.without(shared, controller, findings);
+            TieredExport.report(before, findings);
+            MirrorExport.report(before, findings);
+            OdradekOnlyConfigs.report(before, findings);
+            shared = OdradekOnlyConfigs.without(TieredExport.without(settings, findings), controller, findings);
         }
         DynamicConfigMigration.migrate(shared, controller, findings).forEach(after::accept);
         nodes.values().stream()
@@ -105,7 +107,8 @@ public final class ClusterTransferPlan {
             } else if (!record.hasConfig()
                     && !record.hasBrokerRegistration()
                     && !record.hasCluster()
-                    && !TieredExport.isFeature(record)) {
+                    && !MetadataRecordFactory.isOwn(record)
+                    && !OdradekOnlyConfigs.isOwnFeature(record)) {
                 after.accept(record);
             }
         }

@@ -83,13 +83,12 @@ final class DynamicConfigMigration {
 
     static String name(ConfigRecord setting) {
         String name = setting.getResourceName();
-        String resource = setting.getResourceType() == MetadataRecordFactory.TOPIC
-                ? "topic " + name
-                : name.isEmpty()
-                        ? "all brokers"
-                        : ("broker " + name)
-                                .replaceFirst("^broker 32/", "group ")
-                                .replaceFirst("^broker 16/", "client metrics ");
+        String resource = switch (setting.getResourceType()) {
+            case MetadataRecordFactory.TOPIC -> "topic " + name;
+            case MetadataRecordFactory.BROKER -> name.isEmpty() ? "all brokers" : "broker " + name;
+            case MetadataRecordFactory.GROUP -> "group " + name;
+            default -> "client metrics " + name;
+        };
         return setting.getKey() + " of " + resource;
     }
 }

@@ -4,6 +4,7 @@ import io.odradek.wire.control.metadata.ConfigRecord;
 import io.odradek.wire.control.metadata.MetadataRecord;
 import io.odradek.wire.control.metadata.ProducerIdsRecord;
 import io.odradek.wire.control.metadata.QuotaEntityPart;
+import io.odradek.wire.control.metadata.TieringEntry;
 import io.odradek.wire.control.metadata.TopicRecord;
 import io.odradek.wire.control.metadata.Uuid;
 import java.nio.charset.StandardCharsets;
@@ -15,6 +16,7 @@ public final class MetadataRecordFactory {
 
     public static final int TOPIC = 2;
     public static final int BROKER = 4;
+    static final int GROUP = 32;
 
     private MetadataRecordFactory() {}
 
@@ -65,7 +67,23 @@ public final class MetadataRecordFactory {
         return (name == null ? part : part.setName(name)).build();
     }
 
-    public static boolean isToken(MetadataRecord record) {
-        return record.getConfig().getResourceName().startsWith("delegation-token/");
+    /** Whether a record of a snapshot describes neither the cluster's identity and counters, nor its brokers, topics and partitions. */
+    public static boolean isSetting(MetadataRecord record) {
+        return switch (record.getRecordCase()) {
+            case CONFIG, ACL, SCRAM, CLIENT_QUOTA, DELEGATION_TOKEN -> true;
+            default -> isOwn(record);
+        };
+    }
+
+    /** Whether it is of a feature that Apache Kafka does not have. */
+    static boolean isOwn(MetadataRecord record) {
+        return switch (record.getRecordCase()) {
+            case DELETED_TOPIC, DELETED_TOPIC_DEFAULT, TIERING, MIRROR, TABLE, SCHEMA_LOSSES -> true;
+            default -> false;
+        };
+    }
+
+    public static MetadataRecord tiering(TieringEntry.Builder entry) {
+        return MetadataRecord.newBuilder().setTiering(entry).build();
     }
 }

@@ -1,23 +1,22 @@
 package io.odradek.tools.transfer.plan;
 
+import io.odradek.common.id.KafkaUuid;
+import io.odradek.wire.api.ClusterLevel;
 import io.odradek.wire.control.metadata.ConfigRecord;
+import io.odradek.wire.control.metadata.DeletedTopicEntry;
+import io.odradek.wire.control.metadata.MetadataRecord;
+import io.odradek.wire.control.metadata.Uuid;
 import io.odradek.wire.offline.OfflineController;
+import io.odradek.wire.upgrade.RetiredFeatures;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Properties;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Reports the settings that an export loses because Apache Kafka does not have them. Stateless. */
 public final class OdradekOnlyConfigs {
     private static final String FLUSH_POLICY = "log.flush.policy";
-
-    /** The metadata of deleted topics is stored as configs of brokers with such names. */
-    private static final String DELETED_TOPIC = "deleted-topic/";
-
-    /** The same for Iceberg tables; see tables.proto. */
-    private static final String TABLES = "iceberg/tables";
-
-    /** The same for the state of the schema registry's ids, which is no setting. */
-    private static final String SCHEMA_IDS = "schema-ids";
 
     private OdradekOnlyConfigs() {}
 
@@ -26,30 +25,42 @@ public final class OdradekOnlyConfigs {
             List<ConfigRecord> settings, OfflineController controller, TransferFindings findings) {
         List<ConfigRecord> shared = new ArrayList<>();
         for (ConfigRecord setting : settings) {
-            if (setting.getResourceName().startsWith(DELETED_TOPIC)) {
-                reportDeletedTopic(setting, settings, findings);
-            } else if (setting.getResourceName().equals(TABLES)) {
-                findings.skipped()
-                        .add("the Iceberg table %s: Apache Kafka does not write it; its files stay"
-                                .formatted(setting.getKey()));
-            } else if (controller.isOwnSetting(setting.getKey())) {
+            if (controller.isOwnSetting(setting.getKey())) {
                 findings.skipped().add(DynamicConfigMigration.name(setting) + reason(setting.getKey()));
-            } else if (!setting.getResourceName().equals(SCHEMA_IDS)) {
+            } else {
                 shared.add(setting);
             }
         }
         return shared;
     }
 
-    private static void reportDeletedTopic(ConfigRecord setting, List<ConfigRecord> all, TransferFindings findings) {
-        if (setting.getKey().equals("deleted")
-                && all.stream()
-                        .noneMatch(other -> other.getKey().equals("restored.ms")
-                                && other.getResourceName().equals(setting.getResourceName()))) {
-            findings.skipped()
-                    .add("the deleted topic with id %s: Apache Kafka cannot restore it"
-                            .formatted(setting.getResourceName().substring(DELETED_TOPIC.length())));
+    /** Reports the deleted topics and the tables. */
+    static void report(List<MetadataRecord> metadata, TransferFindings findings) {
+        Set<Uuid> restored = metadata.stream()
+                .map(MetadataRecord::getDeletedTopic)
+                .filter(DeletedTopicEntry::hasRestoredMs)
+                .map(DeletedTopicEntry::getTopicId)
+                .collect(Collectors.toSet());
+        for (MetadataRecord record : metadata) {
+            Uuid id = record.getDeletedTopic().getTopicId();
+            if (record.getDeletedTopic().hasDeletion() && !restored.contains(id)) {
+                findings.skipped()
+                        .add("the deleted topic with id %s: Apache Kafka cannot restore it"
+                                .formatted(KafkaUuid.print(MetadataRecordFactory.id(id))));
+            } else if (record.hasTable()) {
+                findings.skipped()
+                        .add("the Iceberg table %s: Apache Kafka does not write it; its files stay"
+                                .formatted(record.getTable().getName()));
+            }
         }
+    }
+
+    /** Whether the record is of a feature level that Apache Kafka does not know, and with which it refuses to start. */
+    static boolean isOwnFeature(MetadataRecord record) {
+        String name = record.getFeature().getName();
+        return name.equals(ClusterLevel.FEATURE)
+                || name.equals("tiered.storage.version")
+                || RetiredFeatures.contains(name);
     }
 
     /** Reports such keys in a node's {@code server.properties}, and default behaviour that Apache Kafka lacks. */

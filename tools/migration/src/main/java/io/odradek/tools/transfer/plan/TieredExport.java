@@ -1,9 +1,10 @@
 package io.odradek.tools.transfer.plan;
 
-import io.odradek.common.id.KafkaUuid;
 import io.odradek.tools.cli.CommandException;
 import io.odradek.wire.control.metadata.ConfigRecord;
 import io.odradek.wire.control.metadata.MetadataRecord;
+import io.odradek.wire.control.metadata.TieringEntry;
+import io.odradek.wire.control.metadata.Uuid;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -13,11 +14,6 @@ import java.util.stream.Collectors;
 final class TieredExport {
     static final String ENABLE = "remote.storage.enable";
 
-    /** The metadata of tiered storage is stored as configs of brokers with such names. */
-    private static final String METADATA = "tiered-storage/";
-
-    private static final String HEADS = METADATA + "topic/";
-    private static final String CLUSTER = METADATA + "cluster";
     private static final int NAMES_MAX = 20;
 
     private TieredExport() {}
@@ -27,16 +23,15 @@ final class TieredExport {
      * back loses nothing, so this is not a loss that the operator can accept.
      */
     static void requireLocalTopics(List<MetadataRecord> metadata) {
-        Set<String> resources = metadata.stream()
-                .map(MetadataRecord::getConfig)
-                .filter(TieredExport::isMetadata)
-                .map(ConfigRecord::getResourceName)
+        Set<Uuid> withHeads = metadata.stream()
+                .map(record -> record.getTiering().getHead())
+                .filter(TieringEntry.Head::hasValue)
+                .map(TieringEntry.Head::getTopicId)
                 .collect(Collectors.toSet());
         List<String> tiered = metadata.stream()
                 .filter(MetadataRecord::hasTopic)
                 .map(MetadataRecord::getTopic)
-                .filter(topic ->
-                        resources.contains(HEADS + KafkaUuid.print(MetadataRecordFactory.id(topic.getTopicId()))))
+                .filter(topic -> withHeads.contains(topic.getTopicId()))
                 .map(topic -> topic.getName())
                 .sorted()
                 .toList();
@@ -63,29 +58,18 @@ final class TieredExport {
                 findings.skipped()
                         .add(DynamicConfigMigration.name(setting)
                                 + ": nothing was uploaded yet, so it has all records");
-            } else if (!isMetadata(setting)) {
+            } else {
                 others.add(setting);
-            } else if (setting.getResourceName().equals(CLUSTER)) {
-                findings.notes()
-                        .add("the object store keeps its backups and the objects that Odradek had not deleted yet:"
-                                + " delete them when you no longer need them");
             }
         }
         return others;
     }
 
-    /** Apache Kafka refuses to start with a feature that it does not know, whatever its level. */
-    static boolean isFeature(MetadataRecord record) {
-        return record.hasRequiredFeature()
-                || record.getFeature().getName().equals("tiered.storage.version")
-                || record.getFeature().getName().equals("schema.validation.version")
-                || record.getFeature().getName().equals("mirror.version")
-                || record.getFeature().getName().equals("rack.rules.version")
-                || record.getFeature().getName().equals("iceberg.version");
-    }
-
-    private static boolean isMetadata(ConfigRecord setting) {
-        return setting.getResourceType() == MetadataRecordFactory.BROKER
-                && setting.getResourceName().startsWith(METADATA);
+    static void report(List<MetadataRecord> metadata, TransferFindings findings) {
+        if (metadata.stream().anyMatch(record -> record.getTiering().hasStoreId())) {
+            findings.notes()
+                    .add("the object store keeps its backups and the objects that Odradek had not deleted yet:"
+                            + " delete them when you no longer need them");
+        }
     }
 }

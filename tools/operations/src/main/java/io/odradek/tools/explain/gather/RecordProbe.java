@@ -5,7 +5,6 @@ import io.odradek.tools.explain.facts.NextRecord;
 import io.odradek.tools.explain.facts.NodeAddress;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.codec.Limits;
-import io.odradek.wire.compat.ClientIds;
 import io.odradek.wire.message.FetchRequest;
 import io.odradek.wire.message.FetchResponse;
 import java.io.IOException;
@@ -35,7 +34,7 @@ record RecordProbe(Map<String, ?> settings, Duration timeout) {
         Map<NextRecord.Position, NextRecord> results = new ConcurrentHashMap<>();
         var _ = DeadlineWaits.inParallel(byLeader.keySet(), timeout, address -> () -> {
             Node node = new Node(-1, address.host(), address.port());
-            try (var client = new KafkaConnections(settings, ClientIds.PROBE)) {
+            try (var client = new KafkaConnections(settings, "kafka-explain-probe")) {
                 for (NextRecord.Position position : byLeader.getOrDefault(address, List.of())) {
                     read(client, node, position).ifPresent(next -> results.put(position, next));
                 }

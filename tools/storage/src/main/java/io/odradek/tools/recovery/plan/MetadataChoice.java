@@ -13,6 +13,7 @@ import io.odradek.wire.control.recovery.OmittedSecret;
 import io.odradek.wire.control.recovery.RecoveryInventory;
 import io.odradek.wire.offline.OfflineQuorum;
 import io.odradek.wire.offline.RecoveryGeneration;
+import io.odradek.wire.upgrade.StoredRecords;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -52,7 +53,11 @@ final class MetadataChoice {
 
         MetadataCopy content() {
             try {
-                return MetadataCopy.parseFrom(metadata.getContent());
+                MetadataCopy stored = MetadataCopy.parseFrom(metadata.getContent());
+                return stored.toBuilder()
+                        .clearRecords()
+                        .addAllRecords(StoredRecords.read(stored.getRecordsList()))
+                        .build();
             } catch (InvalidProtocolBufferException e) {
                 throw new CommandException(
                         "The inventory of node %d cannot be read: run --survey there again.".formatted(node), e);

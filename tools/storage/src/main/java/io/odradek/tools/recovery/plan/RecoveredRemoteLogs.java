@@ -1,16 +1,13 @@
 package io.odradek.tools.recovery.plan;
 
-import com.google.protobuf.InvalidProtocolBufferException;
-import io.odradek.common.id.KafkaUuid;
 import io.odradek.common.objectstore.BackupAdvice;
 import io.odradek.tools.transfer.plan.MetadataRecordFactory;
 import io.odradek.tools.transfer.plan.TransferFindings;
 import io.odradek.wire.control.metadata.ConfigRecord;
 import io.odradek.wire.control.metadata.MetadataRecord;
+import io.odradek.wire.control.metadata.TieringEntry;
 import io.odradek.wire.control.metadata.Uuid;
-import io.odradek.wire.control.tiering.BackupPinRecord;
 import io.odradek.wire.control.tiering.RemoteLogHeadRecord;
-import java.util.Base64;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -21,17 +18,13 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries the metadata of tiered storage, which is stored as configs, into a recovered cluster; see tiered_storage.proto.
+ * Carries the metadata of tiered storage into a recovered cluster.
  * The metadata offsets and broker epochs in it stay as they are, because the recovered ones are higher.
  */
 final class RecoveredRemoteLogs {
 
     static final String SYSTEM_ENABLE = "remote.log.storage.system.enable";
 
-    private static final String TOPIC_PREFIX = "tiered-storage/topic/";
-    private static final String UNTIERED_START_PREFIX = "tiered-storage/untiered-start/";
-    private static final String CLUSTER = "tiered-storage/cluster";
-    private static final String SUPPORT = "tiered-storage/support";
     private static final String ENABLE = "remote.storage.enable";
 
     /** In the place of the log end offset at the activation. */
@@ -54,35 +47,33 @@ final class RecoveredRemoteLogs {
      * not recovered gets no purge task, because the recovery only infers that its topic was deleted.
      */
     Optional<MetadataRecord> recover(MetadataRecord record) {
-        ConfigRecord config = record.getConfig();
-        if (config.getResourceType() != MetadataRecordFactory.BROKER
-                || !config.getResourceName().startsWith(TOPIC_PREFIX)) {
-            return isOutdated(config.getResourceName()) ? Optional.empty() : Optional.of(record);
+        TieringEntry entry = record.getTiering();
+        if (!entry.hasHead()) {
+            return isOutdated(entry) ? Optional.empty() : Optional.of(record);
         }
-        Uuid topic = MetadataRecordFactory.id(
-                KafkaUuid.parse(config.getResourceName().substring(TOPIC_PREFIX.length())));
-        RemoteLogHeadRecord head = parse(config);
+        Uuid topic = entry.getHead().getTopicId();
+        int partition = entry.getHead().getPartition();
+        RemoteLogHeadRecord head = entry.getHead().getValue();
         @Nullable Integer count = partitionCounts.get(topic);
-        if (count == null ? !retained.isRestorable(topic) : Integer.parseInt(config.getKey()) >= count) {
+        if (count == null ? !retained.isRestorable(topic) : partition >= count) {
             findings.skipped()
                     .add("the objects in %s: their partition is not recovered, and they stay in the bucket"
                             .formatted(head.getDirectory()));
             return Optional.empty();
         }
-        withHeads.computeIfAbsent(topic, _ -> new HashSet<>()).add(Integer.valueOf(config.getKey()));
+        withHeads.computeIfAbsent(topic, _ -> new HashSet<>()).add(partition);
         // The head may be outdated, so its leader must look for a later manifest before it uploads or deletes.
-        byte[] value = head.toBuilder().setUntieredEnd(RECOVERED).build().toByteArray();
-        return Optional.of(record.toBuilder()
-                .setConfig(config.toBuilder().setValue(Base64.getEncoder().encodeToString(value)))
-                .build());
+        TieringEntry.Builder recovered = entry.toBuilder();
+        recovered.getHeadBuilder().getValueBuilder().setUntieredEnd(RECOVERED);
+        return Optional.of(MetadataRecordFactory.tiering(recovered));
     }
 
     /**
      * Support belongs to a registration, and all brokers register again. A partition may have been tiered again since its
      * untiered start offset was recorded, and its intact replicas would then count as corrupt.
      */
-    private static boolean isOutdated(String resource) {
-        return resource.equals(SUPPORT) || resource.startsWith(UNTIERED_START_PREFIX);
+    private static boolean isOutdated(TieringEntry entry) {
+        return entry.hasSupport() || entry.hasUntieredStart();
     }
 
     /** Keeps topics tiered whose configs are lost; otherwise all their records would be copied to the brokers. */
@@ -123,15 +114,9 @@ final class RecoveredRemoteLogs {
     /** Names the backup; empty if the cluster has none. Outdated metadata may not know of it. */
     static Optional<String> backupAdvice(SurveyedCluster cluster, BaseMetadata base) {
         for (MetadataRecord record : base.records()) {
-            ConfigRecord config = record.getConfig();
-            if (config.getResourceName().equals(CLUSTER) && config.getKey().equals("backup")) {
-                try {
-                    return Optional.of(BackupAdvice.of(
-                            BackupPinRecord.parseFrom(Base64.getDecoder().decode(config.getValue()))
-                                    .getTimeMs()));
-                } catch (InvalidProtocolBufferException | IllegalArgumentException _) {
-                    return Optional.of(BackupAdvice.POSSIBLE);
-                }
+            TieringEntry.Backup backup = record.getTiering().getBackup();
+            if (backup.hasValue()) {
+                return Optional.of(BackupAdvice.of(backup.getValue().getTimeMs()));
             }
         }
         return Optional.of(BackupAdvice.POSSIBLE)
@@ -145,13 +130,5 @@ final class RecoveredRemoteLogs {
         return topic.replicas().stream()
                 .map(FoundReplica::log)
                 .anyMatch(log -> log.getStartOffset() > 0 && !heads.contains(log.getPartition()));
-    }
-
-    private static RemoteLogHeadRecord parse(ConfigRecord config) {
-        try {
-            return RemoteLogHeadRecord.parseFrom(Base64.getDecoder().decode(config.getValue()));
-        } catch (InvalidProtocolBufferException e) {
-            throw new IllegalStateException("A snapshot has the invalid record " + config.getResourceName(), e);
-        }
     }
 }

@@ -189,11 +189,7 @@ public final class RecoveryPlan {
         for (MetadataRecord record : base.records()) {
             boolean isOfOtherTopic = record.getConfig().getResourceType() == MetadataRecordFactory.TOPIC
                     && !configured.contains(record.getConfig().getResourceName());
-            boolean isSetting = record.hasAcl()
-                    || record.hasScram()
-                    || record.hasClientQuota()
-                    || (record.hasConfig() && !isOfOtherTopic);
-            if (isSetting && !safeguards.withholds(record)) {
+            if (MetadataRecordFactory.isSetting(record) && !isOfOtherTopic && !safeguards.withholds(record)) {
                 remoteLogs.recover(retained.withNewDirectories(record)).ifPresent(metadata::accept);
             }
         }

@@ -42,7 +42,7 @@ record Safeguards(SurveyedCluster cluster, BaseMetadata base, boolean current, T
 
     /** Whether the record is a credential that may have been revoked. */
     boolean withholds(MetadataRecord record) {
-        return !current && (record.hasScram() || MetadataRecordFactory.isToken(record));
+        return !current && (record.hasScram() || record.hasDelegationToken());
     }
 
     /** To be replayed after the surviving configs and ACLs. */

@@ -1,0 +1,84 @@
+package io.odradek.wire.upgrade;
+
+import io.odradek.wire.api.ClusterLevel;
+import io.odradek.wire.control.metadata.FeatureRecord;
+import io.odradek.wire.control.metadata.MetadataRecord;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+
+/** The feature levels on which 0.5.0 makes its behaviour depend. This release only maintains them, until {@link ClusterLevel} 1 removes them. */
+public final class RetiredFeatures {
+    private static final String SECURITY = "security.version";
+    private static final String STORAGE = "storage.version";
+    private static final String MIRROR = "mirror.version";
+
+    private record Retired(String name, int level, Predicate<MetadataRecord> isNeededBy) {}
+
+    private static final List<Retired> ALL = List.of(
+            new Retired(SECURITY, 1, MetadataRecord::hasCluster),
+            new Retired(STORAGE, 1, MetadataRecord::hasCluster),
+            new Retired(MIRROR, 2, MetadataRecord::hasMirror),
+            new Retired("iceberg.version", 1, record -> record.hasTable() || sets(record, "iceberg.")),
+            new Retired(
+                    "rack.rules.version",
+                    1,
+                    record -> sets(record, "min.insync.racks") || sets(record, "leaders.preference")),
+            new Retired("schema.validation.version", 1, record -> sets(record, "schema.validation")));
+
+    private RetiredFeatures() {}
+
+    private static boolean sets(MetadataRecord record, String keyPart) {
+        return record.getConfig().hasValue() && record.getConfig().getKey().contains(keyPart);
+    }
+
+    /**
+     * The records to commit with {@code batch}.
+     *
+     * @param before the feature levels before it
+     */
+    public static List<MetadataRecord> onBatch(Map<String, Integer> before, List<MetadataRecord> batch) {
+        if (before.getOrDefault(ClusterLevel.FEATURE, 0) > 0) {
+            return List.of();
+        }
+        boolean finalizes = ClusterLevel.of(batch) > 0;
+        Map<String, Integer> changes = new TreeMap<>();
+        for (Retired feature : ALL) {
+            int level = before.getOrDefault(feature.name, 0);
+            if (finalizes ? level > 0 : level < feature.level && batch.stream().anyMatch(feature.isNeededBy)) {
+                changes.put(feature.name, finalizes ? 0 : feature.level);
+            }
+        }
+        return changes.entrySet().stream()
+                .map(change -> MetadataRecord.newBuilder()
+                        .setFeature(FeatureRecord.newBuilder()
+                                .setName(change.getKey())
+                                .setLevel(change.getValue()))
+                        .build())
+                .toList();
+    }
+
+    public static boolean contains(String name) {
+        return ALL.stream().anyMatch(feature -> feature.name.equals(name));
+    }
+
+    /** What to do before a rolling upgrade of a cluster that describes these features. */
+    public static Optional<String> upgradeWarning(Set<String> supported, Map<String, Integer> finalized) {
+        if (!supported.contains(SECURITY)) {
+            return Optional.empty();
+        }
+        if (!supported.contains(STORAGE)) {
+            return Optional.of("This cluster runs 0.4.0 or earlier. " + ReleaseLevels.HOW_TO_UPGRADE);
+        }
+        if (!finalized.containsKey(SECURITY)) {
+            return Optional.of(
+                    "This cluster is at security.version=0, whose exceptions from ACLs and TLS end with the upgrade. First review the ACLs, and raise it to 1 with kafka-features.sh.");
+        }
+        return Optional.of(
+                        "This cluster is at mirror.version=1. Before the upgrade, raise it to 2 with kafka-features.sh.")
+                .filter(_ -> finalized.getOrDefault(MIRROR, 0) == 1);
+    }
+}
