@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Becomes the image's entry point, unless the value `idle` lists this node. It uses only what the images since 0.3.0 have.
+# Becomes the image's entry point, unless the value `idle` lists this node.
 set -euo pipefail
 # shellcheck source=deploy/helm/odradek/files/identity.sh
 . /mnt/shared/config/identity.sh

@@ -61,9 +61,9 @@ after some preparation, which the chart cannot see, needs `confirm`. Every other
     {{- include "odradek.risk" (list $change (printf "The ConfigMap %s is missing, so the new settings cannot be compared with the installed ones." $configName)) }}
   {{- end }}
 
-  {{- $needsConversion := ":v?0\\.[123]\\.[^:/@]*(@.*)?$" }}
-  {{- if and (regexMatch $needsConversion (include "odradek.image" .)) (not (regexMatch $needsConversion $container.image)) }}
-    {{- fail "Release 0.3.0 and earlier cannot use these volumes. This chart rolls back to 0.5.0 only." }}
+  {{- $tooOld := ":v?0\\.[1-4]\\.[^:/@]*(@.*)?$" }}
+  {{- if or (eq $configName $name) (regexMatch $tooOld (include "odradek.image" .)) (regexMatch $tooOld $container.image) }}
+    {{- fail "This chart upgrades from 0.5.0, and rolls back to 0.5.0 only. For an earlier release, use the chart and the image of 0.5.0 first." }}
   {{- end }}
   {{- with lookup "v1" "Service" .Release.Namespace (print $name "-external") }}
     {{- $isMoved := and (include "odradek.firstNodePort" $) (ne (int (first .spec.ports).nodePort) (int (include "odradek.bootstrapNodePort" $))) }}

@@ -1,4 +1,4 @@
-{{/* What the chart records about a cluster, and how it reads an installed one, including one of release 0.4.0. */}}
+{{/* What the chart records about a cluster, and how it reads an installed one. */}}
 
 {{/* Annotations of the volume claim template, which is immutable, so these are enforced even where Helm cannot look anything up. */}}
 {{- define "odradek.identity" -}}

@@ -1,5 +1,5 @@
 {{/*
-Values that release 0.4.0 lacked are absent after `helm upgrade --reuse-values`, so all templates read them as in (.Values.tls).secretName.
+Values that the previous release lacked are absent after `helm upgrade --reuse-values`, so all templates read them as in (.Values.tls).secretName.
 A context with `isController` is that of the dedicated controllers.
 */}}
 

@@ -46,7 +46,7 @@ spec:
     {{- end }}
 {{- end }}
 
-{{/* Optional, because release 0.4.0 and earlier have no such ConfigMap. */}}
+{{/* Optional, because a hook can run before the ConfigMap is created. */}}
 {{- define "odradek.nodesVolume" -}}
 {name: nodes, configMap: {name: {{ include "odradek.name" . }}-nodes, optional: true}}
 {{- end }}

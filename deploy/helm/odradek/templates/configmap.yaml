@@ -21,17 +21,3 @@ metadata:
 data:
   brokers: {{ quote .Values.brokers }}
   idle: {{ .Values.idle | default list | join "\n" | quote }}
-{{- $set := lookup "apps/v1" "StatefulSet" .Release.Namespace $name }}
-{{- $shared := lookup "v1" "ConfigMap" .Release.Namespace $name }}
-{{- if and $set (hasKey ($shared.data | default dict) "start.sh") }}
-{{- if or (eq (include "odradek.installedConfigName" $set) $name) (not (include "odradek.isRolledOut" $set)) }}
----
-# The ConfigMap of release 0.4.0 and earlier stays as it is while a pod may use it.
-apiVersion: v1
-kind: ConfigMap
-metadata:
-  name: {{ quote $name }}
-  {{- include "odradek.metadata" . | nindent 2 }}
-data: {{ toJson $shared.data }}
-{{- end }}
-{{- end }}

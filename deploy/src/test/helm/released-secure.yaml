@@ -1,4 +1,4 @@
-# examples/secure.yaml of release 0.4.0, with a keystore of its own and a user that is created by formatting.
+# A secure cluster with a keystore of its own and a user that is created by formatting.
 listeners:
   client: {protocol: SASL_SSL}
   controller: {protocol: SSL}

@@ -5,7 +5,7 @@ set -euo pipefail
 . /mnt/shared/config/http.sh
 
 recorded=$(cat /mnt/nodes/brokers 2> /dev/null) || recorded=0
-# DNS covers release 0.4.0, which recorded nothing, and pods that kubectl scale has added.
+# DNS covers pods that kubectl scale has added.
 exists() { ((id < INSTALLED_BROKERS || id < recorded)) || getent hosts "$host" > /dev/null; }
 
 # Prints the value of the series that matches $1 in REPLY.
@@ -26,7 +26,7 @@ ask_controller() {
   return 1
 }
 
-# For release 0.4.0 and earlier, whose controllers lack that metric. A broker has counted its replicas once it is ready.
+# For a cluster without an active controller. A broker has counted its replicas once it is ready.
 ask_broker() {
   get "$host" /health/ready && get "$host" /metrics && replicas=$(metric kafka_server_replicamanager_partitioncount)
 }

@@ -66,7 +66,7 @@ public final class HistoryGuard {
         }
         Committed own = committed;
         String other = envelope.getHistoryId();
-        if (own.id().isEmpty() || !envelope.hasHistoryId() || own.id().equals(other)) {
+        if (own.id().isEmpty() || own.id().equals(other)) {
             return true;
         }
         if (other.isEmpty()) {

@@ -29,11 +29,11 @@ final class HistoryGuardTest {
     }
 
     @Test
-    void aLogOfAnEarlierReleaseIsProtectedAndItsControllersAreAdmitted() {
+    void aLogOfAnEarlierReleaseIsProtected() {
         guard.inspect(9, List.of(MetadataRecords.cluster("c")), true);
         assertEquals(MetadataHistory.LEGACY, guard.id());
         assertFalse(guard.admits(append(9).setHistoryId("other").build()));
-        assertTrue(guard.admits(append(0).build()));
+        assertTrue(guard.admits(append(0).setHistoryId(MetadataHistory.LEGACY).build()));
     }
 
     @Test

@@ -2,6 +2,9 @@ package io.odradek.wire.upgrade;
 
 import io.odradek.wire.api.ClusterLevel;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 
 /**
@@ -62,5 +65,22 @@ public final class ReleaseLevels {
     /** An id of UUID version 8. For any other, 0.5.0 expects a guessable broker token. */
     public static UUID incarnationId(UUID random) {
         return new UUID((random.getMostSignificantBits() & ~0xf000L) | 0x8000L, random.getLeastSignificantBits());
+    }
+
+    /** What to do before a rolling upgrade of a cluster that describes these features. */
+    public static Optional<String> upgradeWarning(Set<String> supported, Map<String, Integer> finalized) {
+        if (!supported.contains(RetiredFeatures.SECURITY)) {
+            return Optional.empty();
+        }
+        if (!supported.contains(RetiredFeatures.STORAGE)) {
+            return Optional.of("This cluster runs 0.4.0 or earlier. " + HOW_TO_UPGRADE);
+        }
+        if (!finalized.containsKey(RetiredFeatures.SECURITY)) {
+            return Optional.of(
+                    "This cluster is at security.version=0, whose exceptions from ACLs and TLS end with the upgrade. First review the ACLs, and raise it to 1 with kafka-features.sh.");
+        }
+        return Optional.of(
+                        "This cluster is at mirror.version=1. Before the upgrade, raise it to 2 with kafka-features.sh.")
+                .filter(_ -> finalized.getOrDefault(RetiredFeatures.MIRROR, 0) == 1);
     }
 }

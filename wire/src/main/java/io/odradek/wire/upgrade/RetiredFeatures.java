@@ -5,16 +5,14 @@ import io.odradek.wire.control.metadata.FeatureRecord;
 import io.odradek.wire.control.metadata.MetadataRecord;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /** The feature levels on which 0.5.0 makes its behaviour depend. This release only maintains them, until {@link ClusterLevel} 1 removes them. */
 public final class RetiredFeatures {
-    private static final String SECURITY = "security.version";
-    private static final String STORAGE = "storage.version";
-    private static final String MIRROR = "mirror.version";
+    static final String SECURITY = "security.version";
+    static final String STORAGE = "storage.version";
+    static final String MIRROR = "mirror.version";
 
     private record Retired(String name, int level, Predicate<MetadataRecord> isNeededBy) {}
 
@@ -63,22 +61,5 @@ public final class RetiredFeatures {
 
     public static boolean contains(String name) {
         return ALL.stream().anyMatch(feature -> feature.name.equals(name));
-    }
-
-    /** What to do before a rolling upgrade of a cluster that describes these features. */
-    public static Optional<String> upgradeWarning(Set<String> supported, Map<String, Integer> finalized) {
-        if (!supported.contains(SECURITY)) {
-            return Optional.empty();
-        }
-        if (!supported.contains(STORAGE)) {
-            return Optional.of("This cluster runs 0.4.0 or earlier. " + ReleaseLevels.HOW_TO_UPGRADE);
-        }
-        if (!finalized.containsKey(SECURITY)) {
-            return Optional.of(
-                    "This cluster is at security.version=0, whose exceptions from ACLs and TLS end with the upgrade. First review the ACLs, and raise it to 1 with kafka-features.sh.");
-        }
-        return Optional.of(
-                        "This cluster is at mirror.version=1. Before the upgrade, raise it to 2 with kafka-features.sh.")
-                .filter(_ -> finalized.getOrDefault(MIRROR, 0) == 1);
     }
 }

@@ -40,11 +40,14 @@ final class JaasEntryTest {
         assertEquals(JaasEntry.of(apache.configurationEntries().getFirst()), JaasEntry.parse(text));
     }
 
-    @Test
-    void unquotedValuesOfEarlierReleasesStillWork() {
-        assertEquals(
-                Map.of("a", "1234", "b", "/etc/x//y", "c", "p@ss/*="),
-                JaasEntry.parse("M required a=1234 b=/etc/x//y c=p@ss/*=;").options());
+    @ParameterizedTest
+    @ValueSource(strings = {"1234", "/etc/x", "p@ss"})
+    void anUnquotedValueThatIsNoWordIsRefusedAsByApacheKafka(String value) {
+        String text = "M required a=" + value + ";";
+        assertThrows(IllegalArgumentException.class, () -> JaasEntry.parse(text));
+        assertThrows(
+                RuntimeException.class,
+                () -> JaasContext.loadClientContext(Map.of("sasl.jaas.config", new Password(text))));
     }
 
     @Test

@@ -203,10 +203,7 @@ public final class FetchSessionCache {
     /**
      * The event loop that owns the request's session.
      *
-     * <p>A follower names the loop for its new session. One of an earlier release has a session for each of its own loops,
-     * which divide partitions as this broker's do, so that goes to the loop of its first partition.
-     *
-     * <p>So does a consumer's, if that loop has all its partitions. Otherwise it stays here, with its connection: it needs
+     * <p>A follower names the loop for its new session. A consumer's goes to the loop of its first partition, if that loop has all its partitions. Otherwise it stays here, with its connection: it needs
      * other loops anyway, and the groups that read one topic should not all crowd onto the loop of the same partition.
      */
     public int shardIndexOf(FetchRequest request, boolean follower) {
@@ -223,13 +220,9 @@ public final class FetchSessionCache {
         for (FetchRequest.FetchTopic topic : request.topics()) {
             Optional<TopicImage> found =
                     topic.topic().isEmpty() ? image().topic(topic.topicId()) : image().topic(topic.topic());
-            // A follower names topics by id, and may learn of a new one before this broker does.
             UUID id = found.map(TopicImage::id).orElse(topic.topicId());
             for (FetchRequest.FetchPartition partition : topic.partitions()) {
                 int next = shards.indexOf(id, partition.partition());
-                if (follower) {
-                    return next;
-                }
                 if (owner >= 0 && next != owner) {
                     return index;
                 }

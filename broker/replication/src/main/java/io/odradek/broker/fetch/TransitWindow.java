@@ -49,7 +49,6 @@ final class TransitWindow {
     }
 
     private final ArrayDeque<Sent> unreceived = new ArrayDeque<>();
-    private boolean getsReceipts;
     private long responses;
     private long inTransit;
     private int largeInTransit;
@@ -67,7 +66,7 @@ final class TransitWindow {
     /** The size of a response, so that one can be sent while another arrives. */
     int responseBytes() {
         long bytes = (measurement == Measurement.READY ? MIN_BYTES : limit) / 2;
-        return getsReceipts ? (int) Math.min(bytes, Integer.MAX_VALUE) : Integer.MAX_VALUE;
+        return (int) Math.min(bytes, Integer.MAX_VALUE);
     }
 
     /** It is full only while a receipt is due, which then makes room. */
@@ -83,7 +82,7 @@ final class TransitWindow {
      */
     boolean onSent(int bytes, boolean hasBacklog, long nowNanos) {
         responses++;
-        if (!getsReceipts || (bytes == 0 && responses > 1) || unreceived.size() == MAX_TRACKED) {
+        if ((bytes == 0 && responses > 1) || unreceived.size() == MAX_TRACKED) {
             return false;
         }
         inTransit += bytes;
@@ -97,10 +96,9 @@ final class TransitWindow {
         return hasBacklog;
     }
 
-    /** @param count how many responses have arrived; -1 from a follower of an earlier release, which gets no limit */
+    /** @param count how many responses have arrived; negative if the request does not say, which counts as all */
     void onReceived(long count, long nowNanos) {
-        getsReceipts = count >= 0;
-        received = getsReceipts ? count : responses;
+        received = count >= 0 ? count : responses;
         for (@Nullable Sent sent = unreceived.peek();
                 sent != null && sent.number <= received;
                 sent = unreceived.peek()) {

@@ -25,19 +25,13 @@ final class FetchSessionPlacementTest {
     @Test
     void consumerSessionGoesToTheLoopThatHasAllItsPartitions() {
         broker.topics(List.of(1), TOPIC);
-        assertEquals(1, loopOf(false, remote, broker.partition(TOPIC, false, 1)));
+        assertEquals(1, loopOf(remote, broker.partition(TOPIC, false, 1)));
     }
 
     @Test
     void consumerSessionThatSpansLoopsStaysWithItsConnection() {
         broker.topics(List.of(1), TOPIC);
-        assertEquals(0, loopOf(false, remote, local));
-    }
-
-    /** The session stays on its loop for as long as the connection lasts. */
-    @Test
-    void followerSessionGoesToItsPartitionsEvenBeforeThisBrokerKnowsTheTopic() {
-        assertEquals(1, loopOf(true, remote));
+        assertEquals(0, loopOf(remote, local));
     }
 
     @Test
@@ -47,7 +41,7 @@ final class FetchSessionPlacementTest {
         assertEquals(0, broker.sessions().shardIndexOf(request.sessionLoop(31).build(), false));
     }
 
-    private int loopOf(boolean follower, int... partitions) {
+    private int loopOf(int... partitions) {
         List<FetchRequest.FetchPartition> fetched = Arrays.stream(partitions)
                 .mapToObj(index ->
                         FetchRequest.FetchPartition.builder().partition(index).build())
@@ -55,6 +49,6 @@ final class FetchSessionPlacementTest {
         var request = FetchRequest.builder()
                 .topics(List.of(new FetchRequest.FetchTopic("", TwoShardBroker.id(TOPIC), fetched)))
                 .build();
-        return broker.sessions().shardIndexOf(request, follower);
+        return broker.sessions().shardIndexOf(request, false);
     }
 }

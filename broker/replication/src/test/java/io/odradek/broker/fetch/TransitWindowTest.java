@@ -152,13 +152,4 @@ final class TransitWindowTest {
         }
         assertFalse(window.isFull());
     }
-
-    @Test
-    void aFollowerOfAnEarlierReleaseHasNoLimit() {
-        var window = new TransitWindow();
-        window.onReceived(-1, 0);
-        assertFalse(window.onSent(10 << 20, true, 0));
-        assertFalse(window.isFull());
-        assertEquals(Integer.MAX_VALUE, window.responseBytes());
-    }
 }

@@ -103,7 +103,6 @@ public final class HealthMonitor implements HealthExchange {
             return;
         }
         if (!next.getDemotedMap().equals(verdict.getDemotedMap())
-                || !next.getPartlyDemotedList().equals(verdict.getPartlyDemotedList())
                 || !next.getHealthyDirectoriesMap().equals(verdict.getHealthyDirectoriesMap())) {
             replicas.setDemotions(new Demotions(next));
         }

@@ -8,20 +8,12 @@ import java.util.UUID;
 public record Demotions(HealthVerdict verdict) {
     public static final Demotions NONE = new Demotions(HealthVerdict.getDefaultInstance());
 
-    /**
-     * Whether the fault may delay this replica: it is demoted, or shares I/O threads with a faulty directory, as before 0.5.0.
-     * Such a replica leads only if no other can.
-     */
-    public boolean mayDelay(PartitionImage partition, int id) {
-        return verdict.containsDemoted(id) && (!isPartlyDemoted(id) || ofReplica(partition, id));
-    }
-
     /** Whether the broker is demoted, but has log directories that the fault does not affect. */
     public boolean isPartlyDemoted(int id) {
-        return verdict.getPartlyDemotedList().contains(id);
+        return verdict.containsHealthyDirectories(id);
     }
 
-    /** Such a replica is only in an ISR that is too small without it. */
+    /** Such a replica leads only if no other can, and is only in an ISR that is too small without it. */
     public boolean ofReplica(PartitionImage partition, int id) {
         return verdict.containsDemoted(id) && ofDirectory(id, partition.directory(id));
     }

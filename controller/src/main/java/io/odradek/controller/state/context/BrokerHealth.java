@@ -61,12 +61,11 @@ public final class BrokerHealth {
     }
 
     private void inheritDirectories(int id, HealthVerdict last) {
-        if (last.getPartlyDemotedList().contains(id)) {
+        if (last.containsHealthyDirectories(id)) {
             UuidList healthy = last.getHealthyDirectoriesOrDefault(id, UuidList.getDefaultInstance());
             inherited.put(
                     id,
                     HealthReport.newBuilder()
-                            .setIndependentDirectories(true)
                             .addAllHealthyDirectories(healthy.getValuesList())
                             .build());
         }
@@ -116,7 +115,7 @@ public final class BrokerHealth {
             return candidates;
         }
         List<Integer> healthy = candidates.stream()
-                .filter(id -> !demotions().mayDelay(partition, id))
+                .filter(id -> !demotions().ofReplica(partition, id))
                 .toList();
         return healthy.isEmpty() ? candidates : healthy;
     }
@@ -212,9 +211,7 @@ public final class BrokerHealth {
                         UuidList.newBuilder()
                                 .addAllValues(report.getHealthyDirectoriesList())
                                 .build());
-                if (report.getIndependentDirectories()) {
-                    next.addPartlyDemoted(id);
-                }
+                next.addPartlyDemoted(id);
             }
         });
         verdict = next.build();

@@ -56,7 +56,7 @@ public final class PreferredLeaderRebalance {
         Demotions demotions = context.sessions().health().demotions();
         return demotions.isPartlyDemoted(id)
                 ? context.index().preferredElectable(id).stream()
-                        .anyMatch(tp -> !demotions.mayDelay(BrokerStateChanges.partition(context, tp), id))
+                        .anyMatch(tp -> !demotions.ofReplica(BrokerStateChanges.partition(context, tp), id))
                 : !context.sessions().health().isDemoted(id);
     }
 

@@ -1,7 +1,6 @@
 package io.odradek.controller.state.context;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.controller.image.Uuids;
@@ -36,13 +35,12 @@ final class DirectoryDemotionTest {
         return harness.state.sessions().health();
     }
 
-    private void demote(boolean independentDirectories) {
+    private void demote() {
         for (int review = 0; review < 30; review++) {
             harness.nowMs += 250;
             for (int id = 1; id <= 4; id++) {
                 harness.heartbeat(id);
-                var report =
-                        HealthReport.newBuilder().setSlowFsyncMs(500).setIndependentDirectories(independentDirectories);
+                var report = HealthReport.newBuilder().setSlowFsyncMs(500);
                 if (id == 4) {
                     report.setFsyncMs(900).addHealthyDirectories(Uuids.toProto(HEALTHY));
                 }
@@ -61,21 +59,8 @@ final class DirectoryDemotionTest {
     }
 
     @Test
-    void theHealthyDirectoryLeadsOnlyOnceItHasItsOwnThreads() {
-        demote(false);
-        assertLeaderOfHealthy(1);
-        assertFalse(harness.state.preferredElectionDue(harness.nowMs));
-
-        demote(true);
-        assertTrue(harness.state.preferredElectionDue(harness.nowMs));
-        harness.run(ControllerState.rebalanceLeaders(10));
-        assertLeaderOfHealthy(4);
-        assertFalse(harness.state.preferredElectionDue(harness.nowMs));
-    }
-
-    @Test
     void aNewControllerSparesTheHealthyDirectoryBeforeItsBrokerReports() {
-        demote(true);
+        demote();
         HealthVerdict last = health().verdict();
         harness.takeover();
         List.of(1, 2).forEach(harness::heartbeat);

@@ -55,17 +55,12 @@ final class DeletedTopicsTest {
     private static ControllerHarness cluster(Map<String, String> configs) {
         ControllerHarness cluster = new ControllerHarness(configs, new SplittableRandom(1), 300);
         for (int id = 1; id <= 3; id++) {
-            join(cluster, id, 8);
+            cluster.join(id, "");
         }
         return cluster;
     }
 
     /** @param uuidVersion of its incarnation id, by which brokers of releases 1 and 2 are recognized */
-    private static void join(ControllerHarness cluster, int id, int uuidVersion) {
-        cluster.register(cluster.registration(id, "", new UUID((long) uuidVersion << 12, id), -1));
-        cluster.heartbeat(id);
-    }
-
     private List<ErrorCode> delete(String... names) {
         var targets = Stream.of(names)
                 .map(name -> new DeleteTopics.Target(name, Uuids.ZERO))

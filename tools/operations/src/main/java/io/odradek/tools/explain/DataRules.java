@@ -85,7 +85,7 @@ record DataRules(ClusterFacts facts, SuggestedCommands commands) {
                 again(replica.partition()));
     }
 
-    /** Reports what only the tool's own fetch found, such as corruption on a broker of an earlier release. */
+    /** Reports what only the tool's own fetch found. */
     private List<Finding> unreadable(List<DamagedReplica> reported) {
         Set<TopicPartition> covered = reported.stream()
                 .filter(DamagedReplica::isCorruptBatch)

@@ -6,7 +6,7 @@ import io.odradek.tools.partitions.ReplicationThrottles;
 import io.odradek.tools.state.ClusterReader;
 import io.odradek.tools.state.PartitionView;
 import io.odradek.tools.state.QuorumView;
-import io.odradek.wire.upgrade.RetiredFeatures;
+import io.odradek.wire.upgrade.ReleaseLevels;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -113,7 +113,7 @@ final class ClusterPoller {
         FeatureMetadata features = AdminResults.of(admin.describeFeatures().featureMetadata());
         Map<String, Integer> levels = new TreeMap<>();
         features.finalizedFeatures().forEach((name, range) -> levels.put(name, (int) range.maxVersionLevel()));
-        return RetiredFeatures.upgradeWarning(features.supportedFeatures().keySet(), levels);
+        return ReleaseLevels.upgradeWarning(features.supportedFeatures().keySet(), levels);
     }
 
     /** What must be verified before the snapshot can be trusted for this node. Anything unknown counts as unsafe. */

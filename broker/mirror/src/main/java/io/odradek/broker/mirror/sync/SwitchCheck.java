@@ -103,10 +103,8 @@ public final class SwitchCheck {
                                                 .formatted(topic.name(), quietMs))));
     }
 
-    /** A leader of an earlier release reports neither this nor a recovery offset. */
     private static boolean isBusy(DescribeMirrorsResponse.DescribedPartition partition, int quietMs) {
-        boolean reports = partition.recoveryOffset() >= 0 || partition.offset() < 0;
-        return reports && quietMs > 0 && partition.quietMs() < quietMs;
+        return quietMs > 0 && partition.quietMs() < quietMs;
     }
 
     private CompletableFuture<?> groups(SourceMetadata source, SourceConnection connection) {

@@ -85,18 +85,14 @@ record JaasContext(String source, List<JaasEntry> modules) {
         }
     }
 
-    /** The module under its full name; earlier releases also accepted the name without its package. */
     private JaasEntry checked(JaasEntry line) {
-        String module = BUILT_IN.stream()
-                .filter(name -> name.equals(line.module())
-                        || name.substring(name.lastIndexOf('.') + 1).equals(line.module()))
-                .findFirst()
-                .orElseThrow(() -> new ConfigException(
-                        "The login module %s in %s is not supported: use one of %s. To check credentials with your own code, set sasl.server.callback.handler.class."
-                                .formatted(
-                                        ConfigKey.displayValue(line.module()), source, String.join(", ", BUILT_IN))));
-        requireAllowed(module, source);
-        return new JaasEntry(module, line.flag(), line.options());
+        if (!BUILT_IN.contains(line.module())) {
+            throw new ConfigException(
+                    "The login module %s in %s is not supported: use one of %s. To check credentials with your own code, set sasl.server.callback.handler.class."
+                            .formatted(ConfigKey.displayValue(line.module()), source, String.join(", ", BUILT_IN)));
+        }
+        requireAllowed(line.module(), source);
+        return line;
     }
 
     /** Applies Apache Kafka's system properties. */

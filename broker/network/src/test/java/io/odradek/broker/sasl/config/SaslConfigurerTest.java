@@ -88,7 +88,7 @@ final class SaslConfigurerTest {
         properties.put("sasl.enabled.mechanisms", "scram-sha-512");
         assertEquals(List.of("SCRAM-SHA-512"), mechanisms("CLIENTS"));
         properties.put("listener.name.Clients.sasl.enabled.mechanisms", "plain");
-        properties.put(USERS, "PlainLoginModule required user_anna=\"secret\";");
+        properties.put(USERS, "org.apache.kafka.common.security.plain.PlainLoginModule required user_anna=\"secret\";");
         assertEquals(List.of("PLAIN"), mechanisms("CLIENTS"));
         assertFalse(BrokerConfig.of(properties).warnings().toString().contains("listener.name"), "they have an effect");
     }
@@ -97,7 +97,9 @@ final class SaslConfigurerTest {
     void brokersLogInIfTheInterBrokerListenerUsesSasl() {
         properties.put("inter.broker.listener.name", "CLIENTS");
         properties.put("sasl.enabled.mechanisms", "PLAIN");
-        properties.put(USERS, "PlainLoginModule required username=\"b\" password=\"secret\" user_b=\"secret\";");
+        properties.put(
+                USERS,
+                "org.apache.kafka.common.security.plain.PlainLoginModule required username=\"b\" password=\"secret\" user_b=\"secret\";");
         assertEquals(new PlainLogin("b", "secret"), assertInstanceOf(PlainLogin.class, plan().login()));
     }
 
@@ -177,7 +179,8 @@ final class SaslConfigurerTest {
     @Test
     void aListenerAndAMechanismHaveTheirOwnSessionLifetime() {
         properties.put("sasl.enabled.mechanisms", "PLAIN");
-        properties.put(USERS, "PlainLoginModule required user_anna=p user_empty=\"\";");
+        properties.put(
+                USERS, "org.apache.kafka.common.security.plain.PlainLoginModule required user_anna=p user_empty=\"\";");
         assertInstanceOf(SaslResult.Rejected.class, logIn("empty", ""));
         long hours = 1;
         for (String prefix : List.of("", "listener.name.clients.", "listener.name.clients.plain.")) {
@@ -224,9 +227,9 @@ final class SaslConfigurerTest {
     void missingSettingIsNamed() {
         properties.put("sasl.enabled.mechanisms", "PLAIN");
         assertTrue(configError().contains("has no users: add " + USERS), configError());
-        properties.put(USERS, "PlainLoginModule required user_anna=\"secret\"");
+        properties.put(USERS, "org.apache.kafka.common.security.plain.PlainLoginModule required user_anna=\"secret\"");
         assertTrue(configError().startsWith(USERS + " cannot be read: "), configError());
-        properties.put(USERS, "PlainLoginModule required user_anna=\"secret\";");
+        properties.put(USERS, "org.apache.kafka.common.security.plain.PlainLoginModule required user_anna=\"secret\";");
         properties.put("inter.broker.listener.name", "CLIENTS");
         assertTrue(configError().contains("add username=\"...\" password=\"...\" to " + USERS), configError());
         properties.put("sasl.enabled.mechanisms", "GSSAPI");

@@ -4,7 +4,6 @@ import io.odradek.broker.replica.partition.HostedPartition;
 import io.odradek.broker.replica.partition.PartitionAccess;
 import io.odradek.broker.replica.partition.ReplicaLogAdapter;
 import io.odradek.broker.replica.partition.ShardContext;
-import io.odradek.broker.replica.rules.Durability;
 import io.odradek.broker.replica.rules.EpochEnd;
 import io.odradek.broker.replica.rules.PartitionKey;
 import io.odradek.broker.replica.rules.PartitionReplica;
@@ -315,10 +314,6 @@ final class ReplicaFetcher implements ReplicaFetchSession.Fetcher, FollowerFetch
             if (!partition.asFollower().appendFromLeader(bytes, data.producerHistoryEndOffset())) {
                 pause(key, state, ErrorCode.CORRUPT_MESSAGE);
                 return;
-            }
-            // A leader of an earlier release sends the next chunk only after this report, and not after a receipt.
-            if (context.durability() == Durability.SYNC && partition.log().logEndOffset() < data.highWatermark()) {
-                progress(key);
             }
         }
         quota.onFetched(key, state, size, partition.log().logEndOffset() >= data.highWatermark());

@@ -424,7 +424,7 @@ final class LeaderReplica {
     }
 
     private boolean mayBeDelayed(FollowerState followerState) {
-        return isrEligibility.demotions().mayDelay(partition, followerState.id());
+        return isrEligibility.demotions().ofReplica(partition, followerState.id());
     }
 
     /** Whether the ISR is sufficient without this follower, and without the earlier ones that are not {@code staying}. */

@@ -90,7 +90,6 @@ public record TopicDeletion(
         return retained.stream().filter(DeletedTopicSummary::hasData).toList();
     }
 
-    /** A controller of release 0.3.0 or earlier records an auto-creation as an admin request. */
     public boolean isAutoCreated() {
         return creation != null && creation.cause().equals("auto-creation");
     }
