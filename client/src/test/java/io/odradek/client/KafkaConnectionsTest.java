@@ -5,10 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.odradek.wire.api.ApiKey;
-import io.odradek.wire.message.DescribeConfigsRequest;
-import io.odradek.wire.message.DescribeConfigsResponse;
-import io.odradek.wire.message.DescribeConfigsResponse.DescribeConfigsResourceResult;
-import io.odradek.wire.message.DescribeConfigsResponse.DescribeConfigsResult;
 import io.odradek.wire.message.DescribeHistoryRequest;
 import io.odradek.wire.message.DescribeHistoryResponse;
 import io.odradek.wire.message.DescribeTieredPartitionsRequest;
@@ -24,7 +20,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.errors.NetworkException;
@@ -123,34 +118,16 @@ final class KafkaConnectionsTest {
     }
 
     @Test
-    void anEarlierReleaseGetsItsOwnFormOrTheFailureNamesTheUpgrade() throws IOException {
-        var replica = DescribeConfigsResourceResult.builder()
-                .name("tiered-replica/0")
-                .value("topic=a%26b&partition=3&leader=true&later=1");
-        var result = DescribeConfigsResult.builder()
-                .configs(List.of(replica.build()))
-                .build();
-        try (var broker =
-                        new FakeBroker(_ -> new DescribeConfigsResponse(0, List.of(result)), ApiKey.DESCRIBE_CONFIGS);
+    void aMissingApiIsNamed() throws IOException {
+        try (var broker = new FakeBroker(_ -> null, ApiKey.DESCRIBE_CONFIGS);
                 var client = new KafkaConnections(broker.settings(), "test")) {
-            Function<Boolean, DescribeTieredPartitionsResponse> describe = audit -> client.call(
-                    broker.node(),
-                    new DescribeTieredPartitionsRequest(List.of("a&b"), audit),
-                    0,
-                    DescribeTieredPartitionsResponse.class,
-                    TIMEOUT);
-            var expected = DescribeTieredPartitionsResponse.TieredReplica.builder()
-                    .topic("a&b")
-                    .partition(3)
-                    .leader(true)
-                    .auditAgeMs(-1);
-            assertEquals(List.of(expected.build()), describe.apply(false).replicas());
-            assertEquals(
-                    List.of(new DescribeConfigsRequest.DescribeConfigsResource((byte) 4, "+07", List.of("a&b"))),
-                    ((DescribeConfigsRequest) broker.requests.remove()).resources());
+            var request = new DescribeTieredPartitionsRequest(List.of("t"), false);
             assertEquals(
                     "Broker 7 runs a release without DescribeTieredPartitions: finish the upgrade first.",
-                    assertThrows(UnsupportedVersionException.class, () -> describe.apply(true))
+                    assertThrows(
+                                    UnsupportedVersionException.class,
+                                    () -> client.call(
+                                            broker.node(), request, 0, DescribeTieredPartitionsResponse.class, TIMEOUT))
                             .getMessage());
         }
     }

@@ -220,7 +220,7 @@ public final class BrokerLivenessMonitor implements ControllerLoop.LeadershipLis
     /** Also called after a registration, which may show that a failed broker has a live successor. */
     public void fenceExpired() {
         @Nullable ControllerState state = loop.state();
-        if (state != null && state.hasExpired(loop.nowMs())) {
+        if (state != null && state.checkLiveness(loop.nowMs())) {
             // If Raft is too busy to accept the batch, the next tick retries.
             loop.submit(ControllerState.fenceExpiredGradually());
         }

@@ -443,8 +443,9 @@ public final class ControllerState {
         }
     }
 
-    /** Whether {@link #fenceExpired} has work to do. */
-    public boolean hasExpired(long nowMs) {
+    /** Notes the time of this check, and returns whether {@link #fenceExpired} has work to do. */
+    public boolean checkLiveness(long nowMs) {
+        sessions.onChecked(image, nowMs);
         return !CorrelatedFailures.toFence(context(nowMs, image.offset() + 1)).isEmpty();
     }
 

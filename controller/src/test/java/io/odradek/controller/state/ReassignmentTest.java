@@ -292,7 +292,7 @@ final class ReassignmentTest {
         }
         many.killStream(1, many.stream(1));
         many.runOneBatch(ControllerState.fenceExpired());
-        assertTrue(!many.broker(1).fenced() && many.state.hasExpired(many.nowMs));
+        assertTrue(!many.broker(1).fenced() && many.state.checkLiveness(many.nowMs));
         many.takeover();
         many.reattach(2);
         many.state.markProcessDead(1, Cause.UNKNOWN);

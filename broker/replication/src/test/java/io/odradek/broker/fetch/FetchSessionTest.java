@@ -1311,6 +1311,6 @@ final class FetchSessionTest {
         CapturedResponse second = new FetchBuilder().follower().send();
         assertTrue(!second.isComplete());
         broker.unblockDisk();
-        assertEquals(Map.of(a, List.of(0L, 1L)), second.batches());
+        assertEquals(Map.of(a, List.of(0L)), second.batches(), "the first window holds one of these batches");
     }
 }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.broker.support.ManualShard;
+import io.odradek.controller.image.BrokerImage;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.ImageRecords;
 import io.odradek.controller.image.PartitionImage;
@@ -11,13 +12,15 @@ import io.odradek.controller.image.TopicImage;
 import io.odradek.wire.control.Change;
 import io.odradek.wire.control.MetadataUpdate;
 import io.odradek.wire.control.SnapshotPart;
-import io.odradek.wire.control.metadata.ConfigRecord;
 import io.odradek.wire.control.metadata.MetadataRecord;
 import io.odradek.wire.control.metadata.PartitionChangeRecord;
+import io.odradek.wire.upgrade.ReleaseLevels;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.pcollections.TreePVector;
 
 final class MetadataFollowerTest {
@@ -64,22 +67,27 @@ final class MetadataFollowerTest {
     }
 
     @Test
-    void unknownRecordsFromANewerControllerAreSkipped() {
+    void anUnknownRecordStopsTheBrokerBeforeItActsOnPartialMetadata() {
         start();
-        List<MetadataRecord> records = new ArrayList<>(ImageRecords.topic(topic("a", 1)));
-        records.addFirst(MetadataRecord.getDefaultInstance());
-        records.add(MetadataRecord.newBuilder()
-                .setConfig(ConfigRecord.newBuilder()
-                        .setResourceType(64)
-                        .setResourceName("n")
-                        .setKey("k")
-                        .setValue("v"))
-                .build());
-        snapshot(5, true, true, records);
-        change(6, records.subList(0, 1));
-        assertEquals(6, view.current().offset());
-        assertTrue(view.current().topic("a").isPresent());
-        assertEquals(List.of(), fatal);
+        snapshot(5, true, true, List.of(MetadataRecord.getDefaultInstance()));
+        assertEquals(-1, view.current().offset());
+        assertEquals(1, fatal.size());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aBrokerJoinsNoneOfAnOlderReleaseUnlessTheControllerKeepsThemOut(boolean currentController) {
+        start();
+        var older = new BrokerImage(2, 1, new UUID(1, 2), List.of(), "", false, false, List.of());
+        receive(MetadataUpdate.newBuilder()
+                .setSnapshot(SnapshotPart.newBuilder()
+                        .setOffset(5)
+                        .setFirst(true)
+                        .setLast(true)
+                        .setRelease(currentController ? ReleaseLevels.OF_CONTROLLER : 0)
+                        .addRecords(ImageRecords.broker(older))));
+        assertEquals(currentController ? 5 : -1, view.current().offset());
+        assertEquals(!currentController, fatal.toString().contains("brokers [2] run 0.4.0 or earlier"));
     }
 
     @Test

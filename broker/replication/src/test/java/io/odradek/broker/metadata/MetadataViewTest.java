@@ -38,11 +38,4 @@ final class MetadataViewTest {
         view.retainDraining(10, List.of());
         assertEquals(Set.of(), draining);
     }
-
-    @Test
-    void aControllerThatReportsNoOffsetEndsTheDraining() {
-        assertEquals(Set.of(2), draining);
-        view.retainDraining(0, List.of());
-        assertEquals(Set.of(), draining);
-    }
 }

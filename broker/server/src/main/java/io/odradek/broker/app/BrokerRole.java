@@ -35,7 +35,6 @@ import io.odradek.broker.schemas.runtime.SchemaClassLoader;
 import io.odradek.broker.schemas.runtime.SchemaModules;
 import io.odradek.broker.schemas.security.BrokerSecurity;
 import io.odradek.broker.schemas.security.KafkaListener;
-import io.odradek.broker.schemas.security.ProxyMetadataHandler;
 import io.odradek.broker.validation.SchemaValidation;
 import io.odradek.broker.validation.SchemaValidation.ValidationLimits;
 import io.odradek.common.history.HistorySink;
@@ -237,7 +236,7 @@ final class BrokerRole implements AutoCloseable {
             HandlerRegistry authorized =
                     AuthorizerSetup.forBroker(config, plan, identity.isBroker(), core.view(), handlers);
             quotas = new ClientQuotaManager(core.view(), quotaTrackers(config), System::nanoTime);
-            open(QuotaEnforcingHandler.around(ProxyMetadataHandler.around(authorized), quotas));
+            open(QuotaEnforcingHandler.around(authorized, quotas));
         } catch (IOException e) {
             stopThreads();
             throw new StartupException(String.valueOf(e.getMessage()), e);

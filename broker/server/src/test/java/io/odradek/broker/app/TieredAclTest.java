@@ -1,14 +1,19 @@
 package io.odradek.broker.app;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.testing.Eventually;
 import io.odradek.wire.api.ErrorCode;
+import io.odradek.wire.message.DescribeBrokerStatusRequest;
+import io.odradek.wire.message.DescribeBrokerStatusResponse;
 import io.odradek.wire.message.DescribeConfigsRequest;
 import io.odradek.wire.message.DescribeConfigsRequest.DescribeConfigsResource;
 import io.odradek.wire.message.DescribeConfigsResponse;
 import io.odradek.wire.message.DescribeConfigsResponse.DescribeConfigsResult;
+import io.odradek.wire.message.DescribeTieredPartitionsRequest;
+import io.odradek.wire.message.DescribeTieredPartitionsResponse;
 import io.odradek.wire.message.ListOffsetsRequest;
 import io.odradek.wire.message.ListOffsetsRequest.ListOffsetsPartition;
 import io.odradek.wire.message.ListOffsetsRequest.ListOffsetsTopic;
@@ -38,10 +43,9 @@ final class TieredAclTest {
     private static final byte BROKER = 4;
 
     /** The status, which lists the tiered topics, and the tiered partitions. */
-    private static final List<String> REPORTS = List.of("+1", "+01");
-
     private static final ResourcePattern THE_TOPIC =
             new ResourcePattern(ResourceType.TOPIC, TOPIC, PatternType.LITERAL);
+
     private static final ResourcePattern THE_CLUSTER =
             new ResourcePattern(ResourceType.CLUSTER, Resource.CLUSTER_NAME, PatternType.LITERAL);
 
@@ -77,16 +81,12 @@ final class TieredAclTest {
             }
 
             addAcl(node, THE_CLUSTER, AclOperation.ALL, AclPermissionType.ALLOW);
-            for (String report : REPORTS) {
-                DescribeConfigsResult allowed = describe(node, BROKER, report);
-                assertTrue(allowed.configs().toString().contains(TOPIC), allowed::toString);
-            }
+            reports(node).forEach(allowed -> assertTrue(allowed.contains(TOPIC), allowed));
             addAcl(node, THE_CLUSTER, AclOperation.DESCRIBE_CONFIGS, AclPermissionType.DENY);
             Eventually.await("the ACL", () -> describe(node, BROKER, "1").errorCode() != 0);
-            for (String report : REPORTS) {
-                DescribeConfigsResult denied = describe(node, BROKER, report);
-                assertEquals(ErrorCode.CLUSTER_AUTHORIZATION_FAILED, ErrorCode.forCode(denied.errorCode()));
-                assertEquals(List.of(), denied.configs());
+            for (String denied : reports(node)) {
+                assertTrue(denied.contains("errorCode=" + ErrorCode.CLUSTER_AUTHORIZATION_FAILED.code()), denied);
+                assertFalse(denied.contains(TOPIC), denied);
             }
         }
     }
@@ -113,5 +113,16 @@ final class TieredAclTest {
                 .resources(List.of(new DescribeConfigsResource(type, name, null)))
                 .build();
         return node.call(request, 4, DescribeConfigsResponse.class).results().getFirst();
+    }
+
+    private static List<String> reports(RunningNode node) throws IOException {
+        return List.of(
+                node.call(new DescribeBrokerStatusRequest(), 0, DescribeBrokerStatusResponse.class)
+                        .toString(),
+                node.call(
+                                new DescribeTieredPartitionsRequest(List.of(), false),
+                                0,
+                                DescribeTieredPartitionsResponse.class)
+                        .toString());
     }
 }

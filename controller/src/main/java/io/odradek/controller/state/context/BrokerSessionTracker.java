@@ -73,13 +73,13 @@ public final class BrokerSessionTracker {
         TrackedSession session = new TrackedSession(epoch, sessionTimeouts, nowMs);
         session.streams.add(stream);
         @Nullable TrackedSession old = byBroker.put(brokerId, session);
-        electionsDue |= old != null && old.draining;
+        electionsDue |= old != null && old.isDraining();
         if (old != null && old.epoch == epoch) {
             session.streams.addAll(old.streams);
             session.metadataOffset = old.metadataOffset;
             session.shutdownOffset = old.shutdownOffset;
             session.cordoned = old.cordoned;
-            session.unfencedSinceMs = old.draining ? nowMs : old.unfencedSinceMs;
+            session.unfencedSinceMs = old.isDraining() ? nowMs : old.unfencedSinceMs;
             session.suspectMs = Math.min(old.suspectMs, sessionTimeouts.sessionMs());
             session.resumedMs = old.resumedMs;
             session.reachedByAll = old.reachedByAll;
@@ -99,7 +99,7 @@ public final class BrokerSessionTracker {
         }
         session.streams.headSet(stream).clear();
         // The response renews its lease, so the fencing must end here. It may have left partitions without a leader.
-        electionsDue |= session.draining;
+        electionsDue |= session.isDraining();
         if (metadataOffset >= Math.min(latestOffset, session.offeredOffset)) {
             session.caughtUpMs = OptionalLong.of(metadataOffset >= latestOffset ? nowMs : session.lastHeartbeatMs);
         }
@@ -291,12 +291,7 @@ public final class BrokerSessionTracker {
     /** {@code brokerId} was fenced after its session expired. While its stream is open, it may resume heartbeats. */
     public void onFenced(int brokerId) {
         @Nullable TrackedSession session = byBroker.get(brokerId);
-        if (session != null) {
-            session.draining = false;
-        }
-        if (session != null && session.isAttached()) {
-            session.timedOut = true;
-        } else {
+        if (session != null && !session.onFenced()) {
             byBroker.remove(brokerId);
         }
     }
@@ -305,19 +300,19 @@ public final class BrokerSessionTracker {
     public void onDraining(int brokerId) {
         @Nullable TrackedSession session = byBroker.get(brokerId);
         if (session != null) {
-            session.draining = true;
+            session.onDraining();
         }
     }
 
     public boolean isDraining(int brokerId) {
         @Nullable TrackedSession session = byBroker.get(brokerId);
-        return session != null && session.draining;
+        return session != null && session.isDraining();
     }
 
     /** Whether a {@code GradualFencing} is in progress. */
     public boolean anyDraining() {
         for (TrackedSession session : byBroker.values()) {
-            if (session.draining) {
+            if (session.isDraining()) {
                 return true;
             }
         }
@@ -338,10 +333,8 @@ public final class BrokerSessionTracker {
         SortedSet<Integer> expired = judge(image, nowMs).dead();
         byBroker.forEach((id, session) -> {
             // A broker that is not active leads nothing, so no second witness is needed.
-            boolean overdue = !session.timedOut && isOverdue(session, nowMs);
-            if (session.lost != null
-                    || session.draining
-                    || (!CommandContext.isActive(image, id) && (session.disconnected || overdue))) {
+            boolean overdue = !session.isTimedOut() && isOverdue(session, nowMs);
+            if (session.isGone() || (!CommandContext.isActive(image, id) && (session.disconnected || overdue))) {
                 expired.add(id);
             }
         });
@@ -353,11 +346,28 @@ public final class BrokerSessionTracker {
         return judge(image, nowMs).handOverFor();
     }
 
-    private LivenessRule.Verdict judge(ClusterImage image, long nowMs) {
-        if (nowMs - lastCheckMs > PAUSE_MS) {
-            awakeSinceMs = nowMs;
-        }
+    /** Notes that liveness was checked, which shows that this process is not paused, and since when it has heard from brokers. */
+    public void onChecked(ClusterImage image, long nowMs) {
+        List<Evidence> brokers = evidence(image, nowMs);
+        witnessedSinceMs = witnessedSinceMs(brokers, nowMs);
+        majoritySinceMs = majoritySinceMs(brokers, nowMs);
+        awakeSinceMs = awakeSinceMs(nowMs);
         lastCheckMs = nowMs;
+    }
+
+    private long awakeSinceMs(long nowMs) {
+        return nowMs - lastCheckMs > PAUSE_MS ? nowMs : awakeSinceMs;
+    }
+
+    private long witnessedSinceMs(List<Evidence> brokers, long nowMs) {
+        return brokers.stream().allMatch(Evidence::isAbsent) ? nowMs : witnessedSinceMs;
+    }
+
+    private long majoritySinceMs(List<Evidence> brokers, long nowMs) {
+        return LivenessRule.hasLostMost(brokers) ? nowMs : majoritySinceMs;
+    }
+
+    private List<Evidence> evidence(ClusterImage image, long nowMs) {
         List<Evidence> brokers = new ArrayList<>();
         byBroker.forEach((id, session) -> {
             @Nullable BrokerImage broker = image.brokers().get(id);
@@ -373,18 +383,25 @@ public final class BrokerSessionTracker {
                         session.refused != null));
             }
         });
-        witnessedSinceMs = brokers.stream().allMatch(Evidence::isAbsent) ? nowMs : witnessedSinceMs;
-        majoritySinceMs = LivenessRule.hasLostMost(brokers) ? nowMs : majoritySinceMs;
+        return brokers;
+    }
+
+    private LivenessRule.Verdict judge(ClusterImage image, long nowMs) {
+        List<Evidence> brokers = evidence(image, nowMs);
         Set<String> incompleteRacks = image.brokers().values().stream()
                 .filter(broker -> !CommandContext.isActive(image, broker.id()))
                 .map(BrokerImage::rack)
                 .collect(Collectors.toSet());
-        return new LivenessRule(brokers, incompleteRacks, nowMs - witnessedSinceMs, nowMs - majoritySinceMs)
+        return new LivenessRule(
+                        brokers,
+                        incompleteRacks,
+                        nowMs - witnessedSinceMs(brokers, nowMs),
+                        nowMs - majoritySinceMs(brokers, nowMs))
                 .decide(canHandOver);
     }
 
     private Contact contact(TrackedSession session, long nowMs) {
-        if (session.lost != null || session.draining) {
+        if (session.isGone()) {
             return Contact.GONE;
         }
         if (isOverdue(session, nowMs)) {
@@ -404,7 +421,7 @@ public final class BrokerSessionTracker {
     public Set<Integer> unresponsive(long nowMs) {
         Set<Integer> unresponsive = new HashSet<>();
         byBroker.forEach((id, session) -> {
-            if (!session.timedOut && !isResponsive(session, nowMs)) {
+            if (!session.isTimedOut() && !isResponsive(session, nowMs)) {
                 unresponsive.add(id);
             }
         });
@@ -422,7 +439,7 @@ public final class BrokerSessionTracker {
         List<Integer> newcomers = new ArrayList<>();
         byBroker.forEach((id, session) -> {
             @Nullable BrokerImage broker = image.brokers().get(id);
-            if (broker == null || !CommandContext.isActive(image, id) || session.lost != null || session.draining) {
+            if (broker == null || !CommandContext.isActive(image, id) || session.isGone()) {
                 return;
             }
             if (!isResponsive(session, nowMs)) {
@@ -454,7 +471,7 @@ public final class BrokerSessionTracker {
     }
 
     private boolean isOverdue(TrackedSession session, long nowMs) {
-        return nowMs - Math.max(session.lastHeartbeatMs, awakeSinceMs) >= session.suspectMs;
+        return nowMs - Math.max(session.lastHeartbeatMs, awakeSinceMs(nowMs)) >= session.suspectMs;
     }
 
     public BrokerHealth health() {

@@ -13,6 +13,15 @@ final class TrackedSession {
     /** After this long without a timeout, a broker's suspect timeout returns to its configured value. */
     private static final long SUSPECT_RESET_MS = 600_000;
 
+    /** How far the broker's fencing for silence has come. A heartbeat ends both later phases. */
+    enum Phase {
+        LIVE,
+        /** The session has expired, and {@code GradualFencing} has begun to move the broker's partitions. */
+        DRAINING,
+        /** The broker is fenced, but its stream is still open. */
+        TIMED_OUT
+    }
+
     final long epoch;
     final BrokerSessionTimeouts sessionTimeouts;
 
@@ -31,13 +40,11 @@ final class TrackedSession {
     @Nullable
     Cause refused;
 
-    boolean timedOut;
+    private Phase phase = Phase.LIVE;
     /** Whether a connection to it has closed or gone silent, and no stream is left. */
     boolean disconnected;
     /** Whether every witness has reached it since it was unfenced. */
     boolean reachedByAll;
-    /** Whether the session has expired, and {@code GradualFencing} has begun to move the broker's partitions. */
-    boolean draining;
 
     long resumedMs;
     long metadataOffset = -1;
@@ -65,11 +72,10 @@ final class TrackedSession {
     void onHeartbeat(long nowMs) {
         long sinceHeartbeatMs = nowMs - lastHeartbeatMs;
         lastHeartbeatMs = nowMs;
-        if (timedOut || draining) {
+        if (phase != Phase.LIVE) {
             // An interrupted fencing delays preferred leader elections like a complete one.
-            unfencedSinceMs = draining ? nowMs : unfencedSinceMs;
-            timedOut = false;
-            draining = false;
+            unfencedSinceMs = isDraining() ? nowMs : unfencedSinceMs;
+            phase = Phase.LIVE;
             resumedMs = nowMs;
             if (sinceHeartbeatMs < 2 * suspectMs) {
                 suspectMs = Math.min(2 * suspectMs, sessionTimeouts.sessionMs());
@@ -79,7 +85,35 @@ final class TrackedSession {
         }
     }
 
+    void onDraining() {
+        phase = Phase.DRAINING;
+    }
+
+    /** Returns whether the session goes on, so that a heartbeat can resume it. */
+    boolean onFenced() {
+        boolean resumable = !isTimedOut() && hasStream();
+        phase = Phase.TIMED_OUT;
+        return resumable;
+    }
+
+    boolean isDraining() {
+        return phase == Phase.DRAINING;
+    }
+
+    boolean isTimedOut() {
+        return phase == Phase.TIMED_OUT;
+    }
+
+    /** Whether the broker counts as dead, whatever witnesses say. */
+    boolean isGone() {
+        return lost != null || isDraining();
+    }
+
     boolean isAttached() {
-        return !streams.isEmpty() && lost == null && !timedOut && !draining;
+        return phase == Phase.LIVE && hasStream();
+    }
+
+    private boolean hasStream() {
+        return !streams.isEmpty() && lost == null;
     }
 }

@@ -59,7 +59,7 @@ final class FencingTest {
         long old = harness.stream(1);
         harness.reattach(1);
         assertFalse(harness.killStream(1, old));
-        assertFalse(harness.state.hasExpired(harness.nowMs));
+        assertFalse(harness.state.checkLiveness(harness.nowMs));
     }
 
     @Test
@@ -67,7 +67,7 @@ final class FencingTest {
         long kept = harness.stream(1);
         harness.reattach(1);
         assertFalse(harness.killStream(1, harness.stream(1)));
-        assertFalse(harness.state.hasExpired(harness.nowMs));
+        assertFalse(harness.state.checkLiveness(harness.nowMs));
         assertFalse(harness.heartbeatOn(1, kept).fenced());
         assertTrue(harness.killStream(1, kept));
         assertEquals(Set.of(1), harness.run(ControllerState.fenceExpired()));
@@ -104,7 +104,7 @@ final class FencingTest {
     @Test
     void theEndOfAStreamAloneFencesNobodyButAGoodbyeDoes() {
         assertTrue(harness.state.sessions().detach(1, harness.stream(1), false));
-        assertFalse(harness.state.hasExpired(harness.nowMs));
+        assertFalse(harness.state.checkLiveness(harness.nowMs));
         harness.state.sessions().detach(2, harness.stream(2), true);
         assertEquals(Set.of(2), harness.run(ControllerState.fenceExpired()));
     }
@@ -112,10 +112,10 @@ final class FencingTest {
     @Test
     void theTimeWithoutAnyResponsiveBrokerCountsAgainstNone() {
         advanceWithHeartbeats(60_000);
-        assertFalse(harness.state.hasExpired(harness.nowMs));
+        assertFalse(harness.state.checkLiveness(harness.nowMs));
         harness.heartbeat(2);
         advanceWithHeartbeats(8_900, 2);
-        assertFalse(harness.state.hasExpired(harness.nowMs));
+        assertFalse(harness.state.checkLiveness(harness.nowMs));
         advanceWithHeartbeats(100, 2);
         assertEquals(Set.of(1, 3), harness.run(ControllerState.fenceExpired()));
         assertFalse(harness.broker(2).fenced());
@@ -128,13 +128,13 @@ final class FencingTest {
         assertEquals(Set.of(1), harness.run(ControllerState.fenceExpired()));
         assertEquals(2, harness.partition("t").leader());
         assertEquals(List.of(2, 3), harness.partition("t").isr());
-        assertFalse(harness.state.hasExpired(harness.nowMs));
+        assertFalse(harness.state.checkLiveness(harness.nowMs));
     }
 
     @Test
     void manyUnresponsiveBrokersGetTheFullSessionTimeout() {
         advanceWithHeartbeats(8_900, 2);
-        assertFalse(harness.state.hasExpired(harness.nowMs));
+        assertFalse(harness.state.checkLiveness(harness.nowMs));
         advanceWithHeartbeats(100, 2);
         assertEquals(Set.of(1, 3), harness.run(ControllerState.fenceExpired()));
     }
@@ -145,9 +145,9 @@ final class FencingTest {
         harness.nowMs += 5_000;
         harness.heartbeat(2);
         harness.heartbeat(3);
-        assertFalse(harness.state.hasExpired(harness.nowMs), "broker 1 may have sent a heartbeat during the pause");
+        assertFalse(harness.state.checkLiveness(harness.nowMs), "broker 1 may have sent a heartbeat during the pause");
         advanceWithHeartbeats(1_400, 2, 3);
-        assertFalse(harness.state.hasExpired(harness.nowMs));
+        assertFalse(harness.state.checkLiveness(harness.nowMs));
         advanceWithHeartbeats(200, 2, 3);
         assertEquals(Set.of(1), harness.run(ControllerState.fenceExpired()));
     }
@@ -159,7 +159,7 @@ final class FencingTest {
         assertTrue(harness.broker(1).fenced());
         assertFalse(harness.heartbeat(1).fenced());
         advanceWithHeartbeats(2_900, 2, 3);
-        assertFalse(harness.state.hasExpired(harness.nowMs), "twice as long");
+        assertFalse(harness.state.checkLiveness(harness.nowMs), "twice as long");
         advanceWithHeartbeats(200, 2, 3);
         assertEquals(Set.of(1), harness.run(ControllerState.fenceExpired()));
         assertFalse(harness.heartbeat(1).fenced());
@@ -198,7 +198,7 @@ final class FencingTest {
                 }
             }
             if (harness.nowMs < end) {
-                harness.state.hasExpired(harness.nowMs);
+                harness.state.checkLiveness(harness.nowMs);
             }
         }
     }
@@ -223,7 +223,7 @@ final class FencingTest {
                 List.of(1, 3),
                 harness.state.unattached().stream().map(b -> b.id()).sorted().toList());
         advanceWithHeartbeats(8_950, 2);
-        assertFalse(harness.state.hasExpired(harness.nowMs));
+        assertFalse(harness.state.checkLiveness(harness.nowMs));
         advanceWithHeartbeats(50, 2);
         harness.run(ControllerState.fenceExpired());
         assertEquals(2, harness.partition("t").leader());

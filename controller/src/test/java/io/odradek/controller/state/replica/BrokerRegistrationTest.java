@@ -81,7 +81,7 @@ final class BrokerRegistrationTest {
         harness.nowMs += 8_000;
         harness.heartbeat(1);
         harness.nowMs += 8_000;
-        assertFalse(harness.state.hasExpired(harness.nowMs));
+        assertFalse(harness.state.checkLiveness(harness.nowMs));
     }
 
     @Test
@@ -100,7 +100,7 @@ final class BrokerRegistrationTest {
         harness.takeover();
         harness.reattach(1);
         harness.state.sessions().detach(1, harness.stream(1), false);
-        assertFalse(harness.state.hasExpired(harness.nowMs));
+        assertFalse(harness.state.checkLiveness(harness.nowMs));
 
         harness.reattach(1);
         assertFalse(harness.heartbeat(1).fenced());

@@ -117,7 +117,7 @@ final class GradualFencingTest {
         assertEquals(SLICE + 1, confirmAndStep());
         assertTrue(harness.broker(1).fenced());
         assertEquals(100, movedOf("idle").size() + movedOf("busy").size());
-        assertFalse(harness.state.hasExpired(harness.nowMs));
+        assertFalse(harness.state.checkLiveness(harness.nowMs));
     }
 
     @Test
@@ -178,7 +178,7 @@ final class GradualFencingTest {
         assertEquals(PartitionImage.NO_LEADER, harness.partition("single").leader());
 
         assertFalse(harness.heartbeat(1).fenced());
-        assertFalse(harness.state.hasExpired(harness.nowMs));
+        assertFalse(harness.state.checkLiveness(harness.nowMs));
         assertTrue(harness.state.electionsDue());
         harness.run(ControllerState.electMissingLeaders());
         assertEquals(1, harness.partition("single").leader());
@@ -205,7 +205,7 @@ final class GradualFencingTest {
     private void keepAlive(long durationMs, int... brokers) {
         for (long elapsedMs = 0; elapsedMs < durationMs; elapsedMs += 300) {
             harness.nowMs += 300;
-            harness.state.hasExpired(harness.nowMs);
+            harness.state.checkLiveness(harness.nowMs);
             IntStream.of(brokers).forEach(harness::heartbeat);
         }
     }

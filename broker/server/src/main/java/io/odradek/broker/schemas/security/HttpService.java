@@ -8,7 +8,7 @@ import java.util.Locale;
 /** The HTTP listeners that authenticate the users of a Kafka listener. */
 public enum HttpService {
     REGISTRY(SchemaKeys.REGISTRY, "schema registry", "odradek-schema-registry"),
-    PROXY(SchemaKeys.PROXY, "REST proxy", ProxyMetadataHandler.CLIENT_ID),
+    PROXY(SchemaKeys.PROXY, "REST proxy", "odradek-rest-proxy"),
     CATALOG(SchemaKeys.CATALOG, "Iceberg catalog", "odradek-iceberg-catalog");
 
     @SuppressWarnings("ImmutableEnumChecker") // Keys never change.

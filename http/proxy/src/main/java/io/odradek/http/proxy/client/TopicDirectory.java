@@ -34,14 +34,8 @@ public final class TopicDirectory implements AutoCloseable {
             CommonClientConfigs.DEFAULT_API_TIMEOUT_MS_CONFIG,
             (int) TIMEOUT.toMillis());
 
-    /** A broker creates no topic for the proxy's usual client id. */
     private static final Map<String, Object> CREATOR_SETTINGS = Map.of(
-            CommonClientConfigs.CLIENT_ID_CONFIG,
-            "odradek-rest-proxy-topic-creation",
-            ConsumerConfig.ALLOW_AUTO_CREATE_TOPICS_CONFIG,
-            true,
-            ConsumerConfig.GROUP_PROTOCOL_CONFIG,
-            "classic");
+            ConsumerConfig.ALLOW_AUTO_CREATE_TOPICS_CONFIG, true, ConsumerConfig.GROUP_PROTOCOL_CONFIG, "classic");
 
     /** A call of the admin client, which waits for its results with {@link KafkaErrors#await}. */
     @FunctionalInterface
