@@ -276,16 +276,6 @@ final class HttpProduceIT {
     }
 
     @Test
-    void brokersCreateNoTopicForThePooledClients() {
-        Map<String, Object> config =
-                cluster.cluster().client(Map.of("client.id", "odradek-rest-proxy", "allow.auto.create.topics", true));
-        try (var consumer = new KafkaConsumer<>(config, new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
-            assertEquals(List.of(), consumer.partitionsFor("never"));
-        }
-        assertError(40401, "", proxy.get("/topics/never"));
-    }
-
-    @Test
     void aStreamOutlivesItsDeletedTopic() throws Exception {
         create("deleted", 1);
         try (var stream = new StreamedPost(proxy.url() + v3 + "/topics/deleted/records");

@@ -22,6 +22,7 @@ import io.odradek.wire.control.inventory.StoredReplica;
 import io.odradek.wire.control.metadata.MetadataBatch;
 import io.odradek.wire.control.metadata.MetadataRecord;
 import io.odradek.wire.offline.OfflineController;
+import io.odradek.wire.upgrade.StoredRecords;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.ByteBuffer;
@@ -192,7 +193,7 @@ public final class NodeTransfer {
         } else if (cluster.described.isEmpty()) {
             StoredMetadata newest = all.newest(findings);
             referenced.addAll(newest.getVotersList());
-            records = newest.getRecordsList();
+            records = StoredRecords.read(newest.getRecordsList());
         } else {
             throw new CommandException(
                     "This cluster keeps its metadata in a KRaft log, not in ZooKeeper: omit --described.");
