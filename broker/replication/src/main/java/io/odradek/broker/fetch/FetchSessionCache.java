@@ -203,8 +203,9 @@ public final class FetchSessionCache {
     /**
      * The event loop that owns the request's session.
      *
-     * <p>A follower names the loop for its new session. A consumer's goes to the loop of its first partition, if that loop has all its partitions. Otherwise it stays here, with its connection: it needs
-     * other loops anyway, and the groups that read one topic should not all crowd onto the loop of the same partition.
+     * <p>A follower names the loop for its new session. A consumer's goes to the loop of its first partition, if that loop has all its partitions.
+     * Otherwise it stays here, with its connection: it needs other loops anyway, and the groups that read one topic should not all crowd
+     * onto the loop of the same partition.
      */
     public int shardIndexOf(FetchRequest request, boolean follower) {
         if (request.sessionId() > 0 && request.sessionEpoch() > 0) {

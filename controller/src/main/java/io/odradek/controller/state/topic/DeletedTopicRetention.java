@@ -26,8 +26,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Decides which deleted topics are retained, and when they are purged. */
 public final class DeletedTopicRetention {
-    /** With the records before it, a deleted topic must fit into one metadata batch. */
-    private static final int RECORD_BYTES_MAX = 6 << 20;
+    /** With the records before it, a deleted topic must fit into one metadata batch, even where it is stored in base64. */
+    private static final int RECORD_BYTES_MAX = 9 << 19;
 
     /** How long a restored topic's markers and former names are kept: far longer than any transaction. */
     private static final long RESTORED_MS = TimeUnit.DAYS.toMillis(1);

@@ -29,6 +29,7 @@ record MetadataSecrets(Predicate<String> isPublicBrokerConfig) {
             "ClientQuotaRecord.key",
             "ConfigsEntry.key",
             "Acl.value",
+            "MetadataFile.key",
             "TextEntry.value",
             "RemoteLogHeadRecord.manifest",
             "TopicReadersRecord.digest");

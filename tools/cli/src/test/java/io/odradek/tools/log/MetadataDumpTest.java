@@ -7,15 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
-import com.google.protobuf.Message;
 import com.google.protobuf.TextFormat;
 import com.google.protobuf.UnknownFieldSet;
 import io.odradek.log.remote.ManifestRef;
 import io.odradek.wire.control.metadata.Answered;
 import io.odradek.wire.control.metadata.BatchCause;
-import io.odradek.wire.control.metadata.ConfigRecord;
-import io.odradek.wire.control.metadata.DelegationTokenRecord;
-import io.odradek.wire.control.metadata.DeletedTopicRecord;
 import io.odradek.wire.control.metadata.MetadataBatch;
 import io.odradek.wire.control.metadata.MetadataRecord;
 import io.odradek.wire.control.tiering.RemoteLogHeadRecord;
@@ -24,7 +20,6 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
-import java.util.Base64;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -50,10 +45,6 @@ final class MetadataDumpTest {
         assertEquals(
                 "{'type':'%s','version':0,'data':%s}".formatted(type, data).replace('\'', '"'),
                 JSON.payload(record(record)));
-    }
-
-    private static String base64(Message message) {
-        return Base64.getEncoder().encodeToString(message.toByteArray());
     }
 
     private List<String> dump(ByteBuffer batch, boolean bare) {
@@ -139,7 +130,7 @@ final class MetadataDumpTest {
         assertPayload(
                 "CONFIG_RECORD",
                 "{'resourceType':32,'resourceName':'g/1','name':'k','value':null}",
-                "config {resource_type: 4 resource_name: '32/g/1' key: 'k'}");
+                "config {resource_type: 32 resource_name: 'g/1' key: 'k'}");
         assertPayload(
                 "REMOVE_USER_SCRAM_CREDENTIAL_RECORD", "{'name':'u','mechanism':1}", "scram {user: 'u' mechanism: 1}");
         assertTrue(
@@ -149,24 +140,15 @@ final class MetadataDumpTest {
     }
 
     @Test
-    void messagesThatAreStoredAsConfigsAreDecoded() throws Exception {
-        String token = "config {resource_type: 4 resource_name: 'delegation-token/t' key: 'token' %s}";
+    void tokensHaveApachesFormAndADeletedTopicHidesItsPasswords() throws Exception {
         assertPayload(
                 "DELEGATION_TOKEN_RECORD",
                 "{'owner':'User:a','requester':'','renewers':[],'issueTimestamp':0,'maxTimestamp':0,'expirationTimestamp':0,'tokenId':'t'}",
-                token.formatted("value: '%s'"
-                        .formatted(base64(DelegationTokenRecord.newBuilder()
-                                .setOwner("User:a")
-                                .build()))));
-        assertPayload("REMOVE_DELEGATION_TOKEN_RECORD", "{'tokenId':'t'}", token.formatted(""));
-        assertTrue(JSON.payload(record(token.formatted("value: '!'"))).contains("\"value\":\"[hidden]\""));
+                "delegation_token {id: 't' value {owner: 'User:a'}}");
+        assertPayload("REMOVE_DELEGATION_TOKEN_RECORD", "{'tokenId':'t'}", "delegation_token {id: 't'}");
 
-        var deleted = DeletedTopicRecord.newBuilder()
-                .setName("orders")
-                .addConfigs(ConfigRecord.newBuilder().setKey("a.password").setValue("hunter2"));
-        String payload = JSON.payload(
-                record("config {resource_type: 4 resource_name: 'deleted-topic/x' key: 'deleted' value: '%s'}"
-                        .formatted(base64(deleted.build()))));
+        String payload = JSON.payload(record(
+                "deleted_topic {deletion {value {name: 'orders' configs {key: 'a.password' value: 'hunter2'}}}}"));
         assertTrue(payload.contains("\"value\":{\"name\":\"orders\"") && !payload.contains("hunter2"), payload);
     }
 

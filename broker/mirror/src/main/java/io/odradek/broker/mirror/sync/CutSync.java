@@ -192,8 +192,8 @@ final class CutSync {
             }
         });
         addMissingTopics(cut, changed);
-        boolean separable = cut.cut().hasHistory();
-        groups = CutGroups.of(changed.values(), separable ? cut.cut().getHistory() : null);
+        groups = CutGroups.of(
+                changed.values(), cut.cut().hasHistory() ? cut.cut().getHistory() : null);
         // An earlier cut can still arrive while the source is unavailable, but not once the copy has stopped.
         pending.removeIf(earlier -> earlier.members.keySet().stream()
                 .anyMatch(name -> !ready.containsKey(name)
