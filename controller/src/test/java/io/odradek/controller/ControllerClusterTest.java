@@ -25,7 +25,7 @@ import io.odradek.wire.control.ForwardRequest;
 import io.odradek.wire.control.ForwardResponse;
 import io.odradek.wire.control.IsrMember;
 import io.odradek.wire.control.SessionResponse;
-import io.odradek.wire.control.metadata.MetadataRecord;
+import io.odradek.wire.control.metadatalog.MetadataRecord;
 import io.odradek.wire.message.CreateTopicsRequest;
 import io.odradek.wire.message.CreateTopicsResponse;
 import io.odradek.wire.message.DescribeQuorumRequest;

@@ -10,7 +10,7 @@ import io.odradek.controller.image.event.CauseCode;
 import io.odradek.controller.image.event.MetadataEvents;
 import io.odradek.log.shard.Shard;
 import io.odradek.raft.RaftStatus;
-import io.odradek.wire.control.metadata.MetadataBatch;
+import io.odradek.wire.control.metadatalog.MetadataBatch;
 import io.odradek.wire.offline.RecoveryGeneration;
 import java.util.List;
 import java.util.Map;

@@ -2,7 +2,7 @@ package io.odradek.controller.runtime;
 
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.MetadataHistory;
-import io.odradek.wire.control.metadata.MetadataRecord;
+import io.odradek.wire.control.metadatalog.MetadataRecord;
 import io.odradek.wire.control.raft.RaftEnvelope;
 import io.odradek.wire.offline.RecoveryGeneration;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.odradek.controller.runtime;
 
 import io.odradek.controller.image.ClusterImage;
-import io.odradek.wire.control.metadata.MetadataBatch;
+import io.odradek.wire.control.metadatalog.MetadataBatch;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;

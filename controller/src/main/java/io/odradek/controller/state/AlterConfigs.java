@@ -25,7 +25,7 @@ import io.odradek.controller.state.context.PolicyVerdicts;
 import io.odradek.controller.state.replica.EligibleLeaders;
 import io.odradek.controller.state.topic.RackAssignments;
 import io.odradek.wire.api.ErrorCode;
-import io.odradek.wire.control.metadata.MetadataRecord;
+import io.odradek.wire.control.metadatalog.MetadataRecord;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

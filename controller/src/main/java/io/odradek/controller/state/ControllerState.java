@@ -41,7 +41,7 @@ import io.odradek.controller.state.topic.CreatePartitions;
 import io.odradek.controller.state.topic.CreateTopics;
 import io.odradek.controller.state.topic.DeleteTopics;
 import io.odradek.wire.control.UsageReport;
-import io.odradek.wire.control.metadata.MetadataRecord;
+import io.odradek.wire.control.metadatalog.MetadataRecord;
 import io.odradek.wire.upgrade.RetiredFeatures;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -21,7 +21,7 @@ import io.odradek.controller.state.replica.BrokerHeartbeat;
 import io.odradek.controller.state.replica.BrokerRegistration;
 import io.odradek.controller.state.topic.CreateTopics;
 import io.odradek.wire.api.ErrorCode;
-import io.odradek.wire.control.metadata.MetadataBatch;
+import io.odradek.wire.control.metadatalog.MetadataBatch;
 import io.odradek.wire.upgrade.ReleaseLevels;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -27,7 +27,7 @@ import io.odradek.controller.state.replica.BrokerRegistration;
 import io.odradek.controller.state.topic.CreateTopics;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.control.metadata.BatchCause;
-import io.odradek.wire.control.metadata.MetadataRecord;
+import io.odradek.wire.control.metadatalog.MetadataRecord;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;

@@ -23,7 +23,7 @@ import io.odradek.testing.VirtualTime;
 import io.odradek.wire.control.MetadataUpdate;
 import io.odradek.wire.control.ReplicaReport;
 import io.odradek.wire.control.SessionRequest;
-import io.odradek.wire.control.metadata.MetadataRecord;
+import io.odradek.wire.control.metadatalog.MetadataRecord;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;

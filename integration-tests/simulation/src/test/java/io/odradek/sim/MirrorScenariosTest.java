@@ -19,7 +19,7 @@ import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.api.MirrorAction;
 import io.odradek.wire.api.MirrorState;
 import io.odradek.wire.codec.Response;
-import io.odradek.wire.control.metadata.MetadataRecord;
+import io.odradek.wire.control.metadatalog.MetadataRecord;
 import io.odradek.wire.message.ApiVersionsResponse;
 import io.odradek.wire.message.CreateAclsRequest;
 import io.odradek.wire.message.CreateAclsResponse;

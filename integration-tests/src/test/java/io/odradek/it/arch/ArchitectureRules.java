@@ -34,7 +34,7 @@ record ArchitectureRules(String root) {
     static final Map<String, List<String>> ALLOWED_DEPENDENCIES = Map.ofEntries(
             Map.entry("common", List.of("log.io", "log.shard")),
             Map.entry("log", List.of("common")),
-            Map.entry("wire", List.of()),
+            Map.entry("wire", List.of("common")),
             Map.entry("raft", List.of("log", "common")),
             Map.entry("config", List.of("wire", "log.io", "common")),
             Map.entry("controller", List.of("raft", "wire", "log", "config", "common")),

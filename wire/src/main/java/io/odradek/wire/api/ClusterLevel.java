@@ -1,6 +1,6 @@
 package io.odradek.wire.api;
 
-import io.odradek.wire.control.metadata.MetadataRecord;
+import io.odradek.wire.control.metadatalog.MetadataRecord;
 import java.util.List;
 
 /**

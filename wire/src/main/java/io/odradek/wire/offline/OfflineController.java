@@ -2,7 +2,7 @@ package io.odradek.wire.offline;
 
 import io.odradek.wire.control.inventory.StoredMetadata;
 import io.odradek.wire.control.metadata.ConfigRecord;
-import io.odradek.wire.control.metadata.MetadataRecord;
+import io.odradek.wire.control.metadatalog.MetadataRecord;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

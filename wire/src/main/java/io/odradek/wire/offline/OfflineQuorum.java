@@ -1,6 +1,6 @@
 package io.odradek.wire.offline;
 
-import io.odradek.wire.control.metadata.MetadataRecord;
+import io.odradek.wire.control.metadatalog.MetadataRecord;
 import io.odradek.wire.control.recovery.OmittedSecret;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package io.odradek.wire.upgrade;
 
 import io.odradek.wire.api.ClusterLevel;
 import io.odradek.wire.control.metadata.FeatureRecord;
-import io.odradek.wire.control.metadata.MetadataRecord;
+import io.odradek.wire.control.metadatalog.MetadataRecord;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

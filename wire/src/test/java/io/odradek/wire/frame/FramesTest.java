@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.wire.api.ApiKey;
-import io.odradek.wire.api.BrokerTokens;
 import io.odradek.wire.codec.ByteRecords;
 import io.odradek.wire.codec.MalformedMessageException;
 import io.odradek.wire.codec.RecordData;

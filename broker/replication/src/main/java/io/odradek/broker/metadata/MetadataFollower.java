@@ -12,7 +12,7 @@ import io.odradek.wire.control.Change;
 import io.odradek.wire.control.MetadataRequest;
 import io.odradek.wire.control.MetadataUpdate;
 import io.odradek.wire.control.SnapshotPart;
-import io.odradek.wire.control.metadata.MetadataRecord;
+import io.odradek.wire.control.metadatalog.MetadataRecord;
 import io.odradek.wire.upgrade.ReleaseLevels;
 import io.odradek.wire.upgrade.StoredRecords;
 import java.util.List;

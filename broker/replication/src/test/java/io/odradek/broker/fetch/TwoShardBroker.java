@@ -35,7 +35,7 @@ import io.odradek.log.batch.ProducerReset;
 import io.odradek.log.io.SimDisk;
 import io.odradek.log.partition.LogException;
 import io.odradek.wire.api.ErrorCode;
-import io.odradek.wire.control.metadata.MetadataRecord;
+import io.odradek.wire.control.metadatalog.MetadataRecord;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;

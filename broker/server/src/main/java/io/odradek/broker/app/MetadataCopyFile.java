@@ -8,7 +8,7 @@ import io.odradek.controller.image.secret.SecretRecords;
 import io.odradek.log.dir.RecoveryFiles;
 import io.odradek.log.io.Disk;
 import io.odradek.log.io.DiskFile;
-import io.odradek.wire.control.metadata.MetadataRecord;
+import io.odradek.wire.control.metadatalog.MetadataRecord;
 import io.odradek.wire.control.recovery.MetadataCopy;
 import io.odradek.wire.upgrade.StoredRecords;
 import java.io.IOException;

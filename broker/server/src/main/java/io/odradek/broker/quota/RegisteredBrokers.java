@@ -2,7 +2,7 @@ package io.odradek.broker.quota;
 
 import io.odradek.controller.image.BrokerImage;
 import io.odradek.controller.image.ClusterImage;
-import io.odradek.wire.api.BrokerTokens;
+import io.odradek.wire.frame.BrokerTokens;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;

@@ -25,7 +25,7 @@ import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.codec.Request;
 import io.odradek.wire.codec.Response;
 import io.odradek.wire.codec.WireReader;
-import io.odradek.wire.control.metadata.MetadataRecord;
+import io.odradek.wire.control.metadatalog.MetadataRecord;
 import io.odradek.wire.message.CreateTopicsRequest;
 import io.odradek.wire.message.StreamsGroupDescribeRequest;
 import io.odradek.wire.message.StreamsGroupDescribeResponse;

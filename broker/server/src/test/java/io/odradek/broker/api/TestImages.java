@@ -8,7 +8,7 @@ import io.odradek.controller.image.ImageRecords;
 import io.odradek.controller.image.PartitionImage;
 import io.odradek.controller.image.TopicImage;
 import io.odradek.wire.control.metadata.ClusterRecord;
-import io.odradek.wire.control.metadata.MetadataRecord;
+import io.odradek.wire.control.metadatalog.MetadataRecord;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;

@@ -3,7 +3,7 @@ package io.odradek.controller.image;
 import io.odradek.controller.image.mirror.MirrorImage;
 import io.odradek.controller.image.table.TableImage;
 import io.odradek.wire.api.ClusterLevel;
-import io.odradek.wire.control.metadata.MetadataRecord;
+import io.odradek.wire.control.metadatalog.MetadataRecord;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;

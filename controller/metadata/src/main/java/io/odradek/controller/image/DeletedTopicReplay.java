@@ -2,11 +2,11 @@ package io.odradek.controller.image;
 
 import io.odradek.wire.control.metadata.DeferredMarker;
 import io.odradek.wire.control.metadata.DeferredMarkersRecord;
-import io.odradek.wire.control.metadata.DeletedTopicDefaultEntry;
-import io.odradek.wire.control.metadata.DeletedTopicEntry;
 import io.odradek.wire.control.metadata.DeletedTopicRecord;
-import io.odradek.wire.control.metadata.NumberEntry;
 import io.odradek.wire.control.metadata.RetainedReplicasRecord;
+import io.odradek.wire.control.metadatalog.DeletedTopicDefaultEntry;
+import io.odradek.wire.control.metadatalog.DeletedTopicEntry;
+import io.odradek.wire.control.metadatalog.NumberEntry;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

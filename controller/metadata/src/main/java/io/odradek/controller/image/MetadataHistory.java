@@ -1,7 +1,7 @@
 package io.odradek.controller.image;
 
-import io.odradek.wire.control.metadata.MetadataRecord;
-import io.odradek.wire.control.metadata.TextEntry;
+import io.odradek.wire.control.metadatalog.MetadataRecord;
+import io.odradek.wire.control.metadatalog.TextEntry;
 import io.odradek.wire.offline.RecoveryGeneration;
 import java.util.List;
 import java.util.UUID;

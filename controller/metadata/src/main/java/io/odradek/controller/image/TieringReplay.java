@@ -5,7 +5,7 @@ import io.odradek.controller.image.tiering.PurgeTask;
 import io.odradek.controller.image.tiering.RemoteLogHead;
 import io.odradek.controller.image.tiering.RemoteLogId;
 import io.odradek.controller.image.tiering.StoreVerification;
-import io.odradek.wire.control.metadata.TieringEntry;
+import io.odradek.wire.control.metadatalog.TieringEntry;
 import io.odradek.wire.control.tiering.BackupAttempt;
 import io.odradek.wire.control.tiering.PurgeTaskRecord;
 import io.odradek.wire.control.tiering.StoreVerificationRecord;

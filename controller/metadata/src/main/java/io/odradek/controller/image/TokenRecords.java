@@ -1,8 +1,8 @@
 package io.odradek.controller.image;
 
-import io.odradek.wire.control.metadata.DelegationTokenEntry;
 import io.odradek.wire.control.metadata.DelegationTokenRecord;
-import io.odradek.wire.control.metadata.MetadataRecord;
+import io.odradek.wire.control.metadatalog.DelegationTokenEntry;
+import io.odradek.wire.control.metadatalog.MetadataRecord;
 
 /** Encodes delegation tokens in the metadata log. */
 public final class TokenRecords {

@@ -8,7 +8,7 @@ import io.odradek.controller.image.secret.TokenSecret;
 import io.odradek.controller.state.context.CommandContext;
 import io.odradek.controller.state.context.Decision;
 import io.odradek.wire.api.ErrorCode;
-import io.odradek.wire.control.metadata.MetadataRecord;
+import io.odradek.wire.control.metadatalog.MetadataRecord;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

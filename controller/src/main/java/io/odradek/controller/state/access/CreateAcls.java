@@ -10,7 +10,7 @@ import io.odradek.controller.state.context.Decision;
 import io.odradek.controller.state.context.ItemRejectedException;
 import io.odradek.wire.api.CidrBlock;
 import io.odradek.wire.api.ErrorCode;
-import io.odradek.wire.control.metadata.MetadataRecord;
+import io.odradek.wire.control.metadatalog.MetadataRecord;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

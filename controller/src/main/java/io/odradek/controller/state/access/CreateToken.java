@@ -7,7 +7,7 @@ import io.odradek.controller.image.TokenRecords;
 import io.odradek.controller.state.context.CommandContext;
 import io.odradek.controller.state.context.Decision;
 import io.odradek.wire.api.ErrorCode;
-import io.odradek.wire.control.metadata.MetadataRecord;
+import io.odradek.wire.control.metadatalog.MetadataRecord;
 import java.util.List;
 import java.util.UUID;
 import java.util.random.RandomGenerator;

@@ -7,7 +7,7 @@ import io.odradek.controller.state.context.ApiError;
 import io.odradek.controller.state.context.CommandContext;
 import io.odradek.controller.state.context.Decision;
 import io.odradek.wire.api.ErrorCode;
-import io.odradek.wire.control.metadata.MetadataRecord;
+import io.odradek.wire.control.metadatalog.MetadataRecord;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

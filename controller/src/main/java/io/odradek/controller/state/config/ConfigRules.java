@@ -23,7 +23,7 @@ import io.odradek.controller.image.SchemasTopic;
 import io.odradek.controller.state.context.CommandContext;
 import io.odradek.controller.state.context.ItemRejectedException;
 import io.odradek.wire.api.ErrorCode;
-import io.odradek.wire.control.metadata.MetadataRecord;
+import io.odradek.wire.control.metadatalog.MetadataRecord;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -7,7 +7,7 @@ import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.ConfigResource;
 import io.odradek.controller.image.ImageRecords;
 import io.odradek.controller.state.context.ItemRejectedException;
-import io.odradek.wire.control.metadata.MetadataRecord;
+import io.odradek.wire.control.metadatalog.MetadataRecord;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

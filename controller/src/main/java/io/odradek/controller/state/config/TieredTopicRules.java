@@ -17,7 +17,7 @@ import io.odradek.controller.state.context.ControllerSettings;
 import io.odradek.controller.state.context.DraftBatch;
 import io.odradek.controller.state.context.EffectiveConfigs;
 import io.odradek.controller.state.context.ItemRejectedException;
-import io.odradek.wire.control.metadata.MetadataRecord;
+import io.odradek.wire.control.metadatalog.MetadataRecord;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

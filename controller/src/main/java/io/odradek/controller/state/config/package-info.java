@@ -1,7 +1,4 @@
-/**
- * Which configs and feature levels may be set. A feature that an earlier release would ignore is refused while such a
- * node is registered, and keeps it from registering afterwards. Begin with {@link ConfigRules}.
- */
+/** Which configs and feature levels may be set. */
 @NullMarked
 package io.odradek.controller.state.config;
 

@@ -3,7 +3,7 @@ package io.odradek.controller.state.context;
 import io.odradek.controller.image.event.BatchCauses;
 import io.odradek.controller.image.event.Cause;
 import io.odradek.controller.image.event.CauseCode;
-import io.odradek.wire.control.metadata.MetadataRecord;
+import io.odradek.wire.control.metadatalog.MetadataRecord;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;

@@ -2,7 +2,7 @@ package io.odradek.controller.state.context;
 
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.ImageBuilder;
-import io.odradek.wire.control.metadata.MetadataRecord;
+import io.odradek.wire.control.metadatalog.MetadataRecord;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,6 +1,6 @@
 package io.odradek.controller.state.context;
 
-import io.odradek.wire.control.metadata.MetadataRecord;
+import io.odradek.wire.control.metadatalog.MetadataRecord;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -6,7 +6,7 @@ import io.odradek.controller.image.Uuids;
 import io.odradek.controller.image.mirror.MirrorTopic;
 import io.odradek.controller.image.tiering.RemoteLogHead;
 import io.odradek.controller.state.replica.MirrorEdits;
-import io.odradek.wire.control.metadata.MetadataRecord;
+import io.odradek.wire.control.metadatalog.MetadataRecord;
 import io.odradek.wire.control.mirror.LogBound;
 import io.odradek.wire.control.mirror.MirrorFailure;
 import io.odradek.wire.control.mirror.MirrorPartitionRecord;

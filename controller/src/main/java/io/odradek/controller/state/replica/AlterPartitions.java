@@ -12,7 +12,7 @@ import io.odradek.controller.state.context.DraftBatch;
 import io.odradek.controller.state.context.ItemRejectedException;
 import io.odradek.controller.state.topic.Reassignments;
 import io.odradek.wire.api.ErrorCode;
-import io.odradek.wire.control.metadata.MetadataRecord;
+import io.odradek.wire.control.metadatalog.MetadataRecord;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -13,7 +13,7 @@ import io.odradek.controller.state.context.CommandContext;
 import io.odradek.controller.state.context.Decision;
 import io.odradek.controller.state.context.ItemRejectedException;
 import io.odradek.wire.api.ErrorCode;
-import io.odradek.wire.control.metadata.MetadataRecord;
+import io.odradek.wire.control.metadatalog.MetadataRecord;
 import io.odradek.wire.upgrade.ReleaseLevels;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -13,7 +13,7 @@ import io.odradek.controller.state.topic.DeletedTopicRetention;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.control.metadata.DeferredMarker;
 import io.odradek.wire.control.metadata.DeletedTopicReport;
-import io.odradek.wire.control.metadata.MetadataRecord;
+import io.odradek.wire.control.metadatalog.MetadataRecord;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

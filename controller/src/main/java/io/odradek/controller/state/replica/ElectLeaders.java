@@ -12,7 +12,7 @@ import io.odradek.controller.state.context.ItemRejectedException;
 import io.odradek.controller.state.context.MetadataBatchBuilder;
 import io.odradek.controller.state.context.TopicPartition;
 import io.odradek.wire.api.ErrorCode;
-import io.odradek.wire.control.metadata.MetadataRecord;
+import io.odradek.wire.control.metadatalog.MetadataRecord;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

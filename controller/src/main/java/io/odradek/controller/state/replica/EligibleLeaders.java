@@ -7,7 +7,7 @@ import io.odradek.controller.state.context.CommandContext;
 import io.odradek.controller.state.context.EffectiveConfigs;
 import io.odradek.controller.state.context.ReplicationRules;
 import io.odradek.controller.state.context.TopicPartition;
-import io.odradek.wire.control.metadata.MetadataRecord;
+import io.odradek.wire.control.metadatalog.MetadataRecord;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

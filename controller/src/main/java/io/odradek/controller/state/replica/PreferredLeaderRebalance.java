@@ -8,7 +8,7 @@ import io.odradek.controller.state.context.Decision;
 import io.odradek.controller.state.context.PartitionIndex;
 import io.odradek.controller.state.context.TopicPartition;
 import io.odradek.controller.state.replica.PartitionEdit.Election;
-import io.odradek.wire.control.metadata.MetadataRecord;
+import io.odradek.wire.control.metadatalog.MetadataRecord;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;

@@ -15,7 +15,7 @@ import io.odradek.controller.state.context.EffectiveConfigs;
 import io.odradek.controller.state.context.TopicPartition;
 import io.odradek.controller.state.replica.PartitionEdit.Election;
 import io.odradek.controller.state.topic.Reassignments;
-import io.odradek.wire.control.metadata.MetadataRecord;
+import io.odradek.wire.control.metadatalog.MetadataRecord;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

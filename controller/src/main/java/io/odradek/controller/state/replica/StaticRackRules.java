@@ -12,7 +12,7 @@ import io.odradek.controller.state.context.Decision;
 import io.odradek.controller.state.context.DraftBatch;
 import io.odradek.controller.state.topic.RackAssignments;
 import io.odradek.wire.api.ErrorCode;
-import io.odradek.wire.control.metadata.MetadataRecord;
+import io.odradek.wire.control.metadatalog.MetadataRecord;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -12,7 +12,7 @@ import io.odradek.controller.state.context.ItemRejectedException;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.control.AlterTieringRequest;
 import io.odradek.wire.control.AlterTieringResponse;
-import io.odradek.wire.control.metadata.MetadataRecord;
+import io.odradek.wire.control.metadatalog.MetadataRecord;
 import io.odradek.wire.control.tiering.TieringOperation;
 import io.odradek.wire.control.tiering.TieringResult;
 import java.util.List;

@@ -7,7 +7,7 @@ import io.odradek.controller.image.PartitionImage;
 import io.odradek.controller.image.TieringRecords;
 import io.odradek.controller.state.context.ItemRejectedException;
 import io.odradek.wire.api.ErrorCode;
-import io.odradek.wire.control.metadata.MetadataRecord;
+import io.odradek.wire.control.metadatalog.MetadataRecord;
 import io.odradek.wire.control.tiering.BackupAttempt;
 import io.odradek.wire.control.tiering.BackupPhase;
 import io.odradek.wire.control.tiering.BeginBackup;

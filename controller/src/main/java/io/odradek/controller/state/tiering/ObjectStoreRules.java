@@ -10,7 +10,7 @@ import io.odradek.controller.image.tiering.PurgeTask;
 import io.odradek.controller.image.tiering.StoreVerification;
 import io.odradek.controller.state.context.ItemRejectedException;
 import io.odradek.wire.api.ErrorCode;
-import io.odradek.wire.control.metadata.MetadataRecord;
+import io.odradek.wire.control.metadatalog.MetadataRecord;
 import io.odradek.wire.control.tiering.CompletePurge;
 import io.odradek.wire.control.tiering.PinBackup;
 import io.odradek.wire.control.tiering.ProposeStoreId;

@@ -18,7 +18,7 @@ import io.odradek.controller.state.config.TieredTopicRules;
 import io.odradek.controller.state.context.ItemRejectedException;
 import io.odradek.log.remote.ManifestRef;
 import io.odradek.wire.api.ErrorCode;
-import io.odradek.wire.control.metadata.MetadataRecord;
+import io.odradek.wire.control.metadatalog.MetadataRecord;
 import io.odradek.wire.control.tiering.ActivateRemoteLog;
 import io.odradek.wire.control.tiering.AdvanceRemoteStart;
 import io.odradek.wire.control.tiering.CommitManifest;

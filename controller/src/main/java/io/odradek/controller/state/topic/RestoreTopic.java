@@ -16,7 +16,7 @@ import io.odradek.controller.state.context.CommandContext;
 import io.odradek.controller.state.context.ItemRejectedException;
 import io.odradek.controller.state.context.PolicyVerdicts;
 import io.odradek.wire.api.ErrorCode;
-import io.odradek.wire.control.metadata.MetadataRecord;
+import io.odradek.wire.control.metadatalog.MetadataRecord;
 import io.odradek.wire.plugin.PolicyPlugin;
 import java.util.ArrayList;
 import java.util.List;

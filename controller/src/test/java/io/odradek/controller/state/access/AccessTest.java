@@ -21,7 +21,7 @@ import io.odradek.controller.state.config.UpdateFeatures.Direction;
 import io.odradek.controller.state.context.ApiError;
 import io.odradek.controller.state.context.ControllerSettings;
 import io.odradek.wire.api.ErrorCode;
-import io.odradek.wire.control.metadata.MetadataRecord;
+import io.odradek.wire.control.metadatalog.MetadataRecord;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.HashMap;

@@ -32,7 +32,7 @@ import io.odradek.log.partition.LogCondition;
 import io.odradek.wire.control.Demotion;
 import io.odradek.wire.control.HealthReport;
 import io.odradek.wire.control.metadata.BatchCause;
-import io.odradek.wire.control.metadata.MetadataRecord;
+import io.odradek.wire.control.metadatalog.MetadataRecord;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

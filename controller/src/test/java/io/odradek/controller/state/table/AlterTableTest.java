@@ -18,7 +18,7 @@ import io.odradek.controller.state.context.Decision;
 import io.odradek.controller.state.topic.DeleteTopics;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.api.TableAction;
-import io.odradek.wire.control.metadata.MetadataRecord;
+import io.odradek.wire.control.metadatalog.MetadataRecord;
 import io.odradek.wire.control.tables.TableRecord;
 import io.odradek.wire.message.AlterTableRequest;
 import io.odradek.wire.upgrade.ReleaseLevels;

@@ -39,7 +39,7 @@ import io.odradek.controller.state.topic.DeletedTopicRetention;
 import io.odradek.log.partition.LogCondition;
 import io.odradek.log.remote.ManifestRef;
 import io.odradek.wire.api.ErrorCode;
-import io.odradek.wire.control.metadata.MetadataRecord;
+import io.odradek.wire.control.metadatalog.MetadataRecord;
 import io.odradek.wire.control.tiering.CommitManifest;
 import java.util.Collections;
 import java.util.List;

@@ -24,7 +24,7 @@ import io.odradek.wire.control.backup.BackupIndex;
 import io.odradek.wire.control.backup.BackupPart;
 import io.odradek.wire.control.backup.BackupPartition;
 import io.odradek.wire.control.backup.SchemaRecords;
-import io.odradek.wire.control.metadata.MetadataRecord;
+import io.odradek.wire.control.metadatalog.MetadataRecord;
 import io.odradek.wire.coordinator.CoordinatorRecord;
 import io.odradek.wire.coordinator.OffsetCommitKey;
 import io.odradek.wire.coordinator.OffsetCommitValue;

@@ -17,7 +17,7 @@ import io.odradek.tools.transfer.NodeFiles;
 import io.odradek.tools.transfer.plan.MetadataRecordFactory;
 import io.odradek.wire.control.inventory.StoredMetadata;
 import io.odradek.wire.control.metadata.ConfigRecord;
-import io.odradek.wire.control.metadata.MetadataRecord;
+import io.odradek.wire.control.metadatalog.MetadataRecord;
 import io.odradek.wire.control.recovery.MetadataCopy;
 import io.odradek.wire.control.recovery.MetadataSource;
 import io.odradek.wire.control.recovery.RecoveryInventory;

@@ -3,7 +3,7 @@ package io.odradek.tools.recovery;
 import io.odradek.common.text.TerminalText;
 import io.odradek.tools.recovery.plan.RecoveryPlan;
 import io.odradek.tools.transfer.TransferReport;
-import io.odradek.wire.control.metadata.MetadataRecord;
+import io.odradek.wire.control.metadatalog.MetadataRecord;
 import java.io.PrintWriter;
 import java.util.Collection;
 import java.util.List;

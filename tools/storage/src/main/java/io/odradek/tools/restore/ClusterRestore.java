@@ -10,7 +10,7 @@ import io.odradek.tools.cli.CommandException;
 import io.odradek.tools.transfer.DirectoryLocks;
 import io.odradek.wire.backup.BackupKey;
 import io.odradek.wire.control.backup.BackupIndex;
-import io.odradek.wire.control.metadata.MetadataRecord;
+import io.odradek.wire.control.metadatalog.MetadataRecord;
 import io.odradek.wire.offline.OfflineController;
 import io.odradek.wire.offline.OfflineQuorum;
 import java.io.IOException;

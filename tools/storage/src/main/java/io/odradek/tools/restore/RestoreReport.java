@@ -7,7 +7,7 @@ import io.odradek.log.remote.RemoteLogRestore;
 import io.odradek.tools.cli.TablePrinter;
 import io.odradek.wire.backup.BackupKey;
 import io.odradek.wire.control.backup.BackupIndex;
-import io.odradek.wire.control.metadata.MetadataRecord;
+import io.odradek.wire.control.metadatalog.MetadataRecord;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.time.Instant;

@@ -2,8 +2,8 @@ package io.odradek.tools.restore;
 
 import io.odradek.tools.cli.CommandException;
 import io.odradek.wire.control.backup.BackupIndex;
-import io.odradek.wire.control.metadata.MetadataRecord;
 import io.odradek.wire.control.metadata.PartitionRecord;
+import io.odradek.wire.control.metadatalog.MetadataRecord;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;

@@ -6,7 +6,7 @@
  * {@link ShardIoScheduler}, {@link ShardMaintenance} and log compaction.
  *
  * <p>Tombstones and transaction markers wait for every assigned replica. Each replica compacts its own log and reports
- * its progress with its fetches; the leader returns the minimum ({@code CompactionProgress}). {@code
+ * its progress with its fetches; the leader returns the minimum. {@code
  * delete.retention.ms} removes them only below that offset. An offline replica, or one whose cleaner is off, therefore
  * keeps them on all replicas until it catches up or is reassigned. A log that ends below the minimum when it is opened,
  * such as one restored from a backup, is copied again. Every replica stores the minimum (in {@code replica.state}), so

@@ -40,7 +40,7 @@ import io.odradek.log.remote.ObjectWriter;
 import io.odradek.log.remote.ReadMode;
 import io.odradek.log.remote.RemotePartition;
 import io.odradek.log.remote.RemoteProducers;
-import io.odradek.wire.control.metadata.MetadataRecord;
+import io.odradek.wire.control.metadatalog.MetadataRecord;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;

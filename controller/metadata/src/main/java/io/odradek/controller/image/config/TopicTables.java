@@ -6,7 +6,7 @@ import io.odradek.controller.image.ConfigResource;
 import io.odradek.controller.image.TopicImage;
 import io.odradek.controller.image.Uuids;
 import io.odradek.controller.image.table.TableImage;
-import io.odradek.wire.control.metadata.MetadataRecord;
+import io.odradek.wire.control.metadatalog.MetadataRecord;
 import io.odradek.wire.control.tables.TableRecord;
 import java.util.HashMap;
 import java.util.List;

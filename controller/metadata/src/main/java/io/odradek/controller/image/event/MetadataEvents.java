@@ -7,7 +7,7 @@ import io.odradek.common.history.HistorySubject;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.wire.control.metadata.BatchCause;
 import io.odradek.wire.control.metadata.FeatureRecord;
-import io.odradek.wire.control.metadata.MetadataRecord;
+import io.odradek.wire.control.metadatalog.MetadataRecord;
 import java.util.List;
 
 /** Derives the events of one committed metadata batch, in the order of its records. */

@@ -8,7 +8,7 @@ import io.odradek.controller.image.mirror.MirrorImage;
 import io.odradek.controller.image.mirror.MirrorTopic;
 import io.odradek.controller.image.owner.TopicOwners;
 import io.odradek.wire.api.MirrorState;
-import io.odradek.wire.control.metadata.MetadataRecord;
+import io.odradek.wire.control.metadatalog.MetadataRecord;
 import io.odradek.wire.control.mirror.MirrorPartitionRecord;
 import io.odradek.wire.control.mirror.MirrorRecord;
 import io.odradek.wire.control.mirror.MirrorSecrets;

@@ -9,7 +9,7 @@ import io.odradek.controller.image.Uuids;
 import io.odradek.controller.image.tiering.RemoteLogHead;
 import io.odradek.controller.image.tiering.RemoteLogId;
 import io.odradek.controller.image.tiering.StoreVerification;
-import io.odradek.wire.control.metadata.TieringEntry;
+import io.odradek.wire.control.metadatalog.TieringEntry;
 import org.jspecify.annotations.Nullable;
 
 /** Derives the events of tiered storage. Uploads and backups are routine, and have none. */

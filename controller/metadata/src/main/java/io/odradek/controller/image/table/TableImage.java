@@ -1,7 +1,7 @@
 package io.odradek.controller.image.table;
 
-import io.odradek.wire.control.metadata.MetadataRecord;
-import io.odradek.wire.control.metadata.TableEntry;
+import io.odradek.wire.control.metadatalog.MetadataRecord;
+import io.odradek.wire.control.metadatalog.TableEntry;
 import io.odradek.wire.control.tables.TableRecord;
 import java.util.List;
 import java.util.TreeMap;

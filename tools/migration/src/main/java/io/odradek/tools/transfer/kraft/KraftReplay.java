@@ -1,7 +1,7 @@
 package io.odradek.tools.transfer.kraft;
 
 import io.odradek.wire.codec.WireReader;
-import io.odradek.wire.control.metadata.MetadataRecord;
+import io.odradek.wire.control.metadatalog.MetadataRecord;
 import io.odradek.wire.kraft.KraftAbortTransaction;
 import io.odradek.wire.kraft.KraftBeginTransaction;
 import io.odradek.wire.kraft.KraftEndTransaction;

@@ -6,7 +6,7 @@ import io.odradek.log.io.Disk;
 import io.odradek.log.io.DiskFile;
 import io.odradek.wire.codec.Message;
 import io.odradek.wire.codec.WireWriter;
-import io.odradek.wire.control.metadata.MetadataRecord;
+import io.odradek.wire.control.metadatalog.MetadataRecord;
 import io.odradek.wire.message.KRaftVersionRecord;
 import io.odradek.wire.message.SnapshotFooterRecord;
 import io.odradek.wire.message.SnapshotHeaderRecord;

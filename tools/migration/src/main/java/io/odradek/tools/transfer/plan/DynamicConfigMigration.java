@@ -1,7 +1,7 @@
 package io.odradek.tools.transfer.plan;
 
 import io.odradek.wire.control.metadata.ConfigRecord;
-import io.odradek.wire.control.metadata.MetadataRecord;
+import io.odradek.wire.control.metadatalog.MetadataRecord;
 import io.odradek.wire.offline.OfflineController;
 import java.util.ArrayList;
 import java.util.Comparator;

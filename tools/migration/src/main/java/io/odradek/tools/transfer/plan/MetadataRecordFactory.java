@@ -1,12 +1,12 @@
 package io.odradek.tools.transfer.plan;
 
 import io.odradek.wire.control.metadata.ConfigRecord;
-import io.odradek.wire.control.metadata.MetadataRecord;
 import io.odradek.wire.control.metadata.ProducerIdsRecord;
 import io.odradek.wire.control.metadata.QuotaEntityPart;
-import io.odradek.wire.control.metadata.TieringEntry;
 import io.odradek.wire.control.metadata.TopicRecord;
 import io.odradek.wire.control.metadata.Uuid;
+import io.odradek.wire.control.metadatalog.MetadataRecord;
+import io.odradek.wire.control.metadatalog.TieringEntry;
 import java.nio.charset.StandardCharsets;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;

@@ -1,9 +1,9 @@
 package io.odradek.tools.transfer.plan;
 
 import io.odradek.tools.cli.CommandException;
-import io.odradek.wire.control.metadata.MetadataRecord;
-import io.odradek.wire.control.metadata.MirrorEntry;
 import io.odradek.wire.control.metadata.Uuid;
+import io.odradek.wire.control.metadatalog.MetadataRecord;
+import io.odradek.wire.control.metadatalog.MirrorEntry;
 import io.odradek.wire.control.mirror.MirrorPhase;
 import java.util.List;
 import java.util.Set;

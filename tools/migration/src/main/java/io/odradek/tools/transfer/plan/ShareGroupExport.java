@@ -4,7 +4,7 @@ import io.odradek.common.id.KafkaUuid;
 import io.odradek.common.id.ReservedTopics;
 import io.odradek.log.partition.CheckpointFile.Partition;
 import io.odradek.wire.control.inventory.StoredRecord;
-import io.odradek.wire.control.metadata.MetadataRecord;
+import io.odradek.wire.control.metadatalog.MetadataRecord;
 import io.odradek.wire.coordinator.CoordinatorKey;
 import io.odradek.wire.coordinator.CoordinatorRecord;
 import io.odradek.wire.coordinator.ShareGroupStatePartitionMetadataKey;

@@ -2,9 +2,9 @@ package io.odradek.tools.transfer.plan;
 
 import io.odradek.tools.cli.CommandException;
 import io.odradek.wire.control.metadata.ConfigRecord;
-import io.odradek.wire.control.metadata.MetadataRecord;
-import io.odradek.wire.control.metadata.TieringEntry;
 import io.odradek.wire.control.metadata.Uuid;
+import io.odradek.wire.control.metadatalog.MetadataRecord;
+import io.odradek.wire.control.metadatalog.TieringEntry;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

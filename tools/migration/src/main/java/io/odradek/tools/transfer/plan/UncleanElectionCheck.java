@@ -1,8 +1,8 @@
 package io.odradek.tools.transfer.plan;
 
 import io.odradek.wire.control.metadata.ConfigRecord;
-import io.odradek.wire.control.metadata.MetadataRecord;
 import io.odradek.wire.control.metadata.PartitionRecord;
+import io.odradek.wire.control.metadatalog.MetadataRecord;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

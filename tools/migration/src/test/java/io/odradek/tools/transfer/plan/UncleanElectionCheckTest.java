@@ -2,9 +2,9 @@ package io.odradek.tools.transfer.plan;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.odradek.wire.control.metadata.MetadataRecord;
 import io.odradek.wire.control.metadata.PartitionRecord;
 import io.odradek.wire.control.metadata.Uuid;
+import io.odradek.wire.control.metadatalog.MetadataRecord;
 import java.util.List;
 import java.util.Properties;
 import org.junit.jupiter.api.Test;

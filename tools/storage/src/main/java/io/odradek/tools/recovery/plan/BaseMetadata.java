@@ -1,9 +1,9 @@
 package io.odradek.tools.recovery.plan;
 
 import io.odradek.wire.control.metadata.BrokerRegistrationRecord;
-import io.odradek.wire.control.metadata.MetadataRecord;
 import io.odradek.wire.control.metadata.PartitionRecord;
 import io.odradek.wire.control.metadata.Uuid;
+import io.odradek.wire.control.metadatalog.MetadataRecord;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

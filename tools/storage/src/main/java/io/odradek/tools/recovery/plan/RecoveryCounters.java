@@ -1,7 +1,7 @@
 package io.odradek.tools.recovery.plan;
 
 import io.odradek.tools.cli.CommandException;
-import io.odradek.wire.control.metadata.MetadataRecord;
+import io.odradek.wire.control.metadatalog.MetadataRecord;
 import io.odradek.wire.control.recovery.MetadataSource;
 import io.odradek.wire.offline.RecoveryGeneration;
 import java.util.List;

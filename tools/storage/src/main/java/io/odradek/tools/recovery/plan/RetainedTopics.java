@@ -1,11 +1,11 @@
 package io.odradek.tools.recovery.plan;
 
-import io.odradek.wire.control.metadata.DeletedTopicEntry;
 import io.odradek.wire.control.metadata.DeletedTopicRecord;
-import io.odradek.wire.control.metadata.MetadataRecord;
-import io.odradek.wire.control.metadata.NumberEntry;
 import io.odradek.wire.control.metadata.PartitionRecord;
 import io.odradek.wire.control.metadata.Uuid;
+import io.odradek.wire.control.metadatalog.DeletedTopicEntry;
+import io.odradek.wire.control.metadatalog.MetadataRecord;
+import io.odradek.wire.control.metadatalog.NumberEntry;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;

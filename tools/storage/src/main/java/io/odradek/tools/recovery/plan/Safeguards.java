@@ -6,7 +6,7 @@ import io.odradek.tools.transfer.plan.RetentionDefaults;
 import io.odradek.tools.transfer.plan.TransferFindings;
 import io.odradek.wire.control.metadata.AclRecord;
 import io.odradek.wire.control.metadata.ConfigRecord;
-import io.odradek.wire.control.metadata.MetadataRecord;
+import io.odradek.wire.control.metadatalog.MetadataRecord;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

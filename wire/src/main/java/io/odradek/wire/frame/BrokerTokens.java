@@ -1,4 +1,4 @@
-package io.odradek.wire.api;
+package io.odradek.wire.frame;
 
 import io.odradek.wire.message.RequestHeader;
 import java.nio.charset.StandardCharsets;
