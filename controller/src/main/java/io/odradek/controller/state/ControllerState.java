@@ -240,7 +240,7 @@ public final class ControllerState {
 
     /**
      * Like {@link #fenceExpired}, but takes only the next step for brokers with many partitions. Repeat it while {@link
-     * #hasExpired} holds.
+     * #checkLiveness} holds.
      */
     public static Command<SortedSet<Integer>> fenceExpiredGradually() {
         return (state, now, next) -> fence(state.context(now, next), state.gradualFencing::decide);

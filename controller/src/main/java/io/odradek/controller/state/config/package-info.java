@@ -1,4 +1,4 @@
-/** Which configs and feature levels may be set. */
+/** Which configs and feature levels may be set. Begin with {@link ConfigRules}. */
 @NullMarked
 package io.odradek.controller.state.config;
 

@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Decides which deleted topics are retained, and when they are purged. */
@@ -44,10 +45,10 @@ public final class DeletedTopicRetention {
         long retentionMs = Math.max(retentionMsMin, DeletedTopics.retentionMs(image, staticRetentionMs(context)));
         if (retentionMs == 0 || CoordinatorTopics.contains(topic.name())) {
             @Nullable DeletedTopic restored = image.deletedTopics().byId().get(topic.id());
-            List<MetadataRecord> records =
-                    new ArrayList<>(restored == null ? List.of() : List.of(DeletedTopicRecords.remove(restored.id())));
-            records.addAll(onFinalDeletion(context, image, topic.id(), wallMs, false));
-            return records;
+            return Stream.concat(
+                            Stream.ofNullable(restored).map(earlier -> DeletedTopicRecords.remove(earlier.id())),
+                            onFinalDeletion(context, image, topic.id(), wallMs, false).stream())
+                    .toList();
         }
         long expiresMs = wallMs + Math.min(retentionMs, Long.MAX_VALUE - wallMs);
         var readers = new TopicReaders(image, context).toStore(topic.name());

@@ -60,7 +60,6 @@ final class DeletedTopicsTest {
         return cluster;
     }
 
-    /** @param uuidVersion of its incarnation id, by which brokers of releases 1 and 2 are recognized */
     private List<ErrorCode> delete(String... names) {
         var targets = Stream.of(names)
                 .map(name -> new DeleteTopics.Target(name, Uuids.ZERO))

@@ -58,7 +58,6 @@ final class LeaderClient {
         }
     }
 
-    private final MetadataView metadata;
     private final InterBrokerRequestSender appends;
     private final InterBrokerRequestSender ends;
     private final InterBrokerRequestSender fetches;
@@ -66,7 +65,6 @@ final class LeaderClient {
     LeaderClient(Shard loop, PeerTransport peers, MetadataView metadata, String listener) {
         IntFunction<Optional<InterBrokerRequestSender.Address>> addresses =
                 id -> InterBrokerRequestSender.Address.of(metadata.current(), id, listener);
-        this.metadata = metadata;
         appends = new InterBrokerRequestSender(loop, peers, addresses);
         ends = new InterBrokerRequestSender(loop, peers, addresses);
         fetches = new InterBrokerRequestSender(loop, peers, addresses);
