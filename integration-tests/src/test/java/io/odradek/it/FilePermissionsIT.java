@@ -1,6 +1,5 @@
 package io.odradek.it;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
@@ -15,10 +14,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -94,11 +91,7 @@ final class FilePermissionsIT {
     }
 
     private static void assertPasswordIsPrivate(Path data) throws IOException {
-        // The metadata log has it in Base64, at one of three alignments.
-        List<Path> files = IntStream.range(0, 3)
-                .mapToObj(skip -> PASSWORD.substring(skip, skip + 21).getBytes(ISO_8859_1))
-                .flatMap(part -> filesWith(Base64.getEncoder().encodeToString(part), data).stream())
-                .toList();
+        List<Path> files = filesWith(PASSWORD, data);
         assertFalse(files.isEmpty());
         for (Path file : files) {
             assertEquals("rw-------", mode(file), file::toString);
