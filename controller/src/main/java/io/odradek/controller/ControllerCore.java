@@ -131,6 +131,11 @@ public final class ControllerCore {
         return loop.active();
     }
 
+    /** See {@link io.odradek.wire.upgrade.CertificateAdmission}. Call it before {@link #start}. */
+    boolean hadNarrowAdmission() {
+        return loop.admission().wasNarrow();
+    }
+
     /** The quorum leader's node id, or -1 if unknown. Thread-safe. */
     public int leaderId() {
         return loop.leaderId();

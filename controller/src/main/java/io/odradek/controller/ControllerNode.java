@@ -164,7 +164,7 @@ public final class ControllerNode implements AutoCloseable {
             reserve.keepFilled(shard, disk);
             GrpcRaftTransport transport = Objects.requireNonNull(built.get(), "built by open");
             ControlAccess.ListenerContext controllerView = new ControlAccess.ListenerContext(
-                    core::committed, core::leaderId, config.settings().users());
+                    core::committed, core::leaderId, config.settings().users(), core.hadNarrowAdmission());
             LocalController local = new LocalController(
                     config.clusterId(), config.quorum().advertised(), shard, core.raft(), core.service());
             ControlServer server = ControlServer.start(

@@ -1,5 +1,6 @@
 package io.odradek.controller.runtime;
 
+import io.odradek.wire.upgrade.CertificateAdmission;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.odradek.controller.image.BrokerImage;
@@ -61,6 +62,7 @@ public final class ControllerLoop implements StateMachine {
     private final PendingBatches pendingBatches = new PendingBatches();
     private final HistoryGuard history = new HistoryGuard();
     private final PeerLevels peerLevels = new PeerLevels();
+    private final CertificateAdmission admission = new CertificateAdmission();
     private final RequestDeduplicator deduplicator;
     private final ControllerEvents events;
     private final MetadataPropagationBarrier propagationBarrier;
@@ -141,6 +143,11 @@ public final class ControllerLoop implements StateMachine {
 
     public PeerLevels peerLevels() {
         return peerLevels;
+    }
+
+    /** As the stored metadata showed it when the log was opened. */
+    public CertificateAdmission admission() {
+        return admission;
     }
 
     public HistoryGuard history() {
@@ -570,7 +577,9 @@ public final class ControllerLoop implements StateMachine {
 
     @Override
     public boolean inspect(long index, byte[] content, boolean snapshot) {
-        return history.inspect(index, parse(index, content).getRecordsList(), snapshot);
+        List<MetadataRecord> records = parse(index, content).getRecordsList();
+        boolean admissionOpen = admission.inspect(records);
+        return history.inspect(index, records, snapshot) || admissionOpen;
     }
 
     @Override

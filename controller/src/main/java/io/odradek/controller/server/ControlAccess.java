@@ -33,7 +33,8 @@ public record ControlAccess(
      * @param committed the latest committed metadata on this node
      * @param leaderId the quorum leader, or -1 if unknown
      * @param initialUsers the users from {@code kafka-storage.sh format --add-scram}
+     * @param hadNarrowAdmission see {@link io.odradek.wire.upgrade.CertificateAdmission}
      */
     public record ListenerContext(
-            Supplier<ClusterImage> committed, IntSupplier leaderId, Map<ScramUser, ScramCredential> initialUsers) {}
+            Supplier<ClusterImage> committed, IntSupplier leaderId, Map<ScramUser, ScramCredential> initialUsers, boolean hadNarrowAdmission) {}
 }

@@ -1,5 +1,6 @@
 package io.odradek.it.transfer;
 
+import io.odradek.wire.api.ClusterLevel;
 import static io.odradek.it.transfer.LostQuorumNode.HISTORY;
 import static io.odradek.it.transfer.LostQuorumNode.topicId;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -280,6 +281,7 @@ final class RecoverTest {
                 "--adopt=" + idText("gone"),
                 "--adopt=" + idText("earlier"));
         assertEquals(Set.of("kept"), image().topicIds().keySet());
+        assertEquals(ClusterLevel.LATEST, image().level(), "the previous release would ignore gaps in offsets");
         assertEquals(List.of(1), partition("kept", 0).replicas());
         assertEquals(Map.of("retention.ms", "7"), configs("kept"));
         assertEquals(

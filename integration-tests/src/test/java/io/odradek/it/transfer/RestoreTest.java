@@ -1,5 +1,10 @@
 package io.odradek.it.transfer;
 
+import io.odradek.wire.offline.OfflineQuorum;
+import io.odradek.controller.OfflineQuorumStore;
+import io.odradek.wire.control.metadatalog.NumberEntry;
+import io.odradek.wire.control.metadatalog.DeletedTopicEntry;
+import io.odradek.wire.api.ClusterLevel;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -546,7 +551,7 @@ final class RestoreTest {
         put(
                 new BackupKey(clone.backups(), 40, BackupKey.COMPLETE).toString(),
                 BackupFormat.encode(running.setId(40).build()));
-        backup(1, "No backup shows that this topic was purged", erase, "--source=old-store");
+        backup(1, "shows that this topic was purged", erase, "--source=old-store");
 
         running.addPurgedTopics(MetadataRecordFactory.id(TOPIC));
         put(
@@ -692,5 +697,35 @@ final class RestoreTest {
         assertRefused("group offsets could expire");
         configure("offsets.retention.minutes=40000");
         var _ = restore(0, "New records get offsets from 40000000000000 on");
+    }
+
+    @Test
+    void aRestoreFinalizesTheUpgrade() throws IOException {
+        publish(index(20, 2).addRecords(ImageRecords.feature("security.version", 1)), BackupKey.COMPLETE);
+        var _ = restore(0, "");
+        assertEquals(ClusterLevel.LATEST, image(5).level());
+        assertFalse(image(5).features().containsKey("security.version"));
+    }
+
+    @Test
+    void withoutBackupsAControllersMetadataLogShowsThePurge() throws IOException {
+        String erase = "--erase=" + KafkaUuid.print(TOPIC);
+        backup(1, "shows that this topic was purged", erase, "--source=old-store");
+
+        var purge = DeletedTopicEntry.newBuilder()
+                .setTopicId(Uuids.toProto(TOPIC))
+                .setPurgedMs(NumberEntry.newBuilder().setValue(1));
+        new OfflineQuorumStore()
+                .create(
+                        Files.createDirectories(root.resolve("5a").resolve(NodeFiles.METADATA_LOG)),
+                        new OfflineQuorum.Snapshot(
+                                "history",
+                                1,
+                                1,
+                                List.of(),
+                                List.of(MetadataRecord.newBuilder().setDeletedTopic(purge).build())));
+        backup(1, "The clusters [old-store] have objects", erase);
+        backup(0, "objects of old-store", erase, "--source=old-store");
+        assertEquals(List.of(), store.list(OLD.topic(TOPIC), "").join().entries());
     }
 }

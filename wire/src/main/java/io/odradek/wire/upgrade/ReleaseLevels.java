@@ -77,7 +77,7 @@ public final class ReleaseLevels {
         }
         if (!finalized.containsKey(RetiredFeatures.SECURITY)) {
             return Optional.of(
-                    "This cluster is at security.version=0, whose exceptions from ACLs and TLS end with the upgrade. First review the ACLs, and raise it to 1 with kafka-features.sh.");
+                    "This cluster is at security.version=0, whose exceptions from ACLs and TLS end with the upgrade, and whose controllers may then refuse to start. First review the ACLs, and raise it to 1 with kafka-features.sh.");
         }
         return Optional.of(
                         "This cluster is at mirror.version=1. Before the upgrade, raise it to 2 with kafka-features.sh.")

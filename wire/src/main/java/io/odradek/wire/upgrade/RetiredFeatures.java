@@ -1,5 +1,6 @@
 package io.odradek.wire.upgrade;
 
+import java.util.stream.Stream;
 import io.odradek.wire.api.ClusterLevel;
 import io.odradek.wire.control.metadata.FeatureRecord;
 import io.odradek.wire.control.metadatalog.MetadataRecord;
@@ -39,7 +40,7 @@ public final class RetiredFeatures {
      * @param before the feature levels before it
      */
     public static List<MetadataRecord> onBatch(Map<String, Integer> before, List<MetadataRecord> batch) {
-        if (before.getOrDefault(ClusterLevel.FEATURE, 0) > 0) {
+        if (batch.isEmpty() || before.getOrDefault(ClusterLevel.FEATURE, 0) > 0) {
             return List.of();
         }
         boolean finalizes = ClusterLevel.of(batch) > 0;
@@ -51,15 +52,27 @@ public final class RetiredFeatures {
             }
         }
         return changes.entrySet().stream()
-                .map(change -> MetadataRecord.newBuilder()
-                        .setFeature(FeatureRecord.newBuilder()
-                                .setName(change.getKey())
-                                .setLevel(change.getValue()))
-                        .build())
+                .map(change -> feature(change.getKey(), change.getValue()))
+                .toList();
+    }
+
+    /** The feature records of stored metadata as they are once its upgrade is finalized. */
+    public static List<MetadataRecord> finalized(List<MetadataRecord> stored) {
+        return Stream.concat(
+                        stored.stream()
+                                .filter(record -> record.hasFeature()
+                                        && !contains(record.getFeature().getName())),
+                        Stream.of(feature(ClusterLevel.FEATURE, ClusterLevel.LATEST)))
                 .toList();
     }
 
     public static boolean contains(String name) {
         return ALL.stream().anyMatch(feature -> feature.name.equals(name));
+    }
+
+    private static MetadataRecord feature(String name, int level) {
+        return MetadataRecord.newBuilder()
+                .setFeature(FeatureRecord.newBuilder().setName(name).setLevel(level))
+                .build();
     }
 }

@@ -1,5 +1,7 @@
 package io.odradek.controller.state.context;
 
+import io.odradek.wire.api.ErrorCode;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -35,14 +37,14 @@ final class DirectoryDemotionTest {
         return harness.state.sessions().health();
     }
 
-    private void demote() {
+    private void demote(List<UUID> healthy) {
         for (int review = 0; review < 30; review++) {
             harness.nowMs += 250;
             for (int id = 1; id <= 4; id++) {
                 harness.heartbeat(id);
                 var report = HealthReport.newBuilder().setSlowFsyncMs(500);
                 if (id == 4) {
-                    report.setFsyncMs(900).addHealthyDirectories(Uuids.toProto(HEALTHY));
+                    report.setFsyncMs(900).addAllHealthyDirectories(Uuids.toProto(healthy));
                 }
                 health().receive(id, report.build());
             }
@@ -53,14 +55,14 @@ final class DirectoryDemotionTest {
 
     private void assertLeaderOfHealthy(int leader) {
         assertEquals(leader, harness.partition("healthy").leader());
-        assertTrue(harness.partition("healthy").isr().contains(4));
+        assertEquals(leader == 4, harness.partition("healthy").isr().contains(4));
         assertEquals(List.of(1, 2), harness.partition("slow").isr());
         assertEquals(1, harness.partition("needed").leader());
     }
 
     @Test
     void aNewControllerSparesTheHealthyDirectoryBeforeItsBrokerReports() {
-        demote();
+        demote(List.of(HEALTHY));
         HealthVerdict last = health().verdict();
         harness.takeover();
         List.of(1, 2).forEach(harness::heartbeat);
@@ -69,5 +71,19 @@ final class DirectoryDemotionTest {
         assertEquals(last, health().verdict());
         harness.run(ControllerState.moveOffDemotedBrokers());
         assertLeaderOfHealthy(4);
+    }
+
+    @Test
+    void aPreferredElectionReturnsToADirectoryThatIsHealthyAgain() {
+        demote(List.of());
+        assertLeaderOfHealthy(1);
+        assertFalse(harness.state.preferredElectionDue(harness.nowMs));
+
+        demote(List.of(HEALTHY));
+        assertEquals(ErrorCode.NONE, harness.alterIsr("healthy", 1, 2, 4).error());
+        assertTrue(harness.state.preferredElectionDue(harness.nowMs));
+        harness.run(ControllerState.rebalanceLeaders(10));
+        assertLeaderOfHealthy(4);
+        assertFalse(harness.state.preferredElectionDue(harness.nowMs));
     }
 }

@@ -45,7 +45,7 @@ public final class TopicPurger {
                 "Copies in a bucket remain until the backups that need them have expired and remote.log.delete.grace.ms has passed.");
         if (hasPredecessor) {
             topics.forEach(topic -> lines.add(
-                    "This cluster was restored or recovered, so its predecessor's directory in the bucket may have copies too. Erase those with kafka-storage.sh backup --config server.properties --erase=%s"
+                    "This cluster was restored or recovered, so its predecessor's directory in the bucket may have copies too. Erase those on a controller with kafka-storage.sh backup --config server.properties --erase=%s"
                             .formatted(KafkaUuid.print(topic.id()))));
         }
         return lines;

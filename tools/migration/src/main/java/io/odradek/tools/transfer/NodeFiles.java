@@ -1,5 +1,6 @@
 package io.odradek.tools.transfer;
 
+import java.util.ServiceLoader;
 import io.odradek.log.dir.ReplicaFolder;
 import io.odradek.log.io.CaseSensitiveDisk;
 import io.odradek.log.io.Disk;
@@ -47,5 +48,13 @@ public final class NodeFiles {
         } finally {
             TargetDirectories.deleteTree(new NioDisk(), copy);
         }
+    }
+
+    /** The controller's implementation of an interface of {@code wire.offline}. */
+    public static <T> T service(Class<T> type) {
+        return ServiceLoader.load(type)
+                .findFirst()
+                .orElseThrow(() -> new CommandException(
+                        "The controller's jar is not on the class path: run this through bin/kafka-storage.sh."));
     }
 }

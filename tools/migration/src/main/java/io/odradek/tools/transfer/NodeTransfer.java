@@ -65,10 +65,7 @@ public final class NodeTransfer {
     private final PrintWriter out;
     private final TargetDirectories directories;
     private final TransferFindings findings = new TransferFindings();
-    private final OfflineController controller = ServiceLoader.load(OfflineController.class)
-            .findFirst()
-            .orElseThrow(() -> new CommandException(
-                    "The controller's jar is not on the class path: run this through bin/kafka-storage.sh."));
+    private final OfflineController controller = NodeFiles.service(OfflineController.class);
 
     public NodeTransfer(Disk disk, TargetNode node, PrintWriter out) {
         this.disk = new LinkedDisk(disk);

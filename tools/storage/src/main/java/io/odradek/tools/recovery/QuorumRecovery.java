@@ -1,5 +1,6 @@
 package io.odradek.tools.recovery;
 
+import io.odradek.tools.transfer.NodeFiles;
 import com.google.protobuf.ByteString;
 import io.odradek.log.dir.InitialUsers;
 import io.odradek.log.dir.LogDirCase;
@@ -49,8 +50,8 @@ public final class QuorumRecovery {
     private final List<StoppedNode> nodes;
     private final List<InitialUsers.User> users;
     private final PrintWriter out;
-    private final OfflineController controller = load(OfflineController.class);
-    private final OfflineQuorum quorum = load(OfflineQuorum.class);
+    private final OfflineController controller = NodeFiles.service(OfflineController.class);
+    private final OfflineQuorum quorum = NodeFiles.service(OfflineQuorum.class);
 
     /** @param users SCRAM users to add to the recovered metadata */
     public QuorumRecovery(Disk disk, List<Path> configs, List<InitialUsers.User> users, PrintWriter out) {
@@ -60,13 +61,6 @@ public final class QuorumRecovery {
         this.users = users;
         this.out = out;
         requireDistinct(nodes);
-    }
-
-    private static <T> T load(Class<T> service) {
-        return ServiceLoader.load(service)
-                .findFirst()
-                .orElseThrow(() -> new CommandException(
-                        "The controller's jar is not on the class path: run this through bin/kafka-storage.sh."));
     }
 
     private static void requireDistinct(List<StoppedNode> nodes) {

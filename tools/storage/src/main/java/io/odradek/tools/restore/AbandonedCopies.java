@@ -1,5 +1,7 @@
 package io.odradek.tools.restore;
 
+import io.odradek.wire.control.metadatalog.DeletedTopicEntry;
+import java.util.function.Supplier;
 import io.odradek.common.id.KafkaUuid;
 import io.odradek.common.objectstore.ObjectStore;
 import io.odradek.tools.cli.CommandException;
@@ -19,13 +21,14 @@ import java.util.UUID;
  */
 record AbandonedCopies(BackupCatalog catalog, PrintWriter out) {
     /**
-     * Erases nothing unless a backup shows that the topic was purged, and every cluster that may still use it is named as gone. A cluster
+     * Erases nothing unless the topic is known to be purged, and every cluster that may still use it is named as gone. A cluster
      * that uses the topic has at least its manifests, even if it reads the records from another's directory.
      *
      * @param gone the clusters whose copies to erase, as {@code restore --list} shows them
      * @param backupInterval as for {@link SourceActivity#silenceNeeded}
+     * @param localMetadata what this node has of its cluster's; read only if no backup records the purge
      */
-    void erase(UUID topicId, List<String> gone, String backupInterval) {
+    void erase(UUID topicId, List<String> gone, String backupInterval, Supplier<List<MetadataRecord>> localMetadata) {
         Uuid id = MetadataRecordFactory.id(topicId);
         String topic = "topics/" + KafkaUuid.print(topicId) + "/";
         boolean wasPurged = false;
@@ -34,7 +37,7 @@ record AbandonedCopies(BackupCatalog catalog, PrintWriter out) {
             BackupIndex newest = catalog.newest(root);
             wasPurged |= newest.getPurgedTopicsList().contains(id);
             if (new SourceActivity(catalog, root)
-                    .silenceNeeded(backupInterval, System.currentTimeMillis())
+                    .silenceNeeded(newest, backupInterval, System.currentTimeMillis())
                     .isPositive()) {
                 requireGone(id, newest);
             } else if (catalog.hasKey(root + topic, _ -> true)) {
@@ -43,9 +46,9 @@ record AbandonedCopies(BackupCatalog catalog, PrintWriter out) {
         }
         if (holders.isEmpty()) {
             out.println("No cluster without a recent backup has objects of this topic.");
-        } else if (!wasPurged) {
+        } else if (!wasPurged && !isPurged(id, localMetadata.get())) {
             throw new CommandException(
-                    "No backup shows that this topic was purged, so the clusters %s may still use it, and nothing was erased. Purge it with kafka-topics.sh --purge, and repeat this after the next backup; remote.log.backup.interval.ms must not be -1."
+                    "Neither a backup nor this node's metadata log shows that this topic was purged, so the clusters %s may still use it, and nothing was erased. Purge it with kafka-topics.sh --purge, and repeat this on a controller, or after the next backup."
                             .formatted(holders));
         } else if (!gone.containsAll(holders)) {
             throw new CommandException(
@@ -53,6 +56,17 @@ record AbandonedCopies(BackupCatalog catalog, PrintWriter out) {
                             .formatted(holders));
         }
         holders.forEach(name -> out.printf("Erased %d objects of %s.%n", empty(name + "/" + topic), name));
+    }
+
+    /** A mirror or a recovery may have brought a purged topic's id back. */
+    private static boolean isPurged(Uuid topicId, List<MetadataRecord> metadata) {
+        List<DeletedTopicEntry> entries = metadata.stream()
+                .map(MetadataRecord::getDeletedTopic)
+                .filter(entry -> entry.getTopicId().equals(topicId))
+                .toList();
+        return entries.stream().anyMatch(DeletedTopicEntry::hasPurgedMs)
+                && entries.stream().noneMatch(DeletedTopicEntry::hasDeletion)
+                && metadata.stream().noneMatch(record -> record.getTopic().getTopicId().equals(topicId));
     }
 
     /** A running cluster may read the objects of any that it descends from. */

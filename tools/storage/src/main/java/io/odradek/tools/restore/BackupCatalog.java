@@ -108,10 +108,14 @@ record BackupCatalog(ObjectStore store) {
         if (!key.directory().equals(index.getRoot() + "backups/") || key.id() != index.getId()) {
             throw corrupt(key.toString(), "it is a backup of " + name(index.getRoot()) + " that was moved or renamed");
         }
-        return index.toBuilder()
+        try {
+            return index.toBuilder()
                 .clearRecords()
                 .addAllRecords(StoredRecords.read(index.getRecordsList()))
                 .build();
+        } catch (IllegalStateException e) {
+            throw corrupt(key.toString(), String.valueOf(e.getMessage()));
+        }
     }
 
     /** The cluster's newest index that can be read; one with empty fields if there is none. */

@@ -1,5 +1,10 @@
 package io.odradek.tools.restore;
 
+import io.odradek.wire.control.metadatalog.MetadataRecord;
+import io.odradek.wire.offline.OfflineController;
+import io.odradek.tools.transfer.NodeFiles;
+import io.odradek.log.io.NioDisk;
+import java.io.IOException;
 import io.odradek.common.objectstore.ObjectStoreException;
 import io.odradek.tools.cli.CommandException;
 import io.odradek.wire.backup.BackupKey;
@@ -72,7 +77,20 @@ public final class BackupMaintenance implements AutoCloseable {
         List<String> gone =
                 Stream.of(source.split(",")).map(BackupCatalog::name).toList();
         explainFailures(() ->
-                new AbandonedCopies(catalog, out).erase(topicId, gone, node.get("remote.log.backup.interval.ms")));
+                new AbandonedCopies(catalog, out).erase(topicId, gone, node.get("remote.log.backup.interval.ms"), this::localMetadata));
+    }
+
+    /** Empty on a node that is no controller. */
+    private List<MetadataRecord> localMetadata() {
+        Path log = node.storage().metadataDirectory().resolve(NodeFiles.METADATA_LOG);
+        try {
+            List<Path> files = new NioDisk().list(log);
+            return files.isEmpty()
+                    ? List.of()
+                    : NodeFiles.readMetadataLog(files, NodeFiles.service(OfflineController.class)).getRecordsList();
+        } catch (IOException e) {
+            throw new CommandException("Failed to read %s, so nothing was erased: %s".formatted(log, e), e);
+        }
     }
 
     private static Optional<BackupKey> newestComplete(List<BackupKey> backups) {

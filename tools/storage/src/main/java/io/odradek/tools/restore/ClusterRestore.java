@@ -1,5 +1,6 @@
 package io.odradek.tools.restore;
 
+import io.odradek.tools.transfer.NodeFiles;
 import io.odradek.common.objectstore.ObjectStore;
 import io.odradek.common.objectstore.ObjectStoreConfig;
 import io.odradek.log.io.Disk;
@@ -330,9 +331,9 @@ public final class ClusterRestore implements AutoCloseable {
             node.begin(key.toString());
         }
         if (!controllers.isEmpty()) {
-            OfflineQuorum quorum = load(OfflineQuorum.class);
+            OfflineQuorum quorum = NodeFiles.service(OfflineQuorum.class);
             OfflineQuorum.Snapshot snapshot =
-                    new RestoredMetadata(plan, load(OfflineController.class)).build(secrets, writeRemoteLogs(plan));
+                    new RestoredMetadata(plan, NodeFiles.service(OfflineController.class)).build(secrets, writeRemoteLogs(plan));
             quorum.validate(snapshot.records());
             for (NodeRestore node : controllers) {
                 node.writeMetadataLog(quorum, snapshot);
@@ -360,13 +361,6 @@ public final class ClusterRestore implements AutoCloseable {
                                 plan.leaderEpoch(),
                                 timeMs,
                                 plan.options().copy())));
-    }
-
-    private static <T> T load(Class<T> service) {
-        return ServiceLoader.load(service)
-                .findFirst()
-                .orElseThrow(() -> new CommandException(
-                        "The controller's jar is not on the class path: run this through bin/kafka-storage.sh."));
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.odradek.tools.restore;
 
+import io.odradek.wire.upgrade.RetiredFeatures;
 import com.google.protobuf.ByteString;
 import io.odradek.log.dir.InitialUsers;
 import io.odradek.log.remote.ManifestRef;
@@ -70,8 +71,8 @@ final class RestoredMetadata {
                 .setCluster(
                         ClusterRecord.newBuilder().setClusterId(plan.options().clusterId()))
                 .build());
-        List<MetadataRecord> old = plan.backup().index().getRecordsList();
-        old.stream().filter(MetadataRecord::hasFeature).forEach(metadata::accept);
+        // The previous release would ignore the gap in offsets, so it must not start on this metadata.
+        RetiredFeatures.finalized(plan.backup().index().getRecordsList()).forEach(metadata::accept);
         metadata.accept(MetadataRecord.newBuilder()
                 .setFeature(FeatureRecord.newBuilder()
                         .setName(KRAFT_VERSION)

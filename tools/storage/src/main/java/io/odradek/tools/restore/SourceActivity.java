@@ -36,10 +36,14 @@ record SourceActivity(BackupCatalog catalog, String root) {
      * @param configured the new cluster's backup interval, which stands in if the backup does not state the source's
      */
     Duration silenceNeeded(String configured, long nowMs) {
+        return silenceNeeded(catalog.newest(root), configured, nowMs);
+    }
+
+    /** For a caller that has read the cluster's newest backup already. */
+    Duration silenceNeeded(BackupIndex newest, String configured, long nowMs) {
         if (!catalog.hasMarker(root)) {
             return Duration.ZERO;
         }
-        BackupIndex newest = catalog.newest(root);
         long fallbackMs = configured.matches("[1-9]\\d{0,14}") ? Long.parseLong(configured) : DEFAULT_INTERVAL_MS;
         Duration interval = Duration.ofMillis(newest.getIntervalMs() > 0 ? newest.getIntervalMs() : fallbackMs);
         Duration left = interval.plusMillis(Math.min(interval.toMillis(), UPLOADS_MAX_MS) + MARGIN_MS)

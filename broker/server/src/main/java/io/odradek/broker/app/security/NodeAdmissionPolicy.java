@@ -1,5 +1,7 @@
 package io.odradek.broker.app.security;
 
+import io.odradek.config.key.ConfigException;
+import io.odradek.wire.upgrade.CertificateAdmission;
 import io.odradek.broker.authorizer.acl.NodeAcls;
 import io.odradek.broker.control.ControllerAdmission;
 import io.odradek.broker.control.PeerIdentity;
@@ -61,6 +63,10 @@ final class NodeAdmissionPolicy implements ControllerAdmission {
         this.superUsers = Set.copyOf(config.get(SecurityKeys.SUPER_USERS));
         this.authorizer = config.get(AuthorizerKeys.AUDIT_ONLY) ? "" : config.get(AuthorizerKeys.CLASS_NAME);
         this.allowEveryone = config.get(SecurityKeys.ALLOW_EVERYONE);
+        boolean admitsOthers = names.isEmpty() && (authorizer.isEmpty() || admitsByAcl());
+        if (listenerContext.hadNarrowAdmission() && byCertificate && !allowsPlaintext && admitsOthers) {
+            throw new ConfigException(CertificateAdmission.REFUSAL.formatted(listener));
+        }
     }
 
     /** Warns at startup if a listener that has a keystore admits plaintext peers. */

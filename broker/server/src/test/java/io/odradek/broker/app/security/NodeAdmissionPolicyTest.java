@@ -1,5 +1,7 @@
 package io.odradek.broker.app.security;
 
+import io.odradek.config.security.AuthorizerKeys;
+import java.util.List;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -23,6 +25,8 @@ final class NodeAdmissionPolicyTest {
             "authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer";
     private static final String REQUIRED = "ssl.client.auth=required";
 
+    private boolean hadNarrowAdmission;
+
     private NodeAdmissionPolicy nodes(String... settings) {
         Map<String, String> properties = TestNode.properties(Path.of("/data"), 9093);
         properties.put("listener.security.protocol.map", "PLAINTEXT:PLAINTEXT,CONTROLLER:SSL");
@@ -35,7 +39,7 @@ final class NodeAdmissionPolicyTest {
                 config,
                 NodeTopology.of(config),
                 "CN=own"::equals,
-                new ControlAccess.ListenerContext(() -> ClusterImage.EMPTY, () -> -1, Map.of()));
+                new ControlAccess.ListenerContext(() -> ClusterImage.EMPTY, () -> -1, Map.of(), hadNarrowAdmission));
     }
 
     private static boolean admits(NodeAdmissionPolicy nodes, PeerIdentity peer) {
@@ -75,5 +79,17 @@ final class NodeAdmissionPolicyTest {
                 () -> nodes(
                         "listener.security.protocol.map=PLAINTEXT:PLAINTEXT,CONTROLLER:SASL_SSL",
                         "controller.listener.allow.plaintext=true"));
+    }
+
+    @Test
+    void anUpgradeAloneAdmitsNoFurtherCertificate() {
+        hadNarrowAdmission = true;
+        for (String setting : List.of(REQUIRED, "authorizer.class.name=" + AuthorizerKeys.STANDARD)) {
+            var refusal = assertThrows(ConfigException.class, () -> nodes(setting));
+            assertTrue(refusal.toString().contains("Set node.principal"), refusal::toString);
+        }
+        NodeAdmissionPolicy named = nodes("node.principal=User:CN=own");
+        assertFalse(admits(named, OTHER));
+        assertTrue(admits(named, new PeerIdentity.Authenticated("User:CN=own", "10.0.0.2")));
     }
 }

@@ -1,5 +1,6 @@
 package io.odradek.tools.recovery.plan;
 
+import io.odradek.wire.upgrade.RetiredFeatures;
 import io.odradek.tools.cli.CommandException;
 import io.odradek.tools.transfer.plan.MetadataRecordFactory;
 import io.odradek.tools.transfer.plan.TransferFindings;
@@ -123,8 +124,8 @@ public final class RecoveryPlan {
         metadata.accept(MetadataRecord.newBuilder()
                 .setCluster(ClusterRecord.newBuilder().setClusterId(clusterId))
                 .build());
-        (base.exists() ? base.records() : quorum.defaultFeatures())
-                .stream().filter(MetadataRecord::hasFeature).forEach(metadata::accept);
+        // The previous release would ignore the gaps in offsets, so it must not start on this metadata.
+        RetiredFeatures.finalized(base.exists() ? base.records() : quorum.defaultFeatures()).forEach(metadata::accept);
         metadata.accept(MetadataRecord.newBuilder()
                 .setFeature(FeatureRecord.newBuilder().setName("kraft.version").setLevel(voters.isDynamic() ? 1 : 0))
                 .build());
