@@ -65,11 +65,9 @@ final class ControlMessageMapper {
                 fromProto(heartbeat.getOfflineLogDirsList()),
                 heartbeat.getServedOffset(),
                 Set.copyOf(fromProto(heartbeat.getCordonedLogDirsList())),
-                heartbeat.hasReplicaReports()
-                        ? heartbeat.getReplicaReports().getReportsList().stream()
-                                .map(ReplicaReport::fromProto)
-                                .toList()
-                        : null,
+                heartbeat.getReplicaReports().getReportsList().stream()
+                        .map(ReplicaReport::fromProto)
+                        .toList(),
                 heartbeat.getReplicaReports().getOpeningLogs());
     }
 

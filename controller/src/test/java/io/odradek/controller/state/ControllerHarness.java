@@ -11,6 +11,7 @@ import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.ConfigResource;
 import io.odradek.controller.image.ImageDelta;
 import io.odradek.controller.image.PartitionImage;
+import io.odradek.controller.image.ReplicaReport;
 import io.odradek.controller.image.TopicImage;
 import io.odradek.controller.image.event.CauseCode;
 import io.odradek.controller.image.event.MetadataEvents;
@@ -25,6 +26,7 @@ import io.odradek.controller.state.replica.AssignReplicasToDirs;
 import io.odradek.controller.state.replica.BrokerHeartbeat;
 import io.odradek.controller.state.replica.BrokerRegistration;
 import io.odradek.controller.state.topic.CreateTopics;
+import io.odradek.log.partition.LogCondition;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.control.metadata.BatchCause;
 import io.odradek.wire.control.metadatalog.MetadataRecord;
@@ -60,6 +62,9 @@ public final class ControllerHarness {
 
     /** The number of batches of the last command. */
     public int batches;
+
+    /** Off in a test that sends the brokers' replica reports itself. */
+    public boolean brokersReport = true;
 
     private final Map<Integer, UUID> incarnations = new HashMap<>();
     private final Map<Integer, Long> streams = new HashMap<>();
@@ -260,6 +265,7 @@ public final class ControllerHarness {
     private BrokerHeartbeat.Reply sendHeartbeat(int id, LongFunction<BrokerHeartbeat> onStream) {
         BrokerHeartbeat.Reply reply = run(ControllerState.heartbeat(onStream.apply(streams.getOrDefault(id, -1L))));
         if (reply.error().code() != ErrorCode.REQUEST_TIMED_OUT) {
+            reportLeaderless();
             return reply;
         }
         BrokerImage known = broker(id);
@@ -274,7 +280,52 @@ public final class ControllerHarness {
                 known.epoch(),
                 false,
                 nextStream++));
-        return run(ControllerState.heartbeat(onStream.apply(stream(id))));
+        reply = run(ControllerState.heartbeat(onStream.apply(stream(id))));
+        reportLeaderless();
+        return reply;
+    }
+
+    /** Each running broker reports its replicas of leaderless partitions. {@link #last} also gets the elections. */
+    public void reportLeaderless() {
+        if (!brokersReport || state.index().leaderless().isEmpty()) {
+            return;
+        }
+        image().brokers().values().stream()
+                .filter(broker -> !broker.fenced())
+                .forEach(broker -> state.sessions()
+                        .reported()
+                        .receive(broker.id(), broker.epoch(), reportsOf(broker.id()), nowMs));
+        List<MetadataRecord> earlier = last;
+        int earlierBatches = batches;
+        run(ControllerState.recoverReplicas());
+        last.addAll(0, earlier);
+        batches += earlierBatches;
+    }
+
+    /** Its undamaged logs of leaderless partitions. Those that are eligible, or were, are the longest, and those being added the shortest. */
+    public List<ReplicaReport> reportsOf(int id) {
+        List<ReplicaReport> reports = new ArrayList<>();
+        for (TopicImage topic : image().topics().values()) {
+            for (PartitionImage partition : topic.partitions()) {
+                if (partition.leader() == PartitionImage.NO_LEADER
+                        && partition.replicas().contains(id)) {
+                    long end = partition.eligibleLeaderReplicas().contains(id)
+                                    || partition.lastKnownElr().contains(id) ? 2 : partition.addingReplicas().contains(id) ? 0 : 1;
+                    reports.add(new ReplicaReport(
+                            topic.id(),
+                            partition.partition(),
+                            partition.leaderEpoch(),
+                            LogCondition.COMPLETE,
+                            end,
+                            0,
+                            0,
+                            Map.of(),
+                            false,
+                            0));
+                }
+            }
+        }
+        return reports;
     }
 
     /** Broker {@code id} reports the directory of its replica of the topic's only partition. */
@@ -329,7 +380,7 @@ public final class ControllerHarness {
         return sendHeartbeat(
                 id,
                 stream -> new BrokerHeartbeat(
-                        id, stream, broker(id).epoch(), offset, false, false, List.of(), served, Set.of(), null));
+                        id, stream, broker(id).epoch(), offset, false, false, List.of(), served, Set.of(), List.of()));
     }
 
     /** Cordons these directories of the broker. */
@@ -337,7 +388,16 @@ public final class ControllerHarness {
         sendHeartbeat(
                 id,
                 stream -> new BrokerHeartbeat(
-                        id, stream, broker(id).epoch(), offset, false, false, List.of(), 0, Set.of(directories), null));
+                        id,
+                        stream,
+                        broker(id).epoch(),
+                        offset,
+                        false,
+                        false,
+                        List.of(),
+                        0,
+                        Set.of(directories),
+                        List.of()));
     }
 
     public BrokerHeartbeat.Reply heartbeat(int id, boolean wantFence, boolean wantShutdown) {
@@ -355,6 +415,7 @@ public final class ControllerHarness {
         }
         if (lost) {
             run(ControllerState.fenceExpired());
+            reportLeaderless();
         }
     }
 

@@ -15,6 +15,7 @@ import io.odradek.wire.api.ErrorCode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
@@ -172,6 +173,7 @@ final class ReassignmentTest {
         harness.die(1);
         assertEquals(4, partition().leader());
         assertEquals(ErrorCode.NONE, harness.reassign("t"));
+        harness.reportLeaderless();
         assertEquals(List.of(1, 2), partition().replicas());
         assertEquals(2, partition().leader());
         assertTrue(partition().recovering());
@@ -310,8 +312,17 @@ final class ReassignmentTest {
         many.run(ControllerState.electMissingLeaders());
         many.die(1);
         many.register(many.registration(1, "", new java.util.UUID(1, 1), -1));
-        many.runOneBatch(ControllerState.heartbeat(
-                new BrokerHeartbeat(1, many.stream(1), many.broker(1).epoch(), many.offset, false, false, List.of())));
+        many.runOneBatch(ControllerState.heartbeat(new BrokerHeartbeat(
+                1,
+                many.stream(1),
+                many.broker(1).epoch(),
+                many.offset,
+                false,
+                false,
+                List.of(),
+                0,
+                Set.of(),
+                many.reportsOf(1))));
         assertTrue(many.state.electionsDue());
         many.run(ControllerState.electMissingLeaders());
         assertTrue(many.state.index().leaderless().isEmpty());

@@ -780,14 +780,6 @@ public final class PartitionLog {
         parts.producers.expire(nowMs, parts.config.producerIdExpirationMs(), PackedProducer::lastSeenMs);
     }
 
-    /** Like {@link #expireProducers}, but by the timestamp of each producer's last batch, as Apache Kafka does. */
-    public void expireProducersByTimestamp(long nowMs) {
-        parts.producers.expire(
-                nowMs,
-                parts.config.producerIdExpirationMs(),
-                producer -> producer.entry().lastTimestamp());
-    }
-
     /**
      * Passes on when each settled producer was last active. A settled producer has no open transaction, and no records
      * from {@code highWatermark} on. One that has only markers in the log was never active: {@code Long.MIN_VALUE}.

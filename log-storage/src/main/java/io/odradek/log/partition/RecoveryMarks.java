@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
  * Manages a log's recovery marks: points from which recovery may start, like checkpoints, at the cost of one fsync
  * besides that of the segment. The indexes are not fsynced; their new entries and the producer state are appended to
  * the file {@code OFFSET.marks.tmp}, one {@link RecoveryMark} at a time. A new file supersedes it after a roll, a
- * restart, or the checkpoint of a large one. Earlier releases, which would not maintain the file, delete it because of
- * its suffix. A log that has marks moves them along with every checkpoint and roll. Confined to its log.
+ * restart, or the checkpoint of a large one.
+ * A log that has marks moves them along with every checkpoint and roll. Confined to its log.
  */
 final class RecoveryMarks {
     /** A checkpoint starts a new file if the current one has this size. */

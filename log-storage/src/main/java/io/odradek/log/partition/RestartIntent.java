@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 record RestartIntent(long offset, long start, int leaderEpoch, ByteBuffer producers) {
 
-    /** Earlier releases delete files with this suffix, so a downgrade cannot leave a stale intent behind. */
+    /** Despite its suffix it is no temporary file. The previous release must find it under this name after a rollback. */
     static final String FILE = "restart.tmp";
 
     private static final int HEADER_BYTES = 4 + 8 + 8 + 4;

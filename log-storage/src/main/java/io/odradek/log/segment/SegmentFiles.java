@@ -18,7 +18,7 @@ public final class SegmentFiles {
     /** Specific to Odradek: the checksums of the three indexes. */
     public static final String CHECKSUMS = ".checksums";
 
-    /** Specific to Odradek: points from which recovery may start. Earlier releases delete it as a temporary file. */
+    /** Specific to Odradek: points from which recovery may start. The previous release must find it under this name after a rollback. */
     public static final String RECOVERY_MARKS = ".marks.tmp";
 
     /** A second suffix, for a compacted copy that is not part of the log yet. */

@@ -8,8 +8,8 @@ import java.util.Collection;
 import java.util.List;
 
 /**
- * Stops a broker that receives metadata from controllers that a quorum recovery has replaced. That can arrive
- * before its registration is refused. It must be the first listener, so that no other acts on that metadata.
+ * Stops a broker that receives metadata from controllers that a quorum recovery has replaced. Such metadata can arrive before the
+ * broker's registration is refused. This guard must be the first listener, so that no other acts on that metadata.
  */
 public final class ReplacedQuorumGuard implements MetadataListener {
     private final int generation;

@@ -45,10 +45,8 @@ public record LogComparison(
      * What is known about the replicas apart from their reports.
      *
      * @param active the replicas that could lead now, in their order of preference
-     * @param sendsReports false for a broker of a release without reports
      */
-    public record Brokers(
-            List<Integer> active, List<Integer> adding, IntPredicate sendsReports, IntPredicate isOpeningLogs) {
+    public record Brokers(List<Integer> active, List<Integer> adding, IntPredicate isOpeningLogs) {
         int first(IntPredicate among) {
             return active.stream().filter(among::test).findFirst().orElse(NO_LEADER);
         }
@@ -67,11 +65,7 @@ public record LogComparison(
      * @param alone whether the leader must start as the only member of the ISR
      */
     public Outcome elect(Brokers brokers, boolean uncleanAllowed, boolean alone, @Nullable RemoteLogHead head) {
-        int leader = brokers.first(id -> candidates.contains(id) && !brokers.sendsReports.test(id));
-        if (leader != NO_LEADER) {
-            return new Outcome(List.of(leader), true, false);
-        }
-        leader = cleanLeader();
+        int leader = cleanLeader();
         if (leader != NO_LEADER) {
             boolean unverified = report(leader).condition() != LogCondition.COMPLETE && !allReported();
             return new Outcome(alone ? List.of(leader) : inSyncWith(leader), true, unverified);
@@ -129,7 +123,7 @@ public record LogComparison(
     private boolean awaitsReports(Brokers brokers) {
         return !waited
                 && ((!allReported() && best(this::mayBeIntact) != NO_LEADER)
-                        || brokers.first(id -> brokers.sendsReports.test(id) && !reports.containsKey(id)) != NO_LEADER);
+                        || brokers.first(id -> !reports.containsKey(id)) != NO_LEADER);
     }
 
     /**

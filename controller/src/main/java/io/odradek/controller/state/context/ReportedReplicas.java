@@ -25,9 +25,6 @@ public final class ReportedReplicas {
     private final Map<TopicPartition, Map<Integer, Received>> byPartition = new LinkedHashMap<>();
     private final Set<TopicPartition> changed = new LinkedHashSet<>();
 
-    /** Brokers of releases 1 and 2. */
-    private final Set<Integer> withoutReports = new HashSet<>();
-
     /** The brokers that, by their last heartbeat, are still opening their logs. */
     private final Set<Integer> openingLogs = new HashSet<>();
 
@@ -37,7 +34,6 @@ public final class ReportedReplicas {
     private long reviewedMs;
 
     public void receive(int brokerId, long brokerEpoch, List<ReplicaReport> reports, long nowMs) {
-        withoutReports.remove(brokerId);
         if (!reports.isEmpty()) {
             lastProgressMs.put(brokerId, nowMs);
         }
@@ -71,19 +67,10 @@ public final class ReportedReplicas {
         return openingLogs.contains(brokerId);
     }
 
-    /** Returns whether that was not known yet. */
-    public boolean markWithoutReports(int brokerId) {
-        return withoutReports.add(brokerId);
-    }
-
     /** Whether the broker has registered, sent a report or been opening logs within the last {@link LogComparison#WAIT_MS}. */
     public boolean isStillReporting(int brokerId, long nowMs) {
         @Nullable Long last = lastProgressMs.get(brokerId);
         return last != null && nowMs - last < LogComparison.WAIT_MS;
-    }
-
-    public boolean sendsReports(int brokerId) {
-        return !withoutReports.contains(brokerId);
     }
 
     /** The reports of the current leader epoch and of current broker incarnations, in the order of the replicas. */

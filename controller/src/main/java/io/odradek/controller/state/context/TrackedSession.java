@@ -1,6 +1,7 @@
 package io.odradek.controller.state.context;
 
 import io.odradek.controller.image.event.Cause;
+import io.odradek.log.io.Invariants;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedSet;
@@ -86,6 +87,7 @@ final class TrackedSession {
     }
 
     void onDraining() {
+        Invariants.check(!isTimedOut(), "a broker that is fenced has no partitions to drain");
         phase = Phase.DRAINING;
     }
 

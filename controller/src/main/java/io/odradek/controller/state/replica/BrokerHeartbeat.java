@@ -30,7 +30,6 @@ import org.jspecify.annotations.Nullable;
  * @param servedOffset the metadata offset that all online directories have persisted as their served offset; 0 if
  *     unchanged
  * @param cordonedLogDirs the log directories that accept no new replicas
- * @param replicaReports null from a release that sends none
  * @param openingLogs the broker is still opening the logs that it found at startup
  */
 public record BrokerHeartbeat(
@@ -43,7 +42,7 @@ public record BrokerHeartbeat(
         List<UUID> offlineLogDirs,
         long servedOffset,
         Set<UUID> cordonedLogDirs,
-        @Nullable List<ReplicaReport> replicaReports,
+        List<ReplicaReport> replicaReports,
         boolean openingLogs) {
 
     private static final Cause SERVED_OFFSET = CauseCode.BROKER_REQUEST.because("a served offset has advanced");
@@ -59,7 +58,7 @@ public record BrokerHeartbeat(
             List<UUID> offlineLogDirs,
             long servedOffset,
             Set<UUID> cordonedLogDirs,
-            @Nullable List<ReplicaReport> replicaReports) {
+            List<ReplicaReport> replicaReports) {
         this(
                 brokerId,
                 stream,
@@ -74,7 +73,7 @@ public record BrokerHeartbeat(
                 false);
     }
 
-    /** A heartbeat without a new served offset or cordoned directories. */
+    /** A heartbeat without a new served offset, cordoned directories or reports. */
     public BrokerHeartbeat(
             int brokerId,
             long stream,
@@ -83,7 +82,17 @@ public record BrokerHeartbeat(
             boolean wantFence,
             boolean wantShutdown,
             List<UUID> offlineLogDirs) {
-        this(brokerId, stream, brokerEpoch, metadataOffset, wantFence, wantShutdown, offlineLogDirs, 0, Set.of(), null);
+        this(
+                brokerId,
+                stream,
+                brokerEpoch,
+                metadataOffset,
+                wantFence,
+                wantShutdown,
+                offlineLogDirs,
+                0,
+                Set.of(),
+                List.of());
     }
 
     public record Reply(ApiError error, boolean fenced, boolean shouldShutDown) {
@@ -99,19 +108,15 @@ public record BrokerHeartbeat(
         }
         if (!context.sessions()
                 .onHeartbeat(brokerId, stream, metadataOffset, context.image().offset(), context.nowMs())) {
-            // Brokers of every release react to this error by registering again with their current epoch.
+            // The broker then registers again with its current epoch.
             ApiError sessionExpired = new ApiError(
                     ErrorCode.REQUEST_TIMED_OUT,
                     "The session of broker %d has ended; it must register again.".formatted(brokerId));
             return Decision.reply(new Reply(sessionExpired, true, false));
         }
         context.sessions().cordon(brokerId, cordonedLogDirs);
-        if (replicaReports != null) {
-            context.sessions().reported().receive(brokerId, brokerEpoch, replicaReports, context.nowMs());
-            context.sessions().reported().setOpeningLogs(brokerId, openingLogs, context.nowMs());
-        } else if (context.sessions().reported().markWithoutReports(brokerId) && !broker.fenced()) {
-            context.sessions().electionsDue(true);
-        }
+        context.sessions().reported().receive(brokerId, brokerEpoch, replicaReports, context.nowMs());
+        context.sessions().reported().setOpeningLogs(brokerId, openingLogs, context.nowMs());
         boolean allDirsOffline = !broker.logDirs().isEmpty() && offlineLogDirs.containsAll(broker.logDirs());
         Set<UUID> lost = new HashSet<>(offlineLogDirs);
         lost.retainAll(broker.logDirs());

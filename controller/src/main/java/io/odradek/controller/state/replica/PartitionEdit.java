@@ -356,7 +356,7 @@ final class PartitionEdit {
         List<Integer> usable = replicas.stream()
                 .filter(id -> active(id) && !comparison.withoutDisk().contains(id))
                 .toList();
-        var brokers = new LogComparison.Brokers(usable, adding, this::sendsReports, this::isOpeningLogs);
+        var brokers = new LogComparison.Brokers(usable, adding, this::isOpeningLogs);
         LogComparison.Outcome outcome = comparison.elect(
                 brokers,
                 uncleanAllowed || election == Election.UNCLEAN,
@@ -435,7 +435,7 @@ final class PartitionEdit {
 
     private boolean mayStillReport(int brokerId) {
         @Nullable BrokerImage broker = context.image().brokers().get(brokerId);
-        if (broker == null || !sendsReports(brokerId)) {
+        if (broker == null) {
             return false;
         }
         // A replica loses its eligibility in the decision that registers its broker.
@@ -447,10 +447,6 @@ final class PartitionEdit {
 
     private boolean isOpeningLogs(int brokerId) {
         return active(brokerId) && context.sessions().reported().isOpeningLogs(brokerId);
-    }
-
-    private boolean sendsReports(int brokerId) {
-        return context.sessions().reported().sendsReports(brokerId);
     }
 
     /** No replica's directory is available: elects a running broker with a new, empty replica. */

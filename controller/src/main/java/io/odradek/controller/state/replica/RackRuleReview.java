@@ -104,6 +104,10 @@ public final class RackRuleReview {
         if (first) {
             // The previous controller may not have finished, and a leader commits nothing while others are eligible.
             context.index().withElr().forEach(partition -> due.add(partition.topicId()));
+            context.image().topics().values().stream()
+                    .filter(topic -> topic.partitions().stream()
+                            .anyMatch(partition -> !partition.excusedRacks().isEmpty()))
+                    .forEach(topic -> due.add(topic.id()));
             first = false;
         }
         if (inUse) {

@@ -1,13 +1,13 @@
 package io.odradek.controller.state.context;
 
-import io.odradek.wire.api.ErrorCode;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.controller.image.Uuids;
 import io.odradek.controller.state.ControllerHarness;
 import io.odradek.controller.state.ControllerState;
+import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.control.HealthReport;
 import io.odradek.wire.control.HealthVerdict;
 import java.util.List;
@@ -80,7 +80,8 @@ final class DirectoryDemotionTest {
         assertFalse(harness.state.preferredElectionDue(harness.nowMs));
 
         demote(List.of(HEALTHY));
-        assertEquals(ErrorCode.NONE, harness.alterIsr("healthy", 1, 2, 4).error());
+        assertEquals(
+                ErrorCode.NONE, harness.alterIsr("healthy", 1, 2, 4).error().code());
         assertTrue(harness.state.preferredElectionDue(harness.nowMs));
         harness.run(ControllerState.rebalanceLeaders(10));
         assertLeaderOfHealthy(4);

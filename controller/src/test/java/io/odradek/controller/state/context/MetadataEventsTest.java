@@ -186,7 +186,7 @@ final class MetadataEventsTest {
         harness.alterIsr("t", 1);
         harness.die(1);
         harness.join(1, "");
-        assertLeader("t 1>none session-closed", "t none>1 broker-returned");
+        assertLeader("t 1>none session-closed", "t none>1 log-comparison");
         harness.die(1);
         asAnna(ControllerState.electLeaders(new ElectLeaders(true, true, List.of())));
         assertLeader("t 1>none session-closed", "t none>2 unclean-election User:anna");
@@ -194,7 +194,7 @@ final class MetadataEventsTest {
         harness.createWith("u", Map.of("unclean.leader.election.enable", "true"), 3, 2);
         harness.alterIsr("u", 3);
         harness.die(3);
-        assertLeader("u 3>2 unclean-election");
+        assertLeader("u 3>none session-closed", "u none>2 unclean-election");
     }
 
     @Test

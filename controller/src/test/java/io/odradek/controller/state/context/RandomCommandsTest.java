@@ -374,14 +374,7 @@ final class RandomCommandsTest {
 
         private void clusterEvent() {
             switch (random.nextInt(3)) {
-                case 0 -> {
-                    harness.takeover();
-                    // These brokers send no replica reports, which the new controller learns from their heartbeats.
-                    harness.image()
-                            .brokers()
-                            .keySet()
-                            .forEach(harness.state.sessions().reported()::markWithoutReports);
-                }
+                case 0 -> harness.takeover();
                 case 1 -> {
                     harness.nowMs += random.nextInt(10_000);
                     harness.run(ControllerState.fenceExpiredGradually());

@@ -177,9 +177,11 @@ final class GradualFencingTest {
         assertEquals(1, step());
         assertEquals(PartitionImage.NO_LEADER, harness.partition("single").leader());
 
+        harness.brokersReport = false;
         assertFalse(harness.heartbeat(1).fenced());
         assertFalse(harness.state.checkLiveness(harness.nowMs));
         assertTrue(harness.state.electionsDue());
+        harness.state.sessions().reported().receive(1, harness.broker(1).epoch(), harness.reportsOf(1), harness.nowMs);
         harness.run(ControllerState.electMissingLeaders());
         assertEquals(1, harness.partition("single").leader());
     }

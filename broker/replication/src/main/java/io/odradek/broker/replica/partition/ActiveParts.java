@@ -38,7 +38,8 @@ final class ActiveParts implements ReplicaActivity {
             TopicTraffic traffic,
             ProducerLimit producers,
             CachedTailEstimator tail,
-            PartitionFetchWatchers watches) {}
+            PartitionFetchWatchers watches,
+            IsrStanding standing) {}
 
     /** @param onFlushed called after each completed fsync */
     ActiveParts(
@@ -86,7 +87,18 @@ final class ActiveParts implements ReplicaActivity {
         this.leader = add(new LeaderAppender(
                 host, access, context, maintenance, shared, traffic, tail, producers, acks, transactions, leadership));
         this.follower = add(new FollowerAppender(
-                host, access, context, maintenance, shared, traffic, tail, producers, flushes, deleter, acks));
+                host,
+                access,
+                context,
+                maintenance,
+                shared,
+                traffic,
+                tail,
+                producers,
+                flushes,
+                deleter,
+                acks,
+                owner.standing));
     }
 
     private AppendOutcome appendInternal(ByteBuffer batch, int bytesMax) throws LogException {

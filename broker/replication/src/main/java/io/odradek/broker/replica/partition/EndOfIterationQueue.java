@@ -39,8 +39,7 @@ public final class EndOfIterationQueue {
     }
 
     void queueNotification(ManagedReplica partition) {
-        if (!partition.notificationQueued) {
-            partition.notificationQueued = true;
+        if (partition.enter(ManagedReplica.Queue.NOTIFICATION)) {
             toNotify.add(partition);
             schedule();
         }
@@ -79,7 +78,7 @@ public final class EndOfIterationQueue {
             List<ManagedReplica> due = toNotify;
             toNotify = new ArrayList<>();
             for (ManagedReplica partition : due) {
-                partition.notificationQueued = false;
+                partition.leave(ManagedReplica.Queue.NOTIFICATION);
                 partition.notifyWatchers();
             }
         }

@@ -39,6 +39,7 @@ public final class FollowerAppender implements IdleReplicaSweeper.Part {
     private final FlushSchedule flushes;
     private final RecordDeleter deleter;
     private final PendingAcks acks;
+    private final IsrStanding standing;
     private final PartitionKey key;
     private final PartitionLog log;
     private final PartitionReplica replica;
@@ -59,7 +60,9 @@ public final class FollowerAppender implements IdleReplicaSweeper.Part {
             ProducerLimit producers,
             FlushSchedule flushes,
             RecordDeleter deleter,
-            PendingAcks acks) {
+            PendingAcks acks,
+            IsrStanding standing) {
+        this.standing = standing;
         this.host = host;
         this.access = access;
         this.context = context;
@@ -97,7 +100,7 @@ public final class FollowerAppender implements IdleReplicaSweeper.Part {
 
     /** Whether its fetches count against the follower replication quota, if one is set. */
     public boolean isThrottled() {
-        return throttled && !host.inSync;
+        return throttled && !standing.isInSync();
     }
 
     /** The log end offset that a follower reports as its progress. */
@@ -264,8 +267,7 @@ public final class FollowerAppender implements IdleReplicaSweeper.Part {
      * may. The tombstones and markers for its records may be gone. The caller must then empty the log.
      */
     public boolean missedCompaction(long cleanedByAll) {
-        host.knownCurrent |= host.inSync || log.logStartOffset() == log.logEndOffset();
-        return !host.knownCurrent && log.logEndOffset() < cleanedByAll;
+        return standing.mayBeOutdated(log.logStartOffset() == log.logEndOffset()) && log.logEndOffset() < cleanedByAll;
     }
 
     /** Whether no quota is configured, and the log has what the leader has committed. */

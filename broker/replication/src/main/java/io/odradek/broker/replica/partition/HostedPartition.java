@@ -25,6 +25,7 @@ import io.odradek.common.rack.IsrRequirement;
 import io.odradek.controller.image.CoordinatorTopics;
 import io.odradek.controller.image.PartitionImage;
 import io.odradek.log.clean.CleanRules;
+import io.odradek.log.io.Invariants;
 import io.odradek.log.io.NonBlockingReader;
 import io.odradek.log.io.PageCacheMissException;
 import io.odradek.log.partition.LogCondition;
@@ -51,6 +52,15 @@ public final class HostedPartition extends ManagedReplica
                 IdleReplicaSweeper.Deactivatable,
                 RecoveryMarkScheduler.MarkableLog,
                 TailWriter.Owner {
+    /** A replica only moves down this list, and may skip a phase. A log that is opened again gets a new instance. */
+    private enum Phase {
+        /** Its event loop does not know it yet. */
+        NEW,
+        ONLINE,
+        /** It takes no more requests, and its log's calls block once those in flight have ended. */
+        CLOSED
+    }
+
     private final ShardContext context;
     private final ShardMaintenance maintenance;
     private final RecoveryMarkScheduler marks;
@@ -63,6 +73,7 @@ public final class HostedPartition extends ManagedReplica
     private final TopicTraffic traffic;
     private final PartitionFetchWatchers watches;
     private final ProducerLimit producers;
+    private final IsrStanding standing = new IsrStanding();
     private ReplicaActivity activity = ReplicaActivity.Idle.IDLE;
 
     /** Outlives the parts if consumers would otherwise read many cached records as if they were cold. */
@@ -75,7 +86,7 @@ public final class HostedPartition extends ManagedReplica
     private long lastStableOffset;
     private long lastLogEnd;
     private long checkpointedWatermark = -1;
-    private boolean closed;
+    private Phase phase = Phase.NEW;
 
     public HostedPartition(
             ShardContext context,
@@ -167,7 +178,7 @@ public final class HostedPartition extends ManagedReplica
 
     /** For the failure of a read at {@code offset} on an I/O thread. */
     public void repairIfCorrupt(long offset, Exception failure) {
-        if (!closed
+        if (!isClosed()
                 && offset >= log.logStartOffset()
                 && failure instanceof IOException e
                 && LogException.categoryOf(e) == LogException.Category.CORRUPT) {
@@ -208,10 +219,10 @@ public final class HostedPartition extends ManagedReplica
         if (tail == null) {
             tail = new CachedTailEstimator(shared.recentWriteWindow());
         }
-        var owner = new ActiveParts.Owner(this, access, traffic, producers, tail, watches);
+        var owner = new ActiveParts.Owner(this, access, traffic, producers, tail, watches, standing);
         var parts = new ActiveParts(owner, context, maintenance, shared, this::onFlushed);
         activity = parts;
-        if (!closed) {
+        if (!isClosed()) {
             maintenance.idle().add(this);
         }
         return parts;
@@ -227,6 +238,8 @@ public final class HostedPartition extends ManagedReplica
      * @param onInterrupted called if the log closes itself, because a shortage has interrupted a change
      */
     public void start(Consumer<LogException> onInterrupted) {
+        Invariants.check(phase == Phase.NEW, "a replica starts once, and not after it was closed");
+        phase = Phase.ONLINE;
         log.whenUnusable(cause -> onLogFailed(cause, onInterrupted));
         log.deferWrites(writer);
         maintenance.files().opened(this);
@@ -235,15 +248,8 @@ public final class HostedPartition extends ManagedReplica
     }
 
     @Override
-    public boolean takeUsed() {
-        boolean wasUsed = used;
-        used = false;
-        return wasUsed;
-    }
-
-    @Override
     public boolean deactivate() {
-        if (closed) {
+        if (isClosed()) {
             return true;
         }
         if (!activity.isIdle() || watches.hasReadAwaitingDisk() || !log.writes().isEmpty()) {
@@ -288,13 +294,11 @@ public final class HostedPartition extends ManagedReplica
     }
 
     public void apply(PartitionImage image, IsrRequirement required) {
+        Invariants.check(phase != Phase.NEW, "a replica gets a role only after it has started");
         PartitionReplica.RoleChange roleChange = replica.apply(image, required, context.now());
-        if (roleChange != PartitionReplica.RoleChange.NONE) {
-            boolean wasInSync = inSync;
-            inSync = image.isr().contains(context.rules().brokerId());
-            if (wasInSync && !inSync) {
-                watches.wakeConsumers();
-            }
+        if (roleChange != PartitionReplica.RoleChange.NONE
+                && standing.update(image.isr().contains(context.rules().brokerId()))) {
+            watches.wakeConsumers();
         }
         if (roleChange == PartitionReplica.RoleChange.NEW_EPOCH) {
             // First, because ending the previous role lets waiting consumers read.
@@ -368,9 +372,7 @@ public final class HostedPartition extends ManagedReplica
         if (lastWatermark != checkpointedWatermark) {
             maintenance.checkpoints().queue(this);
         }
-        if (!ticking && needsTicks()) {
-            maintenance.replicaTicker().start(this);
-        }
+        maintenance.replicaTicker().update(this);
         activity.onHighWatermark();
         if (watches.anyThrottled()) {
             watches.release(watch -> !active().reads.isThrottled(watch));
@@ -485,7 +487,7 @@ public final class HostedPartition extends ManagedReplica
 
     /** Marks the log's files as recently used, so that those of other logs are closed first. */
     public void touchFiles() {
-        if (!closed) {
+        if (!isClosed()) {
             maintenance.files().touch(this);
         }
     }
@@ -493,7 +495,7 @@ public final class HostedPartition extends ManagedReplica
     /** Counts the log among those with open files, whatever opens one, and has them closed once it is idle. */
     @Override
     public void beforeFileOpen() {
-        if (context.loop().inShard() && !filesOpen && !closed) {
+        if (context.loop().inShard() && !hasOpenFiles() && !isClosed()) {
             maintenance.files().opening(this);
             maintenance.idle().add(this);
         }
@@ -574,7 +576,7 @@ public final class HostedPartition extends ManagedReplica
 
     @Override
     public boolean isTailFull() {
-        return !closed && writer.isFull();
+        return !isClosed() && writer.isFull();
     }
 
     /** Whether the tails of its log directory have used up their memory. */
@@ -747,7 +749,7 @@ public final class HostedPartition extends ManagedReplica
 
     @Override
     public boolean isClosed() {
-        return closed;
+        return phase == Phase.CLOSED;
     }
 
     /** Takes a replica that has gone offline out of its event loop's maintenance. */
@@ -762,10 +764,10 @@ public final class HostedPartition extends ManagedReplica
 
     /** Takes the replica offline; {@code callback} runs once no flush and no compaction is in flight. From then on, the log's calls block. */
     public void close(Runnable callback) {
-        if (!closed) {
+        if (!isClosed()) {
             shared.traffic().removePartition(topic());
         }
-        closed = true;
+        phase = Phase.CLOSED;
         @Nullable PartitionTier tier = access.tier();
         if (tier != null) {
             tier.close();

@@ -56,8 +56,7 @@ public final class CheckpointScheduler {
     }
 
     public void queue(ManagedReplica partition) {
-        if (!partition.checkpointQueued) {
-            partition.checkpointQueued = true;
+        if (partition.enter(ManagedReplica.Queue.CHECKPOINT)) {
             changed.add(partition);
             partition.changed();
         }
@@ -80,7 +79,7 @@ public final class CheckpointScheduler {
         Set<ManagedReplica> due = changed;
         changed = new LinkedHashSet<>();
         for (ManagedReplica partition : due) {
-            partition.checkpointQueued = false;
+            partition.leave(ManagedReplica.Queue.CHECKPOINT);
             if (partition.isClosed()) {
                 // Another log may have its name by now.
                 continue;

@@ -1,35 +1,72 @@
 package io.odradek.broker.replica.schedule;
 
 import io.odradek.broker.replica.store.LogCheckpoint;
+import io.odradek.log.io.Invariants;
 
 /**
  * The view of a replica that its own parts and its event loop's maintenance use: end-of-iteration work, timers,
  * checkpoints and open files. Confined to that event loop.
  */
 public abstract class ManagedReplica {
-    /** For {@code EndOfIterationQueue}: whether it is queued to notify its fetch sessions. */
-    public boolean notificationQueued;
+    /** The queues of its event loop that hold a replica at most once. */
+    public enum Queue {
+        NOTIFICATION(1),
+        TICKS(2),
+        CHECKPOINT(4);
 
-    /** For {@link ReplicaTicker}. */
-    public boolean ticking;
+        private final int bit;
 
-    /** For {@link CheckpointScheduler}. */
-    boolean checkpointQueued;
+        Queue(int bit) {
+            this.bit = bit;
+        }
+    }
 
-    /** For {@link OpenLogCache}. */
-    public boolean filesOpen;
+    /** The state of its files, which the {@link OpenLogCache} keeps. */
+    enum Files {
+        CLOSED,
+        OPEN,
+        /** Open, and used since the cache's last sweep. */
+        USED
+    }
 
-    /** For {@link OpenLogCache}: whether its files were used since the last sweep. */
-    boolean filesUsed;
+    Files files = Files.CLOSED;
 
-    /** For {@link IdleReplicaSweeper}: whether its files were used since it was last checked. */
-    public boolean used;
+    /** A bit for each {@link Queue}. It saves a lookup at each append. */
+    private int queues;
 
-    /** For {@code FollowerAppender}: whether the metadata lists this replica in the ISR. */
-    public boolean inSync;
+    private boolean usedSinceIdleCheck;
 
-    /** For {@code FollowerAppender}: whether the log was emptied or in sync since it was opened, so that it cannot be an outdated copy. */
-    public boolean knownCurrent;
+    /** Returns false if it is in that queue already. */
+    public final boolean enter(Queue queue) {
+        int before = queues;
+        queues |= queue.bit;
+        return queues != before;
+    }
+
+    public final void leave(Queue queue) {
+        Invariants.check(isIn(queue), "a replica leaves only a queue that it is in");
+        queues &= ~queue.bit;
+    }
+
+    public final boolean isIn(Queue queue) {
+        return (queues & queue.bit) != 0;
+    }
+
+    protected final boolean hasOpenFiles() {
+        return files != Files.CLOSED;
+    }
+
+    final void markUsed() {
+        files = Files.USED;
+        usedSinceIdleCheck = true;
+    }
+
+    /** See {@link IdleReplicaSweeper.Deactivatable#takeUsed}. */
+    public final boolean takeUsed() {
+        boolean wasUsed = usedSinceIdleCheck;
+        usedSinceIdleCheck = false;
+        return wasUsed;
+    }
 
     /**
      * Runs after every change of the replica state: completes acknowledgements, sends ISR proposals, and schedules

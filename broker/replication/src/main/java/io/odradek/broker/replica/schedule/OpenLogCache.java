@@ -1,5 +1,6 @@
 package io.odradek.broker.replica.schedule;
 
+import io.odradek.broker.replica.schedule.ManagedReplica.Files;
 import io.odradek.log.shard.Shard;
 import java.util.LinkedHashSet;
 import java.util.SequencedSet;
@@ -25,17 +26,16 @@ public final class OpenLogCache {
 
     /** Marks the log as recently used. */
     public void touch(ManagedReplica partition) {
-        partition.filesUsed = true;
-        partition.used = true;
-        if (!partition.filesOpen) {
+        boolean wasOpen = partition.hasOpenFiles();
+        partition.markUsed();
+        if (!wasOpen) {
             opened(partition);
         }
     }
 
     /** Registers a log whose files are open but not in use yet. */
     public void opened(ManagedReplica partition) {
-        partition.filesOpen = true;
-        open.add(partition);
+        add(partition);
         evict();
     }
 
@@ -45,11 +45,17 @@ public final class OpenLogCache {
      */
     public void opening(ManagedReplica partition) {
         evict(capacity - 1, false);
-        partition.filesOpen = true;
-        open.add(partition);
+        add(partition);
         if (open.size() > capacity) {
             shard.execute(this::evict);
         }
+    }
+
+    private void add(ManagedReplica partition) {
+        if (partition.files == Files.CLOSED) {
+            partition.files = Files.OPEN;
+        }
+        open.add(partition);
     }
 
     /** A log that was skipped because it was being flushed can be evicted now. */
@@ -71,11 +77,12 @@ public final class OpenLogCache {
             for (int steps = Math.min(MAX_EVICTION_STEPS, open.size()); steps > 0 && open.size() > limit; steps--) {
                 ManagedReplica partition = open.getFirst();
                 open.addLast(partition);
-                if (partition.filesUsed || (!mayFlush && partition.needsFlush()) || !partition.releaseFiles()) {
-                    partition.filesUsed = false;
-                } else {
-                    partition.filesOpen = false;
-                    open.remove(partition);
+                if (partition.files != Files.USED
+                        && (mayFlush || !partition.needsFlush())
+                        && partition.releaseFiles()) {
+                    released(partition);
+                } else if (partition.files == Files.USED) {
+                    partition.files = Files.OPEN;
                 }
             }
         } finally {
@@ -85,7 +92,7 @@ public final class OpenLogCache {
 
     /** The log has closed its files itself. */
     public void released(ManagedReplica partition) {
-        partition.filesOpen = false;
+        partition.files = Files.CLOSED;
         open.remove(partition);
     }
 

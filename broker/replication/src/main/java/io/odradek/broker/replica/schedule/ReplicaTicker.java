@@ -20,10 +20,13 @@ public final class ReplicaTicker {
         this.shard = shard;
     }
 
-    public void start(ManagedReplica partition) {
-        partition.ticking = true;
-        ticking.add(partition);
-        schedule();
+    /** Starts to tick a replica that needs it. */
+    public void update(ManagedReplica partition) {
+        if (!partition.isIn(ManagedReplica.Queue.TICKS) && partition.needsTicks()) {
+            partition.enter(ManagedReplica.Queue.TICKS);
+            ticking.add(partition);
+            schedule();
+        }
     }
 
     public void forget(ManagedReplica partition) {
@@ -43,8 +46,11 @@ public final class ReplicaTicker {
             partition.tick();
         }
         ticking.removeIf(partition -> {
-            partition.ticking = partition.needsTicks();
-            return !partition.ticking;
+            if (partition.needsTicks()) {
+                return false;
+            }
+            partition.leave(ManagedReplica.Queue.TICKS);
+            return true;
         });
         schedule();
     }

@@ -27,7 +27,7 @@ final class OpenLogCacheTest {
             cache.flushed();
             return false;
         };
-        replicas.subList(0, 3).forEach(replica -> replica.filesUsed = true);
+        replicas.subList(0, 3).forEach(ManagedReplica::markUsed);
         replicas.forEach(cache::opened);
         assertEquals(List.of(true, false, false, true), filesOpen());
     }
@@ -44,7 +44,7 @@ final class OpenLogCacheTest {
     }
 
     private List<Boolean> filesOpen() {
-        return replicas.stream().map(replica -> replica.filesOpen).toList();
+        return replicas.stream().map(ManagedReplica::hasOpenFiles).toList();
     }
 
     private static final class Replica extends ManagedReplica {
