@@ -98,11 +98,19 @@
     <micrometer.version>1.18.1</micrometer.version>
     <slf4j.version>2.0.20</slf4j.version>
     <log4j.version>2.26.1</log4j.version>
-    <pcollections.version>5.0.0</pcollections.version>
+    <pcollections.version>6.0.0</pcollections.version>
     <re2j.version>1.9</re2j.version>
     <gson.version>2.15.0</gson.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
-    <nimbus.version>10.11.2</nimbus.version>
+    <nimbus.version>11.0</nimbus.version>
+    <nimbus-oidc.version>11.39.1</nimbus-oidc.version>
+    <bouncycastle.version>1.87</bouncycastle.version>
+    <caffeine.version>3.3.1</caffeine.version>
+    <commons-cli.version>1.11.0</commons-cli.version>
+    <commons-codec.version>1.23.0</commons-codec.version>
+    <commons-csv.version>1.14.1</commons-csv.version>
+    <commons-io.version>2.22.0</commons-io.version>
+    <commons-text.version>1.15.0</commons-text.version>
     <zstd.version>1.6.0-3</zstd.version>
     <lz4.version>1.17.1</lz4.version>
     <snappy.version>1.1.10.13</snappy.version>
@@ -112,7 +120,7 @@
     <kafka.version>4.4.0</kafka.version>
     <kafka.legacy.version>3.9.1</kafka.legacy.version>
 
-    <!-- the console, in the browser -->
+    <!-- The console, in the browser. These are the latest on Maven Central: with npm's later Preact and uPlot, every build would need Node.js. -->
     <preact.version>10.28.0</preact.version>
     <htm.version>3.1.1</htm.version>
     <bootstrap.version>5.3.9</bootstrap.version>
@@ -191,6 +199,14 @@
       <dependency><groupId>com.google.code.gson</groupId><artifactId>gson</artifactId><version>${gson.version}</version></dependency>
       <dependency><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId><version>${hdrhistogram.version}</version></dependency>
       <dependency><groupId>com.nimbusds</groupId><artifactId>nimbus-jose-jwt</artifactId><version>${nimbus.version}</version></dependency>
+      <dependency><groupId>com.nimbusds</groupId><artifactId>oauth2-oidc-sdk</artifactId><version>${nimbus-oidc.version}</version></dependency>
+      <dependency><groupId>org.bouncycastle</groupId><artifactId>bcpkix-jdk18on</artifactId><version>${bouncycastle.version}</version></dependency>
+      <dependency><groupId>com.github.ben-manes.caffeine</groupId><artifactId>caffeine</artifactId><version>${caffeine.version}</version></dependency>
+      <dependency><groupId>commons-cli</groupId><artifactId>commons-cli</artifactId><version>${commons-cli.version}</version></dependency>
+      <dependency><groupId>commons-codec</groupId><artifactId>commons-codec</artifactId><version>${commons-codec.version}</version></dependency>
+      <dependency><groupId>org.apache.commons</groupId><artifactId>commons-csv</artifactId><version>${commons-csv.version}</version></dependency>
+      <dependency><groupId>commons-io</groupId><artifactId>commons-io</artifactId><version>${commons-io.version}</version></dependency>
+      <dependency><groupId>org.apache.commons</groupId><artifactId>commons-text</artifactId><version>${commons-text.version}</version></dependency>
       <dependency><groupId>com.github.luben</groupId><artifactId>zstd-jni</artifactId><version>${zstd.version}</version></dependency>
       <dependency><groupId>at.yawk.lz4</groupId><artifactId>lz4-java</artifactId><version>${lz4.version}</version></dependency>
       <dependency><groupId>org.xerial.snappy</groupId><artifactId>snappy-java</artifactId><version>${snappy.version}</version></dependency>
@@ -405,7 +421,7 @@
     <plugins>
       <plugin>
         <artifactId>maven-enforcer-plugin</artifactId>
-        <version>3.7.0</version>
+        <version>3.8.0</version>
         <inherited>false</inherited>
         <executions>
           <execution>

@@ -8,6 +8,17 @@
   <properties><unpublished>false</unpublished></properties>
   <dependencies>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
+    <!-- Bounded caches. -->
+    <dependency><groupId>com.github.ben-manes.caffeine</groupId><artifactId>caffeine</artifactId></dependency>
+    <!-- Skips byte-order marks. -->
+    <dependency><groupId>commons-io</groupId><artifactId>commons-io</artifactId></dependency>
+    <!-- The edit distance of misspelt names, which needs no other library. -->
+    <dependency>
+      <groupId>org.apache.commons</groupId><artifactId>commons-text</artifactId>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
+    <!-- Reads PEM keys in all their formats. It is large, so the modules that use the class Pem declare it themselves. -->
+    <dependency><groupId>org.bouncycastle</groupId><artifactId>bcpkix-jdk18on</artifactId><optional>true</optional></dependency>
     <dependency><groupId>io.odradek</groupId><artifactId>odradek-testing</artifactId></dependency>
   </dependencies>
   <build>

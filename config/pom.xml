@@ -7,6 +7,8 @@
   <dependencies>
     <dependency><groupId>io.odradek</groupId><artifactId>odradek-common</artifactId></dependency>
     <dependency><groupId>io.odradek</groupId><artifactId>odradek-wire</artifactId></dependency>
+    <!-- A node's command line. Picocli is not on its class path. -->
+    <dependency><groupId>commons-cli</groupId><artifactId>commons-cli</artifactId></dependency>
     <dependency><groupId>io.odradek</groupId><artifactId>odradek-testing</artifactId></dependency>
   </dependencies>
 </project>

@@ -9,7 +9,7 @@
     <hadoop.version>3.5.0</hadoop.version>
     <!-- As in kafka-iceberg.sh. -->
     <test.jvm.more>-Diceberg.worker.num-threads=16</test.jvm.more>
-    <shared.libraries>jackson-annotations,jackson-core,jackson-databind,avro,slf4j-api,jspecify,zstd-jni,snappy-java,aircompressor,error_prone_annotations,httpclient5,httpcore5,httpcore5-h2,commons-codec,commons-compress,commons-io,commons-lang3</shared.libraries>
+    <shared.libraries>jackson-annotations,jackson-core,jackson-databind,avro,slf4j-api,jspecify,zstd-jni,snappy-java,aircompressor,error_prone_annotations,httpclient5,httpcore5,httpcore5-h2,caffeine,commons-codec,commons-compress,commons-io,commons-lang3</shared.libraries>
   </properties>
   <dependencies>
     <!-- The distribution has these in libs and libs/schemas. -->
@@ -48,6 +48,7 @@
     </dependency>
     <!-- Iceberg's own server side of the REST catalog API. -->
     <dependency><groupId>org.apache.iceberg</groupId><artifactId>iceberg-core</artifactId><version>${iceberg.version}</version><classifier>tests</classifier><scope>test</scope></dependency>
+    <dependency><groupId>com.github.ben-manes.caffeine</groupId><artifactId>caffeine</artifactId></dependency>
     <dependency><groupId>io.odradek</groupId><artifactId>odradek-testing</artifactId></dependency>
   </dependencies>
   <build>

@@ -22,15 +22,13 @@ find_mounted() {
   mounted=''
 }
 
-# The file $1 as plain UTF-8, to which more can be added. PowerShell saves UTF-16, and Notepad a mark before the text.
+# The file $1 without a byte-order mark, so that more can be added to it.
 plain_text() {
-  local LC_ALL=C start
-  IFS= read -r start < "$1" || true
-  case $start in
-    $'\xff\xfe'*|$'\xfe\xff'*) iconv -f UTF-16 -t UTF-8 "$1" ;;
-    $'\xef\xbb\xbf'*) tail -c +4 "$1" ;;
-    *) cat "$1" ;;
-  esac
+  if [ "$(tr -d -c '\0' < "$1" | wc -c)" != 0 ]; then
+    echo "$1 is not in UTF-8: save the file as UTF-8." >&2
+    exit 1
+  fi
+  LC_ALL=C sed $'1s/^\xef\xbb\xbf//' "$1"
 }
 
 find_mounted

@@ -11,10 +11,8 @@ require_file() {
 # REPLY is the text of file $2, which variable $1 names, without a byte order mark, carriage returns and final line breaks.
 read_text() {
   require_file "$1" "$2"
-  case $(head -c 2 "$2" | od -An -tx1) in
-    *'ff fe'|*'fe ff') REPLY=$(iconv -f UTF-16 -t UTF-8 "$2") ;;
-    *) REPLY=$(< "$2") ;;
-  esac
+  [ "$(tr -d -c '\0' < "$2" | wc -c)" = 0 ] || refuse "$1 names $2, which is not in UTF-8: save the file as UTF-8."
+  REPLY=$(< "$2")
   REPLY=${REPLY#$'\xef\xbb\xbf'}
   REPLY=${REPLY//$'\r'/}
   while [[ $REPLY == *$'\n' ]]; do REPLY=${REPLY%$'\n'}; done

@@ -13,8 +13,8 @@
         <exclusion><groupId>io.odradek</groupId><artifactId>odradek-schemas-registry</artifactId></exclusion>
       </exclusions>
     </dependency>
-    <!-- Validates the ID tokens of OIDC sign-in. Nodes have it for OAUTHBEARER. -->
-    <dependency><groupId>com.nimbusds</groupId><artifactId>nimbus-jose-jwt</artifactId></dependency>
+    <!-- The messages of OIDC sign-in and the validation of its ID tokens, in libs/console. -->
+    <dependency><groupId>com.nimbusds</groupId><artifactId>oauth2-oidc-sdk</artifactId></dependency>
     <!-- The web console's browser libraries, in libs/console: rendering, templates without a build step, controls and plots. -->
     <dependency><groupId>org.webjars.npm</groupId><artifactId>preact</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>org.mvnpm</groupId><artifactId>htm</artifactId><scope>runtime</scope></dependency>

@@ -6,7 +6,7 @@
   <name>Odradek :: http :: service</name>
   <properties>
     <!-- The node's class path has these, and shares them with libs/schemas. -->
-    <node.libraries>odradek-common,odradek-log-storage,odradek-wire,slf4j-api,jspecify,protobuf-java,zstd-jni,lz4-java,snappy-java,aircompressor</node.libraries>
+    <node.libraries>odradek-common,odradek-log-storage,odradek-wire,caffeine,commons-io,commons-text,slf4j-api,jspecify,protobuf-java,zstd-jni,lz4-java,snappy-java,aircompressor</node.libraries>
   </properties>
   <dependencies>
     <dependency><groupId>io.odradek</groupId><artifactId>odradek-common</artifactId></dependency>

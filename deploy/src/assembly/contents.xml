@@ -126,14 +126,32 @@
       <outputDirectory>libs</outputDirectory>
       <useProjectArtifact>false</useProjectArtifact>
       <scope>runtime</scope>
-      <excludes><exclude>org.webjars.npm:*</exclude><exclude>org.mvnpm:*</exclude></excludes>
+      <excludes>
+        <exclude>org.webjars.npm:*</exclude>
+        <exclude>org.mvnpm:*</exclude>
+        <exclude>com.nimbusds:oauth2-oidc-sdk</exclude>
+        <exclude>com.nimbusds:content-type</exclude>
+        <exclude>com.nimbusds:lang-tag</exclude>
+        <exclude>net.minidev:*</exclude>
+        <exclude>org.ow2.asm:asm</exclude>
+        <exclude>com.github.stephenc.jcip:jcip-annotations</exclude>
+      </excludes>
     </dependencySet>
     <!-- Off the class path of nodes and commands. -->
     <dependencySet>
       <outputDirectory>libs/console</outputDirectory>
       <useProjectArtifact>false</useProjectArtifact>
       <scope>runtime</scope>
-      <includes><include>org.webjars.npm:*</include><include>org.mvnpm:*</include></includes>
+      <includes>
+        <include>org.webjars.npm:*</include>
+        <include>org.mvnpm:*</include>
+        <include>com.nimbusds:oauth2-oidc-sdk</include>
+        <include>com.nimbusds:content-type</include>
+        <include>com.nimbusds:lang-tag</include>
+        <include>net.minidev:*</include>
+        <include>org.ow2.asm:asm</include>
+        <include>com.github.stephenc.jcip:jcip-annotations</include>
+      </includes>
     </dependencySet>
   </dependencySets>
 </component>

@@ -93,7 +93,7 @@ tools_class_path() {
   local LC_ALL=C jar path='' shipped=''
   for jar in "$ODRADEK_HOME"/libs/*.jar; do
     case ${jar##*/} in
-      odradek-tools-*|odradek-client-*|odradek-common-*|odradek-config-*|odradek-log-storage-*|odradek-wire-*|kafka-clients-*|picocli-*|re2j-*|HdrHistogram-*|slf4j-api-*|slf4j-simple-*|zstd-jni-*|lz4-java-*|snappy-java-*|aircompressor-*)
+      odradek-tools-*|odradek-client-*|odradek-common-*|odradek-config-*|odradek-log-storage-*|odradek-wire-*|kafka-clients-*|picocli-*|caffeine-*|commons-*|re2j-*|HdrHistogram-*|slf4j-api-*|slf4j-simple-*|zstd-jni-*|lz4-java-*|snappy-java-*|aircompressor-*)
         path=$path:$jar ;;
       jackson-*) if is_shipped "$jar"; then path=$path:$jar; fi ;;
     esac
@@ -248,6 +248,9 @@ run_tool() {
     local jar
     for jar in "$ODRADEK_HOME"/libs/{odradek-controller,odradek-raft,protobuf-java,pcollections}-*.jar; do CLASSPATH=$jar${CLASSPATH:+:$CLASSPATH}; done
     KAFKA_OPTS="--sun-misc-unsafe-memory-access=allow ${KAFKA_OPTS:-}" ;;
+  *.ProvisionCommand\ *)
+    local jar
+    for jar in "$ODRADEK_HOME"/libs/bc{pkix,prov,util}-*.jar; do CLASSPATH=$jar${CLASSPATH:+:$CLASSPATH}; done ;;
   esac
   find_aot tools
   find_log_configuration tools- '' log4j

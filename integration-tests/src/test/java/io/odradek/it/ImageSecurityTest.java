@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.odradek.it.cluster.Command;
 import java.io.IOException;
 import java.io.StringReader;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -105,7 +104,7 @@ final class ImageSecurityTest {
         write("node.jks", "");
         write("trust.jks", "");
         write("store", "\uFEFFstore secret\r\n");
-        Files.writeString(directory.resolve("key"), "k\\ey\r\n", StandardCharsets.UTF_16);
+        write("key", "k\\ey\r\n");
         String variables = """
                 KAFKA_SSL_KEYSTORE_FILENAME=node.jks
                 KAFKA_SSL_KEYSTORE_CREDENTIALS=store

@@ -1,6 +1,7 @@
 package io.odradek.common.http;
 
-import io.odradek.common.runtime.LruMap;
+import com.github.benmanes.caffeine.cache.Cache;
+import io.odradek.common.runtime.Caches;
 import java.net.InetAddress;
 import java.util.HexFormat;
 import java.util.function.LongSupplier;
@@ -77,7 +78,7 @@ public final class LoginThrottle {
     /** A bucket is the time at which it will be full again. */
     private final class Buckets<K> {
         private final Limit limit;
-        private final LruMap<K, Long> fullAtNanos = new LruMap<>(MAX_BUCKETS);
+        private final Cache<K, Long> fullAtNanos = Caches.ofSize(MAX_BUCKETS);
 
         Buckets(Limit limit) {
             this.limit = limit;
@@ -92,7 +93,7 @@ public final class LoginThrottle {
         }
 
         private long debtNanos(K key) {
-            Long fullAt = fullAtNanos.get(key);
+            Long fullAt = fullAtNanos.getIfPresent(key);
             return fullAt == null ? 0 : Math.max(0, fullAt - nanoClock.getAsLong());
         }
     }

@@ -9,6 +9,7 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import org.junit.jupiter.api.Test;
@@ -28,10 +29,13 @@ final class PropertiesFileTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
-    void readsWhatEditorsSaveWithAndWithoutAMark(String charset) throws IOException {
-        assertEquals(EXPECTED, parse(TEXT.getBytes(Charset.forName(charset))));
-        assertEquals(EXPECTED, parse(('\uFEFF' + TEXT).getBytes(Charset.forName(charset))));
+    @ValueSource(strings = {"", "\uFEFF"})
+    void utf8IsReadAndUtf16IsRefusedWithAndWithoutAMark(String mark) throws IOException {
+        assertEquals(EXPECTED, parse((mark + TEXT).getBytes(StandardCharsets.UTF_8)));
+        for (Charset other : List.of(StandardCharsets.UTF_16LE, StandardCharsets.UTF_16BE)) {
+            IOException refused = assertThrows(IOException.class, () -> parse((mark + TEXT).getBytes(other)));
+            assertEquals("it is not in UTF-8: save the file as UTF-8", refused.getMessage());
+        }
     }
 
     @ParameterizedTest
@@ -42,10 +46,13 @@ final class PropertiesFileTest {
     }
 
     @Test
-    void aValueInAnotherEncodingIsRefusedByItsLine() {
+    void aValueInAnotherEncodingIsRefusedByItsKeyOrLine() {
         byte[] bytes = "# Köln\nnode.id=1\nbroker.rack=Köln".getBytes(StandardCharsets.ISO_8859_1);
         IOException refused = assertThrows(IOException.class, () -> parse(bytes));
-        assertEquals("line 3 is not in UTF-8: save the file as UTF-8", refused.getMessage());
+        assertEquals("the setting broker.rack is not in UTF-8: save the file as UTF-8", refused.getMessage());
+        refused = assertThrows(
+                IOException.class, () -> TextFile.decode(ByteBuffer.wrap(bytes).position(7)));
+        assertEquals("line 2 is not in UTF-8: save the file as UTF-8", refused.getMessage());
     }
 
     @Test

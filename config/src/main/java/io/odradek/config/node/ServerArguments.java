@@ -14,6 +14,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.TreeMap;
+import org.apache.commons.cli.CommandLine;
+import org.apache.commons.cli.DefaultParser;
+import org.apache.commons.cli.Option;
+import org.apache.commons.cli.Options;
+import org.apache.commons.cli.ParseException;
 
 /**
  * A node's command line, {@code server.properties [--override key=value]...}, with the contents of that file. Its
@@ -34,27 +39,24 @@ public final class ServerArguments {
     }
 
     public static ServerArguments parse(String... args) {
-        if (args.length == 0) {
+        CommandLine line = commandLine(args);
+        if (line.getArgList().isEmpty()) {
             throw new ConfigException("No configuration file was given. " + USAGE);
         }
+        if (line.getArgList().size() > 1) {
+            throw new ConfigException(
+                    "Unexpected argument '%s'. %s".formatted(line.getArgList().get(1), USAGE));
+        }
         Map<String, String> overrides = new HashMap<>();
-        for (int i = 1; i < args.length; i++) {
-            String argument = args[i];
-            String pair;
-            if (argument.startsWith("--override=")) {
-                pair = argument.substring("--override=".length());
-            } else if (argument.equals("--override") && i + 1 < args.length) {
-                pair = args[++i];
-            } else {
-                throw new ConfigException("Unexpected argument '%s'. %s".formatted(argument, USAGE));
-            }
+        for (Option override : line.getOptions()) {
+            String pair = override.getValue();
             int equals = pair.indexOf('=');
             if (equals <= 0) {
                 throw new ConfigException("--override expects key=value, but got '%s'.".formatted(pair));
             }
             overrides.put(pair.substring(0, equals).strip(), pair.substring(equals + 1));
         }
-        Path file = Path.of(args[0]);
+        Path file = Path.of(line.getArgList().getFirst());
         try {
             ByteBuffer content = WholeFile.read(new NioDisk(), file, MAX_BYTES)
                     .orElseThrow(
@@ -62,6 +64,24 @@ public final class ServerArguments {
             return new ServerArguments(file, content, overrides);
         } catch (IOException e) {
             throw unreadable(file, e);
+        }
+    }
+
+    private static CommandLine commandLine(String[] args) {
+        try {
+            return DefaultParser.builder()
+                    .setAllowPartialMatching(false)
+                    .setStripLeadingAndTrailingQuotes(false)
+                    .get()
+                    .parse(
+                            new Options()
+                                    .addOption(Option.builder()
+                                            .longOpt("override")
+                                            .hasArg()
+                                            .get()),
+                            args);
+        } catch (ParseException e) {
+            throw new ConfigException(e.getMessage() + ". " + USAGE);
         }
     }
 

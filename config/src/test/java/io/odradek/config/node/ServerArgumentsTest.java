@@ -47,8 +47,9 @@ final class ServerArgumentsTest {
     void invalidArgumentsAreRejected() throws IOException {
         String file = write("node.id=1\n");
         assertTrue(refusal().startsWith("No configuration file"));
-        assertTrue(refusal(file, "--overide", "a=b").startsWith("Unexpected argument '--overide'"));
-        assertTrue(refusal(file, "--override").startsWith("Unexpected argument '--override'"));
+        assertTrue(refusal(file, "--overide", "a=b").startsWith("Unrecognized option: --overide"));
+        assertTrue(refusal(file, "--override").startsWith("Missing argument for option: override"));
+        assertTrue(refusal(file, "a=b").startsWith("Unexpected argument 'a=b'"));
         assertTrue(refusal(file, "--override", "novalue").startsWith("--override expects key=value"));
         assertTrue(refusal(file + ".missing").endsWith("does not exist."));
     }

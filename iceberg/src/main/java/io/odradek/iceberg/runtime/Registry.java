@@ -1,6 +1,7 @@
 package io.odradek.iceberg.runtime;
 
-import io.odradek.common.runtime.LruMap;
+import com.github.benmanes.caffeine.cache.Cache;
+import io.odradek.common.runtime.Caches;
 import io.odradek.common.schemas.client.SchemaVersion;
 import io.odradek.iceberg.row.SchemaLookup;
 import io.odradek.schemas.client.RestSchemaClient;
@@ -21,7 +22,7 @@ final class Registry implements SchemaLookup {
     private final Predicate<String> allowsForeignSchemas;
 
     /** By subject, of which each table has one. */
-    private final LruMap<String, Set<SchemaId>> ids = new LruMap<>(SUBJECTS_MAX);
+    private final Cache<String, Set<SchemaId>> ids = Caches.ofSize(SUBJECTS_MAX);
 
     Registry(RestSchemaClient client, Predicate<String> allowsForeignSchemas) {
         this.client = client;
@@ -50,7 +51,7 @@ final class Registry implements SchemaLookup {
 
     @Override
     public Set<SchemaId> knownIds(String subject) {
-        return Objects.requireNonNullElse(ids.get(subject), Set.of());
+        return Objects.requireNonNullElse(ids.getIfPresent(subject), Set.of());
     }
 
     @Override

@@ -10,7 +10,6 @@ import io.odradek.it.cluster.BackgroundProcess;
 import io.odradek.it.cluster.ProcessCluster;
 import io.odradek.it.migrate.MigrationDataSet;
 import io.odradek.it.migrate.MirrorCommands;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -29,7 +28,7 @@ import org.apache.kafka.common.resource.ResourceType;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Two Odradek clusters mirror each other with the shipped configuration, saved as UTF-16 with CRLF as Notepad does. */
+/** Two Odradek clusters mirror each other with the shipped configuration, saved with a byte-order mark and CRLF as Notepad does. */
 @ExtendWith(LogTails.class)
 @SideBySide
 class MirrorMakerIT {
@@ -56,9 +55,7 @@ class MirrorMakerIT {
                 sync.topic.acls.interval.seconds = 1
                 """;
             Path file = Files.writeString(
-                    MigrationIT.fileNextTo(b, "mm2.properties"),
-                    "\uFEFF" + text.replace("\n", "\r\n"),
-                    StandardCharsets.UTF_16LE);
+                    MigrationIT.fileNextTo(b, "mm2.properties"), "\uFEFF" + text.replace("\n", "\r\n"));
             try (var mirrorMaker = mirror.start(file)) {
                 MirrorCommands.awaitTopics(
                         mirrorMaker, b, List.of("A.plain-0", "A.compacted-1", "A.transactional-2", "A.configured-3"));

@@ -29,7 +29,6 @@ import io.odradek.wire.control.metadatalog.MetadataRecord;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -199,7 +198,7 @@ final class TransferTest {
                 \tUser:bert has Deny permission for operations: Write from hosts: *
                 Quota configs for the default user-principal, client-id 'till' are producer_byte_rate=1.0E7, request_percentage=20.0
                 SCRAM credential configs for user-principal 'anna' are SCRAM-SHA-256=iterations=4096, SCRAM-SHA-512=iterations=8192
-                """.replace("\n", "\r\n"), StandardCharsets.UTF_16);
+                """.replace("\n", "\r\n"));
         var before = TransferSteps.files(root, true);
         assertOutput(
                 one.run("--described=" + saved, "--dry-run"),

@@ -8,7 +8,9 @@ import java.util.regex.Pattern;
 
 /**
  * The address range of an ACL host such as {@code 10.0.0.0/8} or {@code 2001:db8::/32} (KIP-1276). Bits after the prefix are
- * ignored, and a range contains addresses of its own family only. Host names are never resolved. Immutable.
+ * ignored, and a range contains addresses of its own family only. Immutable.
+ *
+ * <p>The range classes of Commons Net and Netty would look up a host name in DNS, and block an event loop.
  */
 public final class CidrBlock {
     private static final Pattern IPV4 = Pattern.compile("\\d{1,3}(\\.\\d{1,3}){3}");

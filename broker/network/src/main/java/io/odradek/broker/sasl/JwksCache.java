@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Caches the public keys (JWKS) of the token issuer. A background thread refreshes them ({@link #refreshForever}), so
- * that no login waits for a fetch. Thread-safe.
+ * that no login waits for a fetch. Nimbus's key sources fetch on the caller's thread, which here is an event loop. Thread-safe.
  */
 public final class JwksCache {
     private static final Logger LOG = LoggerFactory.getLogger(JwksCache.class);

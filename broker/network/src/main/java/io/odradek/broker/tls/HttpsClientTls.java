@@ -1,5 +1,6 @@
 package io.odradek.broker.tls;
 
+import io.odradek.common.text.Pem;
 import io.odradek.log.io.Disk;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
@@ -70,7 +71,7 @@ public final class HttpsClientTls {
         }
         KeyStore store = open(file);
         if (file.isPem()) {
-            for (X509Certificate certificate : PemParser.certificates(file.read(disk))) {
+            for (X509Certificate certificate : new Pem(file.read(disk)).certificates()) {
                 store.setCertificateEntry("ca-" + store.size(), certificate);
             }
         }
@@ -92,9 +93,9 @@ public final class HttpsClientTls {
             byte[] pem = file.read(disk);
             store.setKeyEntry(
                     "client",
-                    PemParser.key(pem, option("ssl.key.password")),
+                    new Pem(pem).key(option("ssl.key.password")),
                     password,
-                    PemParser.certificates(pem).toArray(X509Certificate[]::new));
+                    new Pem(pem).certificates().toArray(X509Certificate[]::new));
         }
         KeyManagerFactory factory = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
         factory.init(store, password);

@@ -1,6 +1,7 @@
 package io.odradek.broker.tls;
 
 import com.google.protobuf.ByteString;
+import io.odradek.common.text.Pem;
 import io.odradek.log.io.Disk;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
@@ -60,8 +61,8 @@ record KeyMaterial(
             KeyMaterial keys = file.isPem()
                     ? new KeyMaterial(
                             files,
-                            PemParser.key(files.keystore.toByteArray(), settings.keyPassword()),
-                            PemParser.certificates(files.keystore.toByteArray()),
+                            new Pem(files.keystore.toByteArray()).key(settings.keyPassword()),
+                            new Pem(files.keystore.toByteArray()).certificates(),
                             trusted)
                     : ofStore(files, settings, trusted);
             KeyPairs.requireMatch(keys.privateKey(), keys.chain.getFirst());
@@ -95,7 +96,7 @@ record KeyMaterial(
         boolean locked = e instanceof UnrecoverableKeyException || e.getCause() instanceof UnrecoverableKeyException;
         return new TlsException(
                 "%s cannot be used: %s"
-                        .formatted(file.describe(), locked ? PemParser.WRONG_PASSWORD : TlsException.reason(e)),
+                        .formatted(file.describe(), locked ? Pem.WRONG_PASSWORD : TlsException.reason(e)),
                 e);
     }
 
@@ -127,7 +128,7 @@ record KeyMaterial(
                 store = KeyStore.getInstance(KeyStore.getDefaultType());
                 store.load(null, null);
                 int next = 0;
-                for (X509Certificate certificate : PemParser.certificates(bytes)) {
+                for (X509Certificate certificate : new Pem(bytes).certificates()) {
                     store.setCertificateEntry("trusted-" + next++, certificate);
                 }
             } else {

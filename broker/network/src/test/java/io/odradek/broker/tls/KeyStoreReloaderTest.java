@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.netty.handler.ssl.ClientAuth;
+import io.odradek.common.text.Pem;
 import io.odradek.log.io.NioDisk;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -28,7 +29,7 @@ final class KeyStoreReloaderTest {
     private final Path file;
 
     KeyStoreReloaderTest(@TempDir Path directory) throws IOException {
-        file = Files.writeString(directory.resolve("node.pem"), PemParserTest.text("node-1.pem"));
+        file = Files.writeString(directory.resolve("node.pem"), PemTest.text("node-1.pem"));
     }
 
     private TlsSettings settings(Path trusted) {
@@ -67,7 +68,7 @@ final class KeyStoreReloaderTest {
         Files.writeString(file, "half a fi");
         reloader.refresh();
         assertEquals("CN=node-1,O=Odradek", reloader.current());
-        Files.writeString(file, PemParserTest.text("other-encrypted.pem"));
+        Files.writeString(file, PemTest.text("other-encrypted.pem"));
         reloader.refresh();
         assertEquals("CN=other", reloader.current());
         assertTrue(reloader.isOwnPrincipal("other"));
@@ -80,12 +81,12 @@ final class KeyStoreReloaderTest {
     @Test
     void aReloadKeepsTheCertificateWhenTheNewOneIsExpiredOrOfAnotherKey() throws Exception {
         var reloader = reloader();
-        String key = PemParserTest.text("host-1.pem").split("(?=-----BEGIN CERT)", -1)[0];
-        String otherCertificate = PemParserTest.text("host-2.pem").split("(?=-----BEGIN CERT)", -1)[1];
+        String key = PemTest.text("host-1.pem").split("(?=-----BEGIN CERT)", -1)[0];
+        String otherCertificate = PemTest.text("host-2.pem").split("(?=-----BEGIN CERT)", -1)[1];
         String rsaCertificate =
-                PemParserTest.text("other.pem").replaceAll("(?s)-----BEGIN PRIVATE.*END PRIVATE KEY-----", "");
+                PemTest.text("other.pem").replaceAll("(?s)-----BEGIN PRIVATE.*END PRIVATE KEY-----", "");
         for (String unusable :
-                List.of(PemParserTest.text("host-1-expired.pem"), key + otherCertificate, key + rsaCertificate)) {
+                List.of(PemTest.text("host-1-expired.pem"), key + otherCertificate, key + rsaCertificate)) {
             Files.writeString(file, unusable);
             reloader.refresh();
             assertEquals("CN=node-1,O=Odradek", reloader.current());
@@ -93,34 +94,34 @@ final class KeyStoreReloaderTest {
         assertFalse(reloader.isOwnPrincipal("host-2"));
         var failure = assertThrows(TlsException.class, this::reloader);
         assertTrue(String.valueOf(failure.getMessage()).contains("does not match its certificate"), failure::toString);
-        Files.writeString(file, PemParserTest.text("host-1.pem"));
+        Files.writeString(file, PemTest.text("host-1.pem"));
         reloader.refresh();
         assertEquals(Optional.of(Instant.parse("2120-01-01T00:00:00Z")), reloader.expiry());
     }
 
     @Test
     void anExpiredCertificateDoesNotBlockANewTruststore() throws Exception {
-        Files.writeString(file, PemParserTest.text("host-1-expired.pem"));
-        Path trusted = Files.writeString(file.resolveSibling("trusted.pem"), PemParserTest.text("ca.pem"));
+        Files.writeString(file, PemTest.text("host-1-expired.pem"));
+        Path trusted = Files.writeString(file.resolveSibling("trusted.pem"), PemTest.text("ca.pem"));
         var reloader = new KeyStoreReloader<>(
                 settings(trusted), new NioDisk(), keys -> keys.files().trusted().toStringUtf8());
-        Files.writeString(trusted, PemParserTest.text("other.pem"));
+        Files.writeString(trusted, PemTest.text("other.pem"));
         reloader.refresh();
-        assertEquals(PemParserTest.text("other.pem"), reloader.current());
+        assertEquals(PemTest.text("other.pem"), reloader.current());
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"JKS", "PKCS12"})
     void jksAndPkcs12StoresAreRead(String type) throws Exception {
-        byte[] pem = PemParserTest.text("node-1.pem").getBytes(StandardCharsets.UTF_8);
+        byte[] pem = PemTest.text("node-1.pem").getBytes(StandardCharsets.UTF_8);
         char[] password = "secret".toCharArray();
         KeyStore store = KeyStore.getInstance(type);
         store.load(null, password);
         store.setKeyEntry(
                 "node",
-                PemParser.key(pem, ""),
+                new Pem(pem).key(""),
                 password,
-                PemParser.certificates(pem).toArray(X509Certificate[]::new));
+                new Pem(pem).certificates().toArray(X509Certificate[]::new));
         Path keys = file.resolveSibling("node.store");
         try (OutputStream out = Files.newOutputStream(keys)) {
             store.store(out, password);

@@ -1,8 +1,9 @@
 package io.odradek.broker.authorizer;
 
+import com.github.benmanes.caffeine.cache.Cache;
 import io.odradek.broker.authorizer.acl.AclAction;
 import io.odradek.broker.authorizer.acl.AclOperation;
-import io.odradek.common.runtime.LruMap;
+import io.odradek.common.runtime.Caches;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.wire.codec.Request;
 import io.odradek.wire.message.ShareAcknowledgeRequest;
@@ -27,11 +28,11 @@ final class ShareSessionTopics {
     private static final int OPEN = 0;
     private static final int CLOSE = -1;
 
-    private final LruMap<UUID, List<UUID>> sessions;
+    private final Cache<UUID, List<UUID>> sessions;
 
     /** @param sessionsMax {@code group.share.max.share.sessions} */
     ShareSessionTopics(int sessionsMax) {
-        this.sessions = new LruMap<>((int) Math.min(ENTRIES_PER_SESSION * sessionsMax, Integer.MAX_VALUE));
+        this.sessions = Caches.ofSize(ENTRIES_PER_SESSION * sessionsMax);
     }
 
     /** Returns the actions that handling {@code request} may check; none for requests of other APIs. */
@@ -57,16 +58,16 @@ final class ShareSessionTopics {
         }
         UUID key = key(fetch);
         if (fetch.shareSessionEpoch() == CLOSE) {
-            sessions.remove(key);
+            sessions.invalidate(key);
             return true;
         }
-        if (fetch.shareSessionEpoch() > OPEN && sessions.get(key) == null) {
+        if (fetch.shareSessionEpoch() > OPEN && sessions.getIfPresent(key) == null) {
             return false;
         }
         List<UUID> all = topics(fetch).toList();
         if (all.stream().filter(id -> image.topic(id).isEmpty()).count() > UNKNOWN_TOPICS_MAX) {
             // The client names all its topics again when it reopens the session.
-            sessions.remove(key);
+            sessions.invalidate(key);
         } else {
             sessions.put(key, all);
         }
@@ -74,7 +75,7 @@ final class ShareSessionTopics {
     }
 
     private Stream<UUID> topics(ShareFetchRequest fetch) {
-        @Nullable List<UUID> earlier = fetch.shareSessionEpoch() == OPEN ? null : sessions.get(key(fetch));
+        @Nullable List<UUID> earlier = fetch.shareSessionEpoch() == OPEN ? null : sessions.getIfPresent(key(fetch));
         return Stream.concat(
                         fetch.topics().stream().map(topic -> topic.topicId()),
                         earlier == null ? Stream.empty() : earlier.stream())

@@ -1,37 +1,36 @@
 package io.odradek.http.server;
 
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import org.apache.commons.io.input.BOMInputStream;
+import org.eclipse.jetty.http.HttpField;
 import org.jspecify.annotations.Nullable;
 
 /** Decodes a request body. Invalid bytes are refused, because replacing them would store another text. Pure. */
 final class BodyText {
+    private static final int GZIP_FIRST_BYTE = 0x1F;
+
     private BodyText() {}
 
-    static String decode(byte[] body, @Nullable String contentType) {
-        if (startsWith(body, 0x1F, 0x8B)) {
+    static String decode(byte[] body, @Nullable String contentType) throws IOException {
+        if (body.length > 0 && body[0] == GZIP_FIRST_BYTE) {
             throw new HttpError(400, "The request body is gzip data; send the header 'Content-Encoding: gzip'.");
-        } else if (startsWith(body, 0xEF, 0xBB, 0xBF)) {
-            return decode(body, 3, StandardCharsets.UTF_8);
-        } else if (startsWith(body, 0xFF, 0xFE)) {
-            return decode(body, 2, StandardCharsets.UTF_16LE);
-        } else if (startsWith(body, 0xFE, 0xFF)) {
-            return decode(body, 2, StandardCharsets.UTF_16BE);
         }
-        return decode(body, 0, declaredCharset(contentType == null ? "" : contentType));
-    }
-
-    /** Whether a body with this first byte, which may be -1, needs neither decoding nor the removal of a mark. */
-    static boolean isPlainUtf8(int firstByte, @Nullable String contentType) {
-        return firstByte < 0x80
-                && firstByte != 0x1F
-                && declaredCharset(contentType == null ? "" : contentType).equals(StandardCharsets.UTF_8);
-    }
-
-    private static String decode(byte[] body, int start, Charset charset) {
-        ByteBuffer in = ByteBuffer.wrap(body, start, body.length - start);
+        Charset charset = declaredCharset(contentType);
+        ByteBuffer in;
+        try (var unmarked = BOMInputStream.builder()
+                .setInputStream(new ByteArrayInputStream(body))
+                .get()) {
+            int start = unmarked.hasBOM() ? unmarked.getBOM().length() : 0;
+            in = ByteBuffer.wrap(body, start, body.length - start);
+        }
         try {
             return charset.newDecoder().decode(in).toString();
         } catch (CharacterCodingException e) {
@@ -42,21 +41,21 @@ final class BodyText {
         }
     }
 
-    private static Charset declaredCharset(String contentType) {
-        String name = MediaTypes.parameter(contentType, "charset").orElse("UTF-8");
+    /** Whether a body with this first byte, which may be -1, needs neither decoding nor the removal of a mark. */
+    static boolean isPlainUtf8(int firstByte, @Nullable String contentType) {
+        return firstByte < 0x80
+                && firstByte != GZIP_FIRST_BYTE
+                && declaredCharset(contentType).equals(StandardCharsets.UTF_8);
+    }
+
+    private static Charset declaredCharset(@Nullable String contentType) {
+        Map<String, String> parameters = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        HttpField.getValueParameters(contentType, parameters);
+        String name = Objects.requireNonNullElse(parameters.get("charset"), "UTF-8");
         try {
             return Charset.forName(name);
         } catch (IllegalArgumentException e) {
             throw new HttpError(415, "Charset " + HttpError.quote(name) + " is not supported; use UTF-8.");
         }
-    }
-
-    private static boolean startsWith(byte[] body, int... prefix) {
-        for (int i = 0; i < prefix.length; i++) {
-            if (i >= body.length || Byte.toUnsignedInt(body[i]) != prefix[i]) {
-                return false;
-            }
-        }
-        return true;
     }
 }

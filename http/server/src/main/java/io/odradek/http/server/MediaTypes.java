@@ -2,10 +2,12 @@ package io.odradek.http.server;
 
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
+import org.eclipse.jetty.http.HttpField;
+import org.eclipse.jetty.http.QuotedQualityCSV;
+import org.eclipse.jetty.http.QuotedQualityCSV.QualityValue;
 import org.jspecify.annotations.Nullable;
 
-/** Interprets {@code Accept} and {@code Content-Type}, leniently: Java's default {@code Accept} is not valid. Pure. */
+/** Interprets {@code Accept} and {@code Content-Type}. Pure. */
 final class MediaTypes {
     private record Preference(double quality, int specificity) {
         static final Preference NONE = new Preference(0, -1);
@@ -19,11 +21,12 @@ final class MediaTypes {
 
     /** The offered type that the client prefers. Among equals, one that it names beats one that a wildcard covers. */
     static String negotiate(List<String> acceptHeaders, List<String> offered) {
-        String accept = String.join(",", acceptHeaders);
-        if (accept.isBlank()) {
+        var accept = new QuotedQualityCSV();
+        acceptHeaders.forEach(accept::addValue);
+        List<QualityValue> ranges = accept.getQualityValues();
+        if (ranges.isEmpty()) {
             return offered.getFirst();
         }
-        String[] ranges = accept.split(",");
         String best = offered.getFirst();
         Preference bestPreference = Preference.NONE;
         for (String type : offered) {
@@ -57,24 +60,13 @@ final class MediaTypes {
         return type;
     }
 
-    static Optional<String> parameter(String mediaType, String name) {
-        String[] parts = mediaType.split(";");
-        for (int i = 1; i < parts.length; i++) {
-            String[] pair = parts[i].split("=", 2);
-            if (pair.length == 2 && pair[0].strip().equalsIgnoreCase(name)) {
-                return Optional.of(pair[1].replace("\"", "").strip());
-            }
-        }
-        return Optional.empty();
-    }
-
     /** The most specific range that covers the type decides. */
-    private static Preference preference(String[] ranges, String type) {
+    private static Preference preference(List<QualityValue> ranges, String type) {
         Preference preference = Preference.NONE;
-        for (String range : ranges) {
-            int specificity = specificity(withoutParameters(range), type);
+        for (QualityValue range : ranges) {
+            int specificity = specificity(withoutParameters(range.getValue()), type);
             if (specificity > preference.specificity()) {
-                preference = new Preference(quality(range), specificity);
+                preference = new Preference(range.getWeight(), specificity);
             }
         }
         return preference;
@@ -89,15 +81,7 @@ final class MediaTypes {
         return range.endsWith("/*") && type.startsWith(range.substring(0, range.length() - 1)) ? 1 : -1;
     }
 
-    private static double quality(String range) {
-        return parameter(range, "q")
-                .filter(q -> q.matches("\\d?\\.\\d{1,9}|\\d\\.?"))
-                .map(Double::parseDouble)
-                .orElse(1.0);
-    }
-
     private static String withoutParameters(String mediaType) {
-        int end = mediaType.indexOf(';');
-        return (end < 0 ? mediaType : mediaType.substring(0, end)).strip().toLowerCase(Locale.ROOT);
+        return HttpField.stripParameters(mediaType).strip().toLowerCase(Locale.ROOT);
     }
 }

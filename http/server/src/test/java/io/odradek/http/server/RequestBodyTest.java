@@ -10,7 +10,6 @@ import java.io.IOException;
 import java.net.http.HttpRequest;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Map;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.AutoClose;
@@ -28,9 +27,12 @@ class RequestBodyTest {
     @Test
     void byteOrderMarksAndDeclaredCharsetsAreHonoured() {
         String marked = (char) 0xFEFF + BODY + "\r\n";
-        for (var charset : List.of(UTF_8, StandardCharsets.UTF_16LE, StandardCharsets.UTF_16BE)) {
-            assertEquals(BODY, post(marked.getBytes(charset)).text(), charset.name());
-        }
+        assertEquals(BODY, post(marked.getBytes(UTF_8)).text());
+        byte[] wide = marked.getBytes(StandardCharsets.UTF_16LE);
+        assertEquals(
+                BODY,
+                post(wide, "Content-Type", "application/json; charset=UTF-16").text());
+        post(wide).assertError(400, "not valid UTF-8 at byte 0");
         byte[] latin = BODY.getBytes(StandardCharsets.ISO_8859_1);
         assertEquals(
                 BODY,

@@ -1,5 +1,6 @@
 package io.odradek.broker.tls;
 
+import io.odradek.common.text.Pem;
 import io.odradek.fuzz.FuzzInputs;
 import io.odradek.fuzz.FuzzedParser;
 import java.io.IOException;
@@ -41,9 +42,9 @@ public final class TlsParsers {
 
     private static void pem(byte[] input) throws IOException, GeneralSecurityException {
         try {
-            var _ = PemParser.certificates(input);
+            var _ = new Pem(input).certificates();
         } catch (IOException | GeneralSecurityException e) {
-            var _ = PemParser.key(input, "secret");
+            var _ = new Pem(input).key("secret");
         }
     }
 

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import io.odradek.common.schemas.client.SchemaClientException;
 import io.odradek.common.schemas.client.SchemaClientException.Kind;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -59,20 +60,31 @@ final class SchemaCacheTest {
             assertEquals(Kind.NOT_FOUND, failure(key, failing(Kind.NOT_FOUND)));
         }
         assertEquals("a", cache.get(-1, null));
-        assertEquals(Kind.NOT_FOUND, failure(1, null));
-        assertEquals(Kind.UNAVAILABLE, failure(0, null));
+        assertEquals(
+                SchemaCache.ENTRIES_MAX,
+                IntStream.rangeClosed(0, SchemaCache.ENTRIES_MAX)
+                        .filter(key -> failure(key, null) == Kind.NOT_FOUND)
+                        .count());
     }
 
     @Test
-    void theLeastRecentlyUsedValueIsEvictedByWeight() {
-        cache.get(1, () -> "1111");
-        cache.get(2, () -> "2222");
-        cache.get(1, null);
-        cache.get(3, () -> "3333");
-        assertEquals(Kind.UNAVAILABLE, failure(2, null));
-        assertEquals("1111", cache.get(1, null));
-        cache.get(4, () -> "4".repeat(20));
-        assertEquals("4".repeat(20), cache.get(4, null));
-        assertEquals(Kind.UNAVAILABLE, failure(3, null));
+    void twoValuesFitWhateverTheyWeighButNotThree() {
+        String heavy = "4".repeat(20);
+        IntStream.of(1, 2).forEach(key -> cache.get(key, () -> heavy));
+        assertEquals(2, cached());
+        cache.get(3, () -> heavy);
+        assertEquals(2, cached());
+    }
+
+    private long cached() {
+        return IntStream.of(1, 2, 3)
+                .filter(key -> {
+                    try {
+                        return !cache.get(key, null).isEmpty();
+                    } catch (SchemaClientException _) {
+                        return false;
+                    }
+                })
+                .count();
     }
 }

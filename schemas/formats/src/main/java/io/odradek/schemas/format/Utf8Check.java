@@ -6,6 +6,8 @@ import java.nio.ByteOrder;
 /**
  * Checks UTF-8 in place, by table 3-7 of the Unicode Standard: no overlong forms, surrogates or values above U+10FFFF.
  *
+ * <p>It runs for each string of each validated record. The JDK's decoder would copy the string, and Guava's check takes only arrays.
+ *
  * <p>It is a state machine without branches. A state is a bit position, and a byte's entry in the table holds the next
  * state at that position, so a step is one lookup and one shift. A shift uses only the low 6 bits of the state.
  */

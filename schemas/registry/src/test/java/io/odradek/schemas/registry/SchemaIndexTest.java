@@ -4,9 +4,9 @@ import static io.odradek.schemas.registry.RegistryFixture.assertRefused;
 import static io.odradek.schemas.registry.RegistryFixture.schema;
 import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNotSame;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.schemas.format.ParsedSchema;
 import io.odradek.schemas.registry.model.CompatibilityLevel;
@@ -17,7 +17,12 @@ import io.odradek.schemas.registry.model.RegistryLimits;
 import io.odradek.schemas.registry.model.RegistrySettings;
 import io.odradek.schemas.registry.model.SchemaReference;
 import io.odradek.schemas.registry.model.SchemaRequest;
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -54,15 +59,17 @@ class SchemaIndexTest {
     @Test
     void theCacheIsBoundedAndKeepsWhatIsUsed() {
         RegisteredSchema hot = f.register("s", "hot");
-        RegisteredSchema cold = f.register("s", "cold");
         ParsedSchema parsedHot = index.parsed(hot);
-        ParsedSchema parsedCold = index.parsed(cold);
         assertSame(parsedHot, index.parsed(f.register("t", "hot")));
+        Map<RegisteredSchema, ParsedSchema> cold = new LinkedHashMap<>();
         for (int i = 0; i < 10; i++) {
-            index.parsed(f.register("u" + i, "f" + i));
+            cold.computeIfAbsent(f.register("u" + i, "f" + i), index::parsed);
             assertSame(parsedHot, index.parsed(hot));
         }
-        assertNotSame(parsedCold, index.parsed(cold));
+        Set<ParsedSchema> instances = Collections.newSetFromMap(new IdentityHashMap<>());
+        instances.addAll(cold.values());
+        cold.keySet().forEach(schema -> instances.add(index.parsed(schema)));
+        assertTrue(instances.size() >= 15, "most were evicted, and are parsed again");
     }
 
     @Test

@@ -1,7 +1,6 @@
 package io.odradek.testkit.spring;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
@@ -33,7 +32,7 @@ final class BrokerPropertiesReader {
         return properties;
     }
 
-    /** Properties files are in ISO 8859-1, unless an editor has marked them with a byte order mark. */
+    /** Properties files are in ISO 8859-1, as in Spring, unless a byte-order mark declares UTF-8. */
     private static String readFile(String location, ResourceLoader resources) {
         byte[] bytes;
         try (InputStream in = resources.getResource(location).getInputStream()) {
@@ -46,7 +45,11 @@ final class BrokerPropertiesReader {
         if (text.startsWith("\u00ef\u00bb\u00bf")) {
             return new String(bytes, UTF_8).substring(1);
         }
-        return text.startsWith("\u00ff\u00fe") || text.startsWith("\u00fe\u00ff") ? new String(bytes, UTF_16) : text;
+        if (text.indexOf('\0') >= 0) {
+            throw new IllegalArgumentException(
+                    "The brokerPropertiesLocation " + location + " is not in UTF-8: save the file as UTF-8");
+        }
+        return text;
     }
 
     private static Map<String, String> parse(String text) {

@@ -75,7 +75,7 @@ final class BrokerSettingsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"ISO-8859-1", "UTF-8", "UTF-16LE", "UTF-16BE"})
+    @ValueSource(strings = {"ISO-8859-1", "UTF-8"})
     void aFileIsReadAsEditorsSaveIt(Charset charset, @TempDir Path directory) throws IOException {
         String text = (charset.equals(ISO_8859_1) ? "" : "\ufeff") + "broker.rack=Zürich \r\nnum.partitions=3\r\n";
         Path file = Files.writeString(directory.resolve("broker.properties"), text, charset);

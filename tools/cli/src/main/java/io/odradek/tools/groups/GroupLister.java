@@ -1,7 +1,8 @@
 package io.odradek.tools.groups;
 
 import io.odradek.tools.cli.CommandException;
-import io.odradek.tools.groups.Columns.Column;
+import io.odradek.tools.cli.TablePrinter;
+import io.odradek.tools.cli.TablePrinter.Column;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumSet;
@@ -86,14 +87,14 @@ record GroupLister(
         }
         int longest = Math.max(15, names.stream().mapToInt(String::length).max().orElse(0));
         List<Column> columns = new ArrayList<>();
-        columns.add(Column.of("GROUP", longest + MARGIN, names));
+        columns.add(new Column("GROUP", longest + MARGIN, names));
         if (types != null) {
-            columns.add(Column.of("TYPE", 20, cells(groups, GroupListing::type)));
+            columns.add(new Column("TYPE", 20, cells(groups, GroupListing::type)));
         }
         if (states != null) {
-            columns.add(Column.of("STATE", 20, cells(groups, GroupListing::groupState)));
+            columns.add(new Column("STATE", 20, cells(groups, GroupListing::groupState)));
         }
-        return Columns.lines(columns);
+        return TablePrinter.lines(columns, " ");
     }
 
     private static <T> List<String> cells(List<GroupListing> groups, Function<GroupListing, Optional<T>> value) {

@@ -1,6 +1,7 @@
 package io.odradek.tools.groups;
 
-import io.odradek.tools.groups.Columns.Column;
+import io.odradek.tools.cli.TablePrinter;
+import io.odradek.tools.cli.TablePrinter.Column;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -38,7 +39,7 @@ final class GroupText {
         columns.add(column("CONSUMER-ID", 15, rows, PartitionProgress::consumerId));
         columns.add(column("HOST", 15, rows, PartitionProgress::host));
         columns.add(column("CLIENT-ID", 0, rows, PartitionProgress::clientId));
-        return Columns.lines(columns);
+        return TablePrinter.lines(columns, " ");
     }
 
     /**
@@ -82,7 +83,7 @@ final class GroupText {
             // Apache's line ends in a space, on which scripts that cut columns rely.
             columns.add(column("", 0, rows, m -> ""));
         }
-        return Columns.lines(columns);
+        return TablePrinter.lines(columns, " ");
     }
 
     /** One line with the group's coordinator, assignor and state. */
@@ -98,7 +99,7 @@ final class GroupText {
             columns.add(one("TARGET-ASSIGNMENT-EPOCH", 25, number(group.targetAssignmentEpoch())));
         }
         columns.add(one("#MEMBERS", 0, String.valueOf(group.members().size())));
-        return Columns.lines(columns);
+        return TablePrinter.lines(columns, " ");
     }
 
     /** A notice if the group is dead, empty or rebalancing. */
@@ -148,14 +149,14 @@ final class GroupText {
     }
 
     private static Column groupColumn(String group, int rows) {
-        return Column.of("GROUP", 15, Collections.nCopies(rows, group));
+        return new Column("GROUP", 15, Collections.nCopies(rows, group));
     }
 
     private static Column one(String header, int width, String cell) {
-        return Column.of(header, width, List.of(cell));
+        return new Column(header, width, List.of(cell));
     }
 
     private static <T> Column column(String header, int width, List<T> rows, Function<T, String> cell) {
-        return Column.of(header, width, rows.stream().map(cell).toList());
+        return new Column(header, width, rows.stream().map(cell).toList());
     }
 }

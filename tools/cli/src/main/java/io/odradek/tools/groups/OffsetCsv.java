@@ -1,10 +1,16 @@
 package io.odradek.tools.groups;
 
 import io.odradek.tools.cli.CommandException;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import org.apache.commons.csv.CSVFormat;
+import org.apache.commons.csv.CSVParser;
+import org.apache.commons.csv.CSVRecord;
 import org.apache.kafka.common.TopicPartition;
 
 /**
@@ -13,21 +19,19 @@ import org.apache.kafka.common.TopicPartition;
  */
 final class OffsetCsv {
 
+    private static final CSVFormat FORMAT =
+            CSVFormat.DEFAULT.builder().setIgnoreSurroundingSpaces(true).get();
+
     private OffsetCsv() {}
 
     /** A line for each partition; with the group if there are several. */
     static List<String> lines(Map<String, Map<TopicPartition, Long>> plans, boolean multipleGroups) {
         List<String> lines = new ArrayList<>();
-        plans.forEach((group, plan) -> plan.forEach((partition, offset) -> {
-            String line = "%s,%d,%d".formatted(partition.topic(), partition.partition(), offset);
-            lines.add(multipleGroups ? quoted(group) + "," + line : line);
-        }));
+        plans.forEach((group, plan) -> plan.forEach((partition, offset) -> lines.add(
+                multipleGroups
+                        ? FORMAT.format(group, partition.topic(), partition.partition(), offset)
+                        : FORMAT.format(partition.topic(), partition.partition(), offset))));
         return lines;
-    }
-
-    private static String quoted(String text) {
-        boolean isPlain = text.chars().noneMatch(c -> c == ',' || c == '"' || c <= ' ');
-        return isPlain ? text : '"' + text.replace("\"", "\"\"") + '"';
     }
 
     /**
@@ -36,59 +40,45 @@ final class OffsetCsv {
      * @param defaultGroup the group of lines that name none; empty if every line must name one
      * @throws CommandException naming the malformed line
      */
-    static Map<String, Map<TopicPartition, Long>> parse(List<String> lines, String defaultGroup) {
+    static Map<String, Map<TopicPartition, Long>> parse(String text, String defaultGroup) {
         Map<String, Map<TopicPartition, Long>> plans = new HashMap<>();
-        for (int i = 0; i < lines.size(); i++) {
-            if (lines.get(i).isBlank()) {
-                continue;
+        try (CSVParser parser = CSVParser.parse(text, FORMAT)) {
+            for (CSVRecord row : parser) {
+                List<String> fields = row.toList();
+                if (!fields.equals(List.of("")) && !add(fields, defaultGroup, plans)) {
+                    throw new CommandException("--from-file: line %d, '%s', is not of the form %s"
+                            .formatted(
+                                    parser.getCurrentLineNumber(),
+                                    String.join(",", fields),
+                                    defaultGroup.isEmpty()
+                                            ? "group,topic,partition,offset"
+                                            : "topic,partition,offset"));
+                }
             }
-            List<String> fields = fields(lines.get(i));
-            boolean hasGroup = fields.size() == 4;
-            if (!hasGroup && (fields.size() != 3 || defaultGroup.isEmpty())) {
-                throw malformed(lines.get(i), i + 1, defaultGroup);
-            }
-            int at = hasGroup ? 1 : 0;
-            String group = hasGroup ? fields.getFirst() : defaultGroup;
-            try {
-                plans.computeIfAbsent(group, g -> new HashMap<>())
-                        .put(
-                                new TopicPartition(fields.get(at), Integer.parseInt(fields.get(at + 1))),
-                                Long.parseLong(fields.get(at + 2)));
-            } catch (NumberFormatException e) {
-                throw malformed(lines.get(i), i + 1, defaultGroup);
-            }
+        } catch (IOException | UncheckedIOException e) {
+            throw new CommandException(
+                    "--from-file is not valid CSV: "
+                            + Objects.requireNonNullElse(e.getCause(), e).getMessage(),
+                    e);
         }
         return plans;
     }
 
-    private static CommandException malformed(String line, int number, String defaultGroup) {
-        return new CommandException("--from-file: line %d, '%s', is not of the form %s"
-                .formatted(
-                        number,
-                        line,
-                        defaultGroup.isEmpty() ? "group,topic,partition,offset" : "topic,partition,offset"));
-    }
-
-    private static List<String> fields(String line) {
-        List<String> fields = new ArrayList<>();
-        StringBuilder field = new StringBuilder();
-        boolean isQuoted = false;
-        for (int i = 0; i < line.length(); i++) {
-            char c = line.charAt(i);
-            boolean isDoubled = isQuoted && c == '"' && line.startsWith("\"\"", i);
-            if (isDoubled) {
-                field.append(c);
-                i++;
-            } else if (c == '"') {
-                isQuoted = !isQuoted;
-            } else if (c == ',' && !isQuoted) {
-                fields.add(field.toString().strip());
-                field.setLength(0);
-            } else {
-                field.append(c);
-            }
+    /** Returns false if the fields are malformed. */
+    private static boolean add(List<String> fields, String defaultGroup, Map<String, Map<TopicPartition, Long>> plans) {
+        boolean hasGroup = fields.size() == 4;
+        if (!hasGroup && (fields.size() != 3 || defaultGroup.isEmpty())) {
+            return false;
         }
-        fields.add(field.toString().strip());
-        return fields;
+        int at = hasGroup ? 1 : 0;
+        try {
+            plans.computeIfAbsent(hasGroup ? fields.getFirst() : defaultGroup, _ -> new HashMap<>())
+                    .put(
+                            new TopicPartition(fields.get(at), Integer.parseInt(fields.get(at + 1))),
+                            Long.parseLong(fields.get(at + 2)));
+            return true;
+        } catch (NumberFormatException _) {
+            return false;
+        }
     }
 }

@@ -52,7 +52,7 @@ final class ResetTarget {
      */
     Optional<Function<String, ResetStrategy>> strategy(String defaultGroup) {
         if (fromFile != null) {
-            var plans = OffsetCsv.parse(TextArgument.read(fromFile).lines().toList(), defaultGroup);
+            var plans = OffsetCsv.parse(TextArgument.read(fromFile), defaultGroup);
             return Optional.of(group -> new ResetStrategy.FromFile(plans.getOrDefault(group, Map.of())));
         }
         return Optional.ofNullable(uniform()).map(strategy -> _ -> strategy);

@@ -1,13 +1,14 @@
 package io.odradek.tools.groups;
 
-import io.odradek.tools.groups.Columns.Column;
+import io.odradek.tools.cli.TablePrinter;
+import io.odradek.tools.cli.TablePrinter.Column;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Builds a {@link Columns} table with one row per element. An empty {@link Optional} is printed as a dash. Pure. */
+/** Builds a table with one row per element. An empty {@link Optional} is printed as a dash. Pure. */
 final class TableBuilder<T> {
     /** The minimum width of a name column. */
     static final int NAME = 15;
@@ -25,7 +26,7 @@ final class TableBuilder<T> {
 
     TableBuilder<T> columnIf(boolean shown, String header, int width, Function<T, ?> cell) {
         if (shown) {
-            columns.add(Column.of(
+            columns.add(new Column(
                     header,
                     width,
                     rows.stream().map(row -> text(cell.apply(row))).toList()));
@@ -39,7 +40,7 @@ final class TableBuilder<T> {
     }
 
     List<String> lines() {
-        return Columns.lines(columns);
+        return TablePrinter.lines(columns, " ");
     }
 
     private static String text(Object cell) {

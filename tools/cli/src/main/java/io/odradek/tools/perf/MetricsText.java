@@ -1,11 +1,13 @@
 package io.odradek.tools.perf;
 
-import java.util.ArrayList;
+import io.odradek.tools.cli.TablePrinter;
+import io.odradek.tools.cli.TablePrinter.Column;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.apache.kafka.common.Metric;
 import org.apache.kafka.common.MetricName;
 
@@ -25,15 +27,12 @@ final class MetricsText {
                             ? String.format(Locale.ROOT, "%.3f", number)
                             : String.valueOf(value));
         }
-        int width = values.keySet().stream().mapToInt(String::length).max().orElse(0);
-        List<String> lines = new ArrayList<>();
-        lines.add("");
-        lines.add(padded("Metric Name", width) + "   Value");
-        values.forEach((name, value) -> lines.add(padded(name, width) + " : " + value));
-        return lines;
-    }
-
-    private static String padded(String text, int width) {
-        return text + " ".repeat(Math.max(0, width - text.length()));
+        var names = new Column("Metric Name", 1, List.copyOf(values.keySet()));
+        var numbers = new Column(
+                "  Value",
+                0,
+                values.values().stream().map(value -> ": " + value).toList());
+        return Stream.concat(Stream.of(""), TablePrinter.lines(List.of(names, numbers), " ").stream())
+                .toList();
     }
 }

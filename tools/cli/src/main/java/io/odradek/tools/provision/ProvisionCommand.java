@@ -1,7 +1,7 @@
 package io.odradek.tools.provision;
 
 import io.odradek.common.text.ConfigProviders;
-import io.odradek.common.text.LegacyPemKeys;
+import io.odradek.common.text.Pem;
 import io.odradek.tools.cli.CommandException;
 import io.odradek.tools.cli.Json;
 import io.odradek.tools.cli.Launcher;
@@ -76,7 +76,7 @@ public final class ProvisionCommand extends Tool {
         Map<String, String> login = NodeLogin.of(node);
         if ("PEM".equals(login.get("ssl.keystore.type"))) {
             String location = login.getOrDefault("ssl.keystore.location", "");
-            LegacyPemKeys.convertKeystore(
+            Pem.convertKeystore(
                     login,
                     location.isEmpty()
                             ? login.getOrDefault("ssl.keystore.key", "")

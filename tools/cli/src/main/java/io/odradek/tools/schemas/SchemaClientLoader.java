@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SchemaClientLoader {
     /** The client's libraries that nodes use too, and that are therefore in {@code libs}. */
-    private static final String[] SHARED_JARS = {"protobuf-java-", "proto-google-common-protos-", "re2j-"};
+    private static final String[] SHARED_JARS = {"caffeine-", "protobuf-java-", "proto-google-common-protos-", "re2j-"};
 
     private static @Nullable IsolatedClassLoader instance;
 

@@ -1,6 +1,5 @@
 package io.odradek.tools.console;
 
-import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -34,7 +33,7 @@ final class SchemaLineEncoderTest {
 
     @Test
     void thePropertiesSelectTheSchemaAndItsSubject(@TempDir Path directory) throws IOException {
-        Path file = Files.writeString(directory.resolve("saved on Windows.avsc"), "S\r\n", UTF_16);
+        Path file = Files.writeString(directory.resolve("saved on Windows.avsc"), "\uFEFFS\r\n", UTF_8);
         String strategy = "|value.subject.name.strategy=io.confluent.kafka.serializers.subject.";
         Map.of(
                         "value.schema=S",

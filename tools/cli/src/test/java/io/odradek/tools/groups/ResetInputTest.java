@@ -38,20 +38,21 @@ final class ResetInputTest {
         plans.put("a \"quoted\", group", Map.of(T1_0, 4L));
         List<String> lines = OffsetCsv.lines(plans, true);
         assertEquals(List.of("\"a \"\"quoted\"\", group\",t1,0,4", "one,t1,0,3"), lines);
-        assertEquals(plans, OffsetCsv.parse(lines, ""));
+        assertEquals(plans, OffsetCsv.parse(String.join("\r\n", lines), ""));
     }
 
     @Test
     void oneGroupsOffsetsAreExportedWithoutIt() {
         Map<String, Map<TopicPartition, Long>> plans = Map.of("one", Map.of(T1_0, 3L));
         assertEquals(List.of("t1,0,3"), OffsetCsv.lines(plans, false));
-        assertEquals(plans, OffsetCsv.parse(List.of("\"t1\", 0,3", ""), "one"));
+        assertEquals(plans, OffsetCsv.parse("\"t1\", 0,3\n\n  \n", "one"));
         assertEquals(
                 "--from-file: line 2, 'a;b', is not of the form topic,partition,offset",
-                assertThrows(CommandException.class, () -> OffsetCsv.parse(List.of("t1,0,3", "a;b"), "one"))
+                assertThrows(CommandException.class, () -> OffsetCsv.parse("t1,0,3\na;b\n", "one"))
                         .getMessage());
-        assertThrows(CommandException.class, () -> OffsetCsv.parse(List.of("t1,0,3"), ""));
-        assertThrows(CommandException.class, () -> OffsetCsv.parse(List.of("t1,zero,3"), "one"));
+        assertThrows(CommandException.class, () -> OffsetCsv.parse("t1,0,3", ""));
+        assertThrows(CommandException.class, () -> OffsetCsv.parse("\"t1,0,3", "one"));
+        assertThrows(CommandException.class, () -> OffsetCsv.parse("t1,zero,3", "one"));
     }
 
     @Test

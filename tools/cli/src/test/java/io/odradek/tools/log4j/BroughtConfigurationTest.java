@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,7 +19,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 final class BroughtConfigurationTest {
 
@@ -137,12 +135,9 @@ final class BroughtConfigurationTest {
         assertEquals("", console);
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"UTF-16BE", "UTF-16LE", "UTF-8"})
-    void byteOrderMarksAreHandled(String encoding) throws IOException {
-        byte[] marked = ("\uFEFF" + LOG4J_1).getBytes(Charset.forName(encoding));
-        Path file = Files.write(directory.resolve("log4j.properties"), marked);
-        assertEquals("1 INFO a line\n1 ERROR an error\n", log(file));
+    @Test
+    void aByteOrderMarkIsSkipped() throws IOException {
+        assertEquals("1 INFO a line\n1 ERROR an error\n", log(file("log4j.properties", "\uFEFF" + LOG4J_1)));
     }
 
     @ParameterizedTest

@@ -1,20 +1,16 @@
 package io.odradek.tools.history;
 
 import io.odradek.common.text.TerminalText;
+import io.odradek.common.text.TypedTime;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.LocalDate;
 import java.time.LocalTime;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
-import java.time.format.DateTimeFormatter;
-import java.time.format.DateTimeFormatterBuilder;
-import java.time.format.ResolverStyle;
-import java.time.temporal.ChronoField;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.regex.MatchResult;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -27,18 +23,9 @@ public final class HistoryTime {
     private static final int CHARS_MAX = 100;
     private static final int YEAR_MAX = 9999;
 
-    private static final Pattern DATE_TIME =
-            Pattern.compile("(?<date>\\d{4}-\\d\\d-\\d\\d)?[T ]*(?<time>\\d\\d?:\\d\\d(?::\\d\\d(?:[.,]\\d{1,9})?)?)?"
-                    + " *(?<zone>Z|UTC|GMT|[+-]\\d\\d(?::?\\d\\d)?)?");
     private static final Pattern AGE_PART =
             Pattern.compile("(\\d{1,9}) *(MS|SECONDS?|SECS?|S|MINUTES?|MINS?|M|HOURS?|H|DAYS?|D|WEEKS?|W) *");
     private static final Pattern AGE = Pattern.compile("-?(?:" + AGE_PART.pattern() + ")+(?:AGO)?");
-
-    private static final DateTimeFormatter TIME = new DateTimeFormatterBuilder()
-            .appendPattern("H:mm[:ss]")
-            .appendFraction(ChronoField.NANO_OF_SECOND, 0, 9, true)
-            .toFormatter(Locale.ROOT)
-            .withResolverStyle(ResolverStyle.STRICT);
 
     private HistoryTime() {}
 
@@ -88,11 +75,8 @@ public final class HistoryTime {
         if (text.startsWith("P")) {
             return now.minus(Duration.parse(text));
         }
-        Matcher parts = DATE_TIME.matcher(text);
-        if (!parts.matches() || (parts.group("date") == null && parts.group("time") == null)) {
-            throw new DateTimeException("unknown format");
-        }
-        return dateTime(parts, now, end, fromMs);
+        return dateTime(
+                TypedTime.parse(text).orElseThrow(() -> new DateTimeException("unknown format")), now, end, fromMs);
     }
 
     private static Duration duration(MatchResult part) {
@@ -107,13 +91,11 @@ public final class HistoryTime {
         };
     }
 
-    private static ZonedDateTime dateTime(Matcher parts, ZonedDateTime now, boolean end, @Nullable Long fromMs) {
-        ZoneId zone = parts.group("zone") == null ? now.getZone() : ZoneId.of(parts.group("zone"));
-        LocalTime time = parts.group("time") != null
-                ? LocalTime.parse(parts.group("time").replace(',', '.'), TIME)
-                : end ? LocalTime.MAX : LocalTime.MIN;
-        if (parts.group("date") != null) {
-            return ZonedDateTime.of(LocalDate.parse(parts.group("date")), time, zone);
+    private static ZonedDateTime dateTime(TypedTime typed, ZonedDateTime now, boolean end, @Nullable Long fromMs) {
+        ZoneId zone = Objects.requireNonNullElse(typed.offset(), now.getZone());
+        LocalTime time = Objects.requireNonNullElse(typed.time(), end ? LocalTime.MAX : LocalTime.MIN);
+        if (typed.date() != null) {
+            return ZonedDateTime.of(typed.date(), time, zone);
         }
         ZonedDateTime anchor = fromMs == null
                 ? now.withZoneSameInstant(zone)

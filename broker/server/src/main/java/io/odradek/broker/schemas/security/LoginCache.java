@@ -1,7 +1,8 @@
 package io.odradek.broker.schemas.security;
 
+import com.github.benmanes.caffeine.cache.Cache;
 import com.google.protobuf.ByteString;
-import io.odradek.common.runtime.LruMap;
+import io.odradek.common.runtime.Caches;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,8 +24,8 @@ final class LoginCache {
 
     private final CredentialVerifier verifier;
     private final long lifetimeMs;
-    private final LruMap<ByteString, Entry> accepted = new LruMap<>(MAX_ENTRIES);
-    private final LruMap<ByteString, Entry> rejected = new LruMap<>(MAX_ENTRIES);
+    private final Cache<ByteString, Entry> accepted = Caches.ofSize(MAX_ENTRIES);
+    private final Cache<ByteString, Entry> rejected = Caches.ofSize(MAX_ENTRIES);
     private final Map<ByteString, CompletableFuture<LoginResult>> inFlight = new ConcurrentHashMap<>();
 
     /** @param lifetimeMs bounds the delay of a revocation that the metadata does not show */
@@ -35,15 +36,15 @@ final class LoginCache {
 
     /** Whether the last check of these credentials accepted them, however long ago. */
     boolean wasAccepted(ByteString fingerprint) {
-        return accepted.get(fingerprint) != null;
+        return accepted.getIfPresent(fingerprint) != null;
     }
 
     /** Returns the cached result, or else that of {@code login}, which concurrent calls share. */
     LoginResult get(ByteString fingerprint, String claimedUser, Supplier<LoginResult> login) {
         // Read before the login, so that a change during it outdates the entry.
         List<Optional<?>> stored = verifier.storedCredentials(claimedUser);
-        @Nullable Entry entry = accepted.get(fingerprint);
-        entry = entry == null ? rejected.get(fingerprint) : entry;
+        @Nullable Entry entry = accepted.getIfPresent(fingerprint);
+        entry = entry == null ? rejected.getIfPresent(fingerprint) : entry;
         long nowMs = verifier.clock().millis();
         if (entry != null && nowMs >= entry.fromMs && nowMs < entry.untilMs && entry.stored.equals(stored)) {
             return entry.result;
@@ -67,12 +68,12 @@ final class LoginCache {
     private void put(ByteString fingerprint, LoginResult result, List<Optional<?>> stored, long nowMs) {
         switch (result) {
             case LoginResult.Accepted login -> {
-                rejected.remove(fingerprint);
+                rejected.invalidate(fingerprint);
                 accepted.put(
                         fingerprint, new Entry(result, stored, nowMs, Math.min(login.expiryMs(), nowMs + lifetimeMs)));
             }
             case LoginResult.Rejected _ -> {
-                accepted.remove(fingerprint);
+                accepted.invalidate(fingerprint);
                 rejected.put(fingerprint, new Entry(result, stored, nowMs, nowMs + REJECTION_LIFETIME_MS));
             }
             case LoginResult.Deferred _ -> {}

@@ -6,7 +6,7 @@ import io.odradek.broker.tls.KeyStoreSource;
 import io.odradek.broker.tls.ListenerTls;
 import io.odradek.broker.tls.TlsSettings;
 import io.odradek.common.http.Credentials;
-import io.odradek.common.text.LegacyPemKeys;
+import io.odradek.common.text.Pem;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.HashMap;
@@ -58,7 +58,7 @@ record ProxyClientSettings(Map<String, String> overrides) {
 
     private static void convertLegacyKey(Map<String, String> settings, ListenerTls tls) {
         try {
-            LegacyPemKeys.convertKeystore(settings, tls.keys().readPemKeystore());
+            Pem.convertKeystore(settings, tls.keys().readPemKeystore());
         } catch (IOException e) {
             throw new UncheckedIOException("Failed to read the node's keystore", e);
         }

@@ -1,11 +1,12 @@
 package io.odradek.broker.schemas.security;
 
+import com.github.benmanes.caffeine.cache.Cache;
 import io.odradek.broker.tls.ListenerTls;
 import io.odradek.common.http.Caller;
 import io.odradek.common.http.ClientIdentities;
 import io.odradek.common.http.ClientIdentity;
 import io.odradek.common.http.Credentials;
-import io.odradek.common.runtime.LruMap;
+import io.odradek.common.runtime.Caches;
 import java.time.InstantSource;
 import java.util.HexFormat;
 import java.util.Map;
@@ -53,7 +54,7 @@ final class ProxyIdentities implements ClientIdentities {
     private final InstantSource clock;
     private final RandomGenerator random;
     private final Fingerprints fingerprints;
-    private final LruMap<String, BearerIdentity> bearers = new LruMap<>(MAX_BEARER_IDENTITIES);
+    private final Cache<String, BearerIdentity> bearers = Caches.ofSize(MAX_BEARER_IDENTITIES);
 
     ProxyIdentities(Targets targets, ProxyClientSettings settings, InstantSource clock, RandomGenerator random) {
         this.targets = targets;
@@ -95,7 +96,7 @@ final class ProxyIdentities implements ClientIdentities {
     }
 
     private synchronized ClientIdentity bearer(HttpCaller caller) {
-        @Nullable BearerIdentity identity = bearers.get(caller.principal());
+        @Nullable BearerIdentity identity = bearers.getIfPresent(caller.principal());
         if (identity == null || !identity.refresh(caller, clock.millis())) {
             String key = "bearer-" + new UUID(random.nextLong(), random.nextLong());
             identity = new BearerIdentity(key, () -> settings.withBearerToken(targets.users, key), caller);

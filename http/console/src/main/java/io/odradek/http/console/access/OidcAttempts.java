@@ -2,6 +2,9 @@ package io.odradek.http.console.access;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.nimbusds.oauth2.sdk.id.State;
+import com.nimbusds.oauth2.sdk.pkce.CodeVerifier;
+import com.nimbusds.openid.connect.sdk.Nonce;
 import io.odradek.http.server.HttpError;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
@@ -18,16 +21,7 @@ final class OidcAttempts {
     static final long MAX_AGE_MS = 10 * 60_000;
     private static final String HMAC = "HmacSHA256";
 
-    record Attempt(String cookie, String state, String nonce, String verifier) {
-        /** The PKCE challenge (RFC 7636, S256). */
-        String challenge() {
-            try {
-                return base64(MessageDigest.getInstance("SHA-256").digest(verifier.getBytes(UTF_8)));
-            } catch (GeneralSecurityException e) {
-                throw new IllegalStateException("Every JVM has SHA-256", e);
-            }
-        }
-    }
+    record Attempt(String cookie, State state, Nonce nonce, CodeVerifier verifier) {}
 
     private final SecureRandom random = new SecureRandom();
     private final SecretKeySpec key = new SecretKeySpec(randomBytes(), HMAC);
@@ -41,7 +35,7 @@ final class OidcAttempts {
      */
     Attempt resume(String cookie, String state, long nowMs) {
         Attempt attempt = derive(cookie);
-        if (!MessageDigest.isEqual(attempt.state.getBytes(UTF_8), state.getBytes(UTF_8))) {
+        if (!MessageDigest.isEqual(attempt.state.getValue().getBytes(UTF_8), state.getBytes(UTF_8))) {
             throw new HttpError(
                     401,
                     "The state of this sign-in does not match: it was started in another browser, or on another"
@@ -56,7 +50,11 @@ final class OidcAttempts {
     }
 
     private Attempt derive(String cookie) {
-        return new Attempt(cookie, mac("state " + cookie), mac("nonce " + cookie), mac("verifier " + cookie));
+        return new Attempt(
+                cookie,
+                new State(mac("state " + cookie)),
+                new Nonce(mac("nonce " + cookie)),
+                new CodeVerifier(mac("verifier " + cookie)));
     }
 
     private String mac(String text) {

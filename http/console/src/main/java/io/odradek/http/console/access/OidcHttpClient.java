@@ -3,31 +3,29 @@ package io.odradek.http.console.access;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.nimbusds.oauth2.sdk.http.HTTPRequest;
+import com.nimbusds.oauth2.sdk.http.HTTPResponse;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateFactory;
-import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManagerFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends requests to an OpenID Connect provider, with timeouts and a size limit. It follows no redirect, which could
- * pass credentials on. Thread-safe.
+ * Sends requests to an OpenID Connect provider, with timeouts and a size limit, which Nimbus's own sender lacks. It follows no
+ * redirect, which could pass credentials on. Thread-safe.
  */
 final class OidcHttpClient {
     private static final int TIMEOUT_MS = 5_000;
     private static final int MAX_BYTES = 256 << 10;
-
-    record Response(int status, String body) {}
 
     private final @Nullable SSLSocketFactory tls;
 
@@ -58,49 +56,32 @@ final class OidcHttpClient {
 
     /** Returns the body of a successful response. */
     String get(URI url) throws IOException {
-        Response response = read(open(url));
-        if (response.status != HttpURLConnection.HTTP_OK) {
-            throw new IOException("HTTP status " + response.status);
+        HTTPResponse response = send(new HTTPRequest(HTTPRequest.Method.GET, url));
+        if (!response.indicatesSuccess()) {
+            throw new IOException("HTTP status " + response.getStatusCode());
         }
-        return response.body;
+        return response.getBody();
     }
 
-    Response post(URI url, @Nullable String authorization, String form) throws IOException {
-        HttpURLConnection connection = open(url);
-        connection.setRequestMethod("POST");
-        connection.setRequestProperty("Content-Type", "application/x-www-form-urlencoded");
-        if (authorization != null) {
-            connection.setRequestProperty("Authorization", authorization);
+    HTTPResponse send(HTTPRequest request) throws IOException {
+        if (tls != null) {
+            request.setSSLSocketFactory(tls);
         }
-        connection.setDoOutput(true);
-        try (OutputStream out = connection.getOutputStream()) {
-            out.write(form.getBytes(UTF_8));
-        }
-        return read(connection);
-    }
-
-    private HttpURLConnection open(URI url) throws IOException {
-        var connection = (HttpURLConnection) url.toURL().openConnection();
-        if (tls != null && connection instanceof HttpsURLConnection https) {
-            https.setSSLSocketFactory(tls);
-        }
-        connection.setConnectTimeout(TIMEOUT_MS);
-        connection.setReadTimeout(TIMEOUT_MS);
-        connection.setInstanceFollowRedirects(false);
-        connection.setUseCaches(false);
-        connection.setRequestProperty("Accept", "application/json");
-        return connection;
-    }
-
-    private static Response read(HttpURLConnection connection) throws IOException {
+        request.setConnectTimeout(TIMEOUT_MS);
+        request.setReadTimeout(TIMEOUT_MS);
+        request.setFollowRedirects(false);
+        request.setAccept("application/json");
+        HttpURLConnection connection = request.toHttpURLConnection();
         try {
-            int status = connection.getResponseCode();
-            try (InputStream in = status < 400 ? connection.getInputStream() : connection.getErrorStream()) {
+            var response = new HTTPResponse(connection.getResponseCode());
+            try (InputStream in =
+                    response.getStatusCode() < 400 ? connection.getInputStream() : connection.getErrorStream()) {
                 byte[] body = in == null ? new byte[0] : in.readNBytes(MAX_BYTES + 1);
                 if (body.length > MAX_BYTES) {
                     throw new IOException("the response is larger than %d KiB".formatted(MAX_BYTES >> 10));
                 }
-                return new Response(status, new String(body, UTF_8));
+                response.setBody(new String(body, UTF_8));
+                return response;
             }
         } finally {
             connection.disconnect();

@@ -1,10 +1,10 @@
 package io.odradek.http.console.access;
 
-import com.nimbusds.jose.util.JSONObjectUtils;
+import com.nimbusds.oauth2.sdk.ParseException;
+import com.nimbusds.oauth2.sdk.as.AuthorizationServerMetadata;
+import com.nimbusds.oauth2.sdk.auth.ClientAuthenticationMethod;
 import java.net.URI;
-import java.text.ParseException;
 import java.util.List;
-import java.util.Map;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -30,37 +30,38 @@ record OidcMetadata(
      * @param expectedIssuer must be the document's issuer, apart from a final slash
      */
     static OidcMetadata parse(String json, String expectedIssuer) throws ParseException {
-        Map<String, Object> document = JSONObjectUtils.parse(json);
-        String issuer = String.valueOf(document.get("issuer"));
+        var document = AuthorizationServerMetadata.parse(json);
+        String issuer = document.getIssuer().getValue();
         if (!withoutFinalSlash(issuer).equals(withoutFinalSlash(expectedIssuer))) {
-            throw new ParseException("it names the issuer '%.200s'".formatted(issuer), 0);
+            throw new ParseException("it names the issuer '%.200s'".formatted(issuer));
         }
-        List<String> methods = JSONObjectUtils.getStringList(document, "token_endpoint_auth_methods_supported");
+        List<ClientAuthenticationMethod> methods = document.getTokenEndpointAuthMethods();
         return new OidcMetadata(
                 issuer,
-                required(document, "authorization_endpoint"),
-                required(document, "token_endpoint"),
-                required(document, "jwks_uri"),
-                optional(document, "revocation_endpoint"),
-                optional(document, "end_session_endpoint"),
-                methods != null && methods.contains("client_secret_post") && !methods.contains("client_secret_basic"));
+                required(document.getAuthorizationEndpointURI(), "authorization_endpoint"),
+                required(document.getTokenEndpointURI(), "token_endpoint"),
+                required(document.getJWKSetURI(), "jwks_uri"),
+                optional(document.getRevocationEndpointURI(), "revocation_endpoint"),
+                optional(document.getCustomURIParameter("end_session_endpoint"), "end_session_endpoint"),
+                methods != null
+                        && methods.contains(ClientAuthenticationMethod.CLIENT_SECRET_POST)
+                        && !methods.contains(ClientAuthenticationMethod.CLIENT_SECRET_BASIC));
     }
 
     private static String withoutFinalSlash(String url) {
         return url.endsWith("/") ? url.substring(0, url.length() - 1) : url;
     }
 
-    private static URI required(Map<String, Object> document, String name) throws ParseException {
-        URI url = optional(document, name);
+    private static URI required(@Nullable URI given, String name) throws ParseException {
+        URI url = optional(given, name);
         if (url == null) {
-            throw new ParseException("it has no " + name, 0);
+            throw new ParseException("it has no " + name);
         }
         return url;
     }
 
     /** Browsers are sent to some of these URLs, so no scheme other than HTTP may pass. */
-    private static @Nullable URI optional(Map<String, Object> document, String name) throws ParseException {
-        URI url = JSONObjectUtils.getURI(document, name);
+    private static @Nullable URI optional(@Nullable URI url, String name) throws ParseException {
         if (url == null || (url.getHost() != null && "https".equalsIgnoreCase(url.getScheme()))) {
             return url;
         }
@@ -68,6 +69,6 @@ record OidcMetadata(
                 && Pattern.matches("(?i)localhost|127(\\.\\d{1,3}){3}|\\[::1]", String.valueOf(url.getHost()))) {
             return url;
         }
-        throw new ParseException("its %s is not an https URL".formatted(name), 0);
+        throw new ParseException("its %s is not an https URL".formatted(name));
     }
 }

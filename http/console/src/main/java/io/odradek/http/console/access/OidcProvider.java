@@ -1,17 +1,34 @@
 package io.odradek.http.console.access;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import com.nimbusds.jose.util.JSONObjectUtils;
+import com.nimbusds.jwt.JWT;
+import com.nimbusds.jwt.JWTParser;
+import com.nimbusds.oauth2.sdk.AccessTokenResponse;
+import com.nimbusds.oauth2.sdk.AuthorizationCode;
+import com.nimbusds.oauth2.sdk.AuthorizationCodeGrant;
+import com.nimbusds.oauth2.sdk.AuthorizationGrant;
+import com.nimbusds.oauth2.sdk.ParseException;
+import com.nimbusds.oauth2.sdk.RefreshTokenGrant;
+import com.nimbusds.oauth2.sdk.ResponseType;
+import com.nimbusds.oauth2.sdk.Scope;
+import com.nimbusds.oauth2.sdk.TokenRequest;
+import com.nimbusds.oauth2.sdk.TokenRevocationRequest;
+import com.nimbusds.oauth2.sdk.auth.ClientAuthentication;
+import com.nimbusds.oauth2.sdk.auth.ClientSecretBasic;
+import com.nimbusds.oauth2.sdk.auth.ClientSecretPost;
+import com.nimbusds.oauth2.sdk.auth.Secret;
+import com.nimbusds.oauth2.sdk.http.HTTPResponse;
+import com.nimbusds.oauth2.sdk.id.ClientID;
+import com.nimbusds.oauth2.sdk.pkce.CodeChallengeMethod;
+import com.nimbusds.oauth2.sdk.token.RefreshToken;
+import com.nimbusds.oauth2.sdk.util.JSONObjectUtils;
+import com.nimbusds.openid.connect.sdk.AuthenticationRequest;
+import com.nimbusds.openid.connect.sdk.LogoutRequest;
 import io.odradek.http.server.HttpError;
 import java.io.IOException;
 import java.net.URI;
-import java.net.URLEncoder;
-import java.text.ParseException;
 import java.time.Instant;
-import java.util.Base64;
 import java.util.Optional;
-import java.util.StringJoiner;
+import java.util.Set;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -29,6 +46,8 @@ final class OidcProvider {
     private record Discovered(OidcMetadata metadata, IdTokenValidator validator) {}
 
     private final OidcSettings settings;
+    private final ClientID clientId;
+    private final URI redirectUrl;
     private final OidcHttpClient http;
     private final LongSupplier clockMs;
     private @Nullable Discovered discovered;
@@ -37,6 +56,8 @@ final class OidcProvider {
 
     OidcProvider(OidcSettings settings, LongSupplier clockMs) {
         this.settings = settings;
+        this.clientId = new ClientID(settings.clientId());
+        this.redirectUrl = URI.create(settings.redirectUrl());
         this.http = new OidcHttpClient(settings.certificates());
         this.clockMs = clockMs;
     }
@@ -50,34 +71,24 @@ final class OidcProvider {
     }
 
     String authorizationUrl(OidcAttempts.Attempt attempt) {
-        return withQuery(
-                discover().metadata.authorization(),
-                form(
-                        "response_type", "code",
-                        "client_id", settings.clientId(),
-                        "redirect_uri", settings.redirectUrl(),
-                        "scope", settings.scope(),
-                        "audience", settings.audience(),
-                        "state", attempt.state(),
-                        "nonce", attempt.nonce(),
-                        "code_challenge", attempt.challenge(),
-                        "code_challenge_method", "S256"));
+        var request = new AuthenticationRequest.Builder(
+                        ResponseType.CODE, Scope.parse(settings.scope()), clientId, redirectUrl)
+                .endpointURI(discover().metadata.authorization())
+                .state(attempt.state())
+                .nonce(attempt.nonce())
+                .codeChallenge(attempt.verifier(), CodeChallengeMethod.S256);
+        if (!settings.audience().isEmpty()) {
+            request.customParameter("audience", settings.audience());
+        }
+        return request.build().toURI().toString();
     }
 
     OidcTokens redeem(String code, OidcAttempts.Attempt attempt) {
-        return tokens(form(
-                "grant_type",
-                "authorization_code",
-                "code",
-                code,
-                "redirect_uri",
-                settings.redirectUrl(),
-                "code_verifier",
-                attempt.verifier()));
+        return tokens(new AuthorizationCodeGrant(new AuthorizationCode(code), redirectUrl, attempt.verifier()));
     }
 
     OidcTokens refresh(String refreshToken) {
-        return tokens(form("grant_type", "refresh_token", "refresh_token", refreshToken));
+        return tokens(new RefreshTokenGrant(new RefreshToken(refreshToken)));
     }
 
     /**
@@ -88,10 +99,11 @@ final class OidcProvider {
         OidcMetadata metadata = discover().metadata;
         if (metadata.revocation() != null && tokens.refresh() != null) {
             try {
-                int status = post(
-                                metadata.revocation(),
-                                form("token", tokens.refresh(), "token_type_hint", "refresh_token"))
-                        .status();
+                var token = new RefreshToken(tokens.refresh());
+                var request = authentication()
+                        .map(client -> new TokenRevocationRequest(metadata.revocation(), client, token))
+                        .orElseGet(() -> new TokenRevocationRequest(metadata.revocation(), clientId, token));
+                int status = http.send(request.toHTTPRequest()).getStatusCode();
                 if (status / 100 != 2) {
                     throw new IOException("HTTP status " + status);
                 }
@@ -100,35 +112,42 @@ final class OidcProvider {
             }
         }
         return Optional.ofNullable(metadata.endSession())
-                .map(url -> withQuery(
-                        url,
-                        form(
-                                "id_token_hint", tokens.id(),
-                                "client_id", settings.clientId(),
-                                "post_logout_redirect_uri", settings.redirectUrl())));
+                .map(url -> new LogoutRequest(url, idTokenOf(tokens), null, clientId, redirectUrl, null, null)
+                        .toURI()
+                        .toString());
     }
 
-    private OidcTokens tokens(String form) {
+    private static @Nullable JWT idTokenOf(OidcTokens tokens) {
         try {
-            var response = post(discover().metadata.token(), form);
-            if (response.status() == 400 || response.status() == 401 || response.status() == 403) {
+            return tokens.id() == null ? null : JWTParser.parse(tokens.id());
+        } catch (java.text.ParseException e) {
+            throw new IllegalStateException("A session's ID token has been validated", e);
+        }
+    }
+
+    private OidcTokens tokens(AuthorizationGrant grant) {
+        URI url = discover().metadata.token();
+        TokenRequest request = authentication()
+                .map(client -> new TokenRequest(url, client, grant, null))
+                .orElseGet(() -> new TokenRequest(url, clientId, grant, null));
+        try {
+            HTTPResponse response = http.send(request.toHTTPRequest());
+            if (Set.of(400, 401, 403).contains(response.getStatusCode())) {
                 throw refusal(response);
             }
-            if (response.status() != 200) {
-                throw new IOException("HTTP status " + response.status());
-            }
-            return OidcTokens.parse(response.body(), Instant.now());
-        } catch (IOException | ParseException e) {
+            response.ensureStatusCode(HTTPResponse.SC_OK);
+            return OidcTokens.of(AccessTokenResponse.parse(JSONObjectUtils.parse(response.getBody())), Instant.now());
+        } catch (IOException | ParseException | java.text.ParseException e) {
             throw new HttpError(
                     502, "The identity provider's token endpoint failed (%s): try again.".formatted(e.getMessage()));
         }
     }
 
     /** Repeats only the error code: a provider's description may quote the request. */
-    private static HttpError refusal(OidcHttpClient.Response response) {
+    private static HttpError refusal(HTTPResponse response) {
         String error;
         try {
-            error = String.valueOf(JSONObjectUtils.parse(response.body()).get("error"));
+            error = String.valueOf(JSONObjectUtils.parse(response.getBody()).get("error"));
         } catch (ParseException _) {
             error = "";
         }
@@ -136,22 +155,24 @@ final class OidcProvider {
                 401,
                 "The identity provider refused to issue tokens (%s): %s."
                         .formatted(
-                                error.matches("[a-z]+(_[a-z]+){1,4}") ? error : "HTTP status " + response.status(),
+                                error.matches("[a-z]+(_[a-z]+){1,4}")
+                                        ? error
+                                        : "HTTP status " + response.getStatusCode(),
                                 error.equals("invalid_grant")
                                         ? "sign in again"
                                         : "check console.oidc.client.id and console.oidc.client.secret"));
     }
 
-    /** Authenticates as the console's client (RFC 6749, section 2.3.1). */
-    private OidcHttpClient.Response post(URI url, String form) throws IOException {
-        if (settings.clientSecret().isEmpty() || discover().metadata.secretInForm()) {
-            return http.post(
-                    url,
-                    null,
-                    form + "&" + form("client_id", settings.clientId(), "client_secret", settings.clientSecret()));
+    /** Empty for a public client. */
+    private Optional<ClientAuthentication> authentication() {
+        if (settings.clientSecret().isEmpty()) {
+            return Optional.empty();
         }
-        String pair = encode(settings.clientId()) + ":" + encode(settings.clientSecret());
-        return http.post(url, "Basic " + Base64.getEncoder().encodeToString(pair.getBytes(UTF_8)), form);
+        var secret = new Secret(settings.clientSecret());
+        return Optional.of(
+                discover().metadata.secretInForm()
+                        ? new ClientSecretPost(clientId, secret)
+                        : new ClientSecretBasic(clientId, secret));
     }
 
     /** After a failure, the previous document stays in use. */
@@ -173,25 +194,5 @@ final class OidcProvider {
             throw new HttpError(502, discoveryFailure);
         }
         return discovered;
-    }
-
-    private static String withQuery(URI url, String query) {
-        return url + (url.getRawQuery() == null ? "?" : "&") + query;
-    }
-
-    /** Encodes alternating names and values, and omits those without a value. */
-    private static String form(@Nullable String... fields) {
-        var form = new StringJoiner("&");
-        for (int i = 0; i < fields.length; i += 2) {
-            String value = fields[i + 1];
-            if (value != null && !value.isEmpty()) {
-                form.add(fields[i] + "=" + encode(value));
-            }
-        }
-        return form.toString();
-    }
-
-    private static String encode(String text) {
-        return URLEncoder.encode(text, UTF_8).replace("+", "%20");
     }
 }

@@ -1,11 +1,12 @@
 package io.odradek.http.console.access;
 
-import com.nimbusds.jose.util.JSONObjectUtils;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
+import com.nimbusds.oauth2.sdk.AccessTokenResponse;
+import com.nimbusds.oauth2.sdk.token.BearerAccessToken;
 import java.text.ParseException;
 import java.time.Instant;
-import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
@@ -27,32 +28,31 @@ record OidcTokens(
     /** RFC 6750, section 2.1. None of these characters needs escaping in a JAAS configuration. */
     private static final Pattern BEARER_TOKEN = Pattern.compile("[\\w.~+/-]++=*+");
 
-    static OidcTokens parse(String json, Instant now) throws ParseException {
-        Map<String, Object> response = JSONObjectUtils.parse(json);
-        String access = token(response, "access_token");
-        if (access == null
-                || !BEARER_TOKEN.matcher(access).matches()
-                || !"bearer".equalsIgnoreCase(JSONObjectUtils.getString(response, "token_type"))) {
+    static OidcTokens of(AccessTokenResponse response, Instant now) throws ParseException {
+        BearerAccessToken bearer = response.getTokens().getBearerAccessToken();
+        String access = bearer == null ? null : bounded(bearer.getValue());
+        if (bearer == null || access == null || !BEARER_TOKEN.matcher(access).matches()) {
             throw new ParseException("it has no bearer access token", 0);
         }
-        // Some providers send expires_in as a string, and it is optional.
-        String expiresIn = String.valueOf(response.get("expires_in"));
-        long statedMs = expiresIn.matches("\\d{1,9}")
-                ? TimeUnit.SECONDS.toMillis(Long.parseLong(expiresIn))
-                : DEFAULT_LIFETIME_MS;
+        long statedMs =
+                bearer.getLifetime() > 0 ? TimeUnit.SECONDS.toMillis(bearer.getLifetime()) : DEFAULT_LIFETIME_MS;
         long lifetimeMs = claims(access)
                 .map(JWTClaimsSet::getExpirationTime)
                 .map(expiry -> expiry.toInstant().toEpochMilli() - now.toEpochMilli())
                 .orElse(statedMs);
-        return new OidcTokens(access, lifetimeMs, token(response, "refresh_token"), token(response, "id_token"));
+        return new OidcTokens(
+                access,
+                lifetimeMs,
+                bounded(response.getTokens().getRefreshToken()),
+                bounded(response.getCustomParameters().get("id_token")));
     }
 
-    private static @Nullable String token(Map<String, Object> response, String name) throws ParseException {
-        String token = JSONObjectUtils.getString(response, name);
-        if (token != null && token.length() > MAX_TOKEN_CHARS) {
-            throw new ParseException("its %s is longer than %d KiB".formatted(name, MAX_TOKEN_CHARS >> 10), 0);
+    private static @Nullable String bounded(@Nullable Object token) throws ParseException {
+        String text = Objects.toString(token, "");
+        if (text.length() > MAX_TOKEN_CHARS) {
+            throw new ParseException("a token is longer than %d KiB".formatted(MAX_TOKEN_CHARS >> 10), 0);
         }
-        return token == null || token.isEmpty() ? null : token;
+        return text.isEmpty() ? null : text;
     }
 
     /** A claim of the access token; empty if it has none, or is opaque. */

@@ -11,7 +11,7 @@ import java.util.concurrent.Semaphore;
 
 /**
  * Opens a console user's Kafka clients at the first request, and closes them when that user has been idle. Its sweeper
- * thread exits with the last open context. Thread-safe: synchronized.
+ * thread exits with the last open context. Caffeine would evict, and so close, a context that is in use. Thread-safe: synchronized.
  */
 public final class UserContextCache implements AutoCloseable {
     /** Also the limit on concurrent requests, so there is always an idle context to evict. */

@@ -3,8 +3,11 @@ package io.odradek.http.console.export;
 import com.fasterxml.jackson.core.JsonToken;
 import io.odradek.common.schemas.client.FieldType;
 import io.odradek.http.console.fields.FieldDocument.Value;
-import java.util.StringJoiner;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.regex.Pattern;
+import org.apache.commons.csv.CSVFormat;
+import org.apache.commons.csv.QuoteMode;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,7 +43,11 @@ public final class SpreadsheetCsv {
                     + "|(?:jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)[a-z]{0,6}+)++",
             Pattern.CASE_INSENSITIVE);
 
-    private final StringJoiner cells = new StringJoiner(",", "", "\r\n");
+    private static final CSVFormat QUOTED =
+            CSVFormat.RFC4180.builder().setQuoteMode(QuoteMode.ALL).get();
+
+    private final StringBuilder row = new StringBuilder();
+    private int cells;
     private boolean cut;
 
     /** A missing field and null are empty. */
@@ -50,7 +57,7 @@ public final class SpreadsheetCsv {
         } else if (value.kind().isNumeric()) {
             number(value.text());
         } else if (value.kind().isBoolean()) {
-            cells.add(value.text());
+            print(CSVFormat.RFC4180, value.text());
         } else {
             boolean isTime = value.type().kind() == FieldType.Kind.TEMPORAL
                     && TIME_START.matcher(value.text()).lookingAt();
@@ -64,7 +71,7 @@ public final class SpreadsheetCsv {
                 .matcher(EXPONENT.matcher(number).replaceFirst(""))
                 .replaceFirst("$1");
         if (INSIGNIFICANT.matcher(digits).replaceAll("").length() <= EXACT_DIGITS_MAX) {
-            cells.add(number);
+            print(CSVFormat.RFC4180, number);
         } else {
             add(number, true);
         }
@@ -72,7 +79,7 @@ public final class SpreadsheetCsv {
 
     void text(@Nullable String text) {
         if (text == null) {
-            cells.add("");
+            print(CSVFormat.RFC4180, null);
         } else {
             add(text, looksLikeValue(text));
         }
@@ -92,7 +99,15 @@ public final class SpreadsheetCsv {
             int end = CELL_CHARS_MAX - (Character.isHighSurrogate(cell.charAt(CELL_CHARS_MAX - 1)) ? 1 : 0);
             cell = cell.substring(0, end) + "…";
         }
-        cells.add('"' + cell.replace("\"", "\"\"") + '"');
+        print(QUOTED, cell);
+    }
+
+    private void print(CSVFormat format, @Nullable String cell) {
+        try {
+            format.print(cell, row, cells++ == 0);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     boolean hasCutCell() {
@@ -101,6 +116,6 @@ public final class SpreadsheetCsv {
 
     @Override
     public String toString() {
-        return cells.toString();
+        return row + QUOTED.getRecordSeparator();
     }
 }

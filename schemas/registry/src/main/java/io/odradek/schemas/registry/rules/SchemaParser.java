@@ -1,5 +1,7 @@
 package io.odradek.schemas.registry.rules;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import io.odradek.common.runtime.Caches;
 import io.odradek.schemas.format.InvalidSchemaException;
 import io.odradek.schemas.format.ParseMode;
 import io.odradek.schemas.format.ParsedSchema;
@@ -32,16 +34,17 @@ public final class SchemaParser {
             SchemaContent content,
             long referenceEpoch,
             @Nullable ParsedSchema parsed,
-            String failure) {}
+            String failure,
+            long chars) {}
 
     private final VersionTable versions;
     private final Function<SchemaType, SchemaFormat> formats;
-    private final ParsedSchemaCache<Key, Outcome> cache;
+    private final Cache<Key, Outcome> cache;
 
     SchemaParser(RegistryState state, Function<SchemaType, SchemaFormat> formats, long cacheCharsMax) {
         this.versions = state.versions();
         this.formats = formats;
-        this.cache = new ParsedSchemaCache<>(cacheCharsMax);
+        this.cache = Caches.ofWeight(cacheCharsMax, Outcome::chars);
     }
 
     /** Throws INVALID_SCHEMA if the stored text does not parse, which an imported log can cause. */
@@ -57,7 +60,7 @@ public final class SchemaParser {
     }
 
     private @Nullable Outcome current(RegisteredSchema schema) {
-        Outcome outcome = cache.get(new Key(schema.contextId(), schema.guid()));
+        Outcome outcome = cache.getIfPresent(new Key(schema.contextId(), schema.guid()));
         return outcome == null || !outcome.content().equals(schema.content()) || isOutdated(outcome) ? null : outcome;
     }
 
@@ -81,14 +84,15 @@ public final class SchemaParser {
         Outcome outcome;
         try {
             List<ResolvedReference> references = resolve(schema.subject(), content);
-            outcome = new Outcome(content, epoch, parse(content, references, ParseMode.STORED), "");
-            chars += references.stream()
+            long referencedChars = references.stream()
                     .mapToLong(reference -> reference.text().length())
                     .sum();
+            outcome = new Outcome(
+                    content, epoch, parse(content, references, ParseMode.STORED), "", chars + referencedChars);
         } catch (RegistryException e) {
-            outcome = new Outcome(content, epoch, null, String.valueOf(e.getMessage()));
+            outcome = new Outcome(content, epoch, null, String.valueOf(e.getMessage()), chars);
         }
-        cache.put(key, outcome, chars);
+        cache.put(key, outcome);
         return outcome;
     }
 

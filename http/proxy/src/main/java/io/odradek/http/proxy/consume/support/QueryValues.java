@@ -1,9 +1,8 @@
 package io.odradek.http.proxy.consume.support;
 
+import io.odradek.common.text.TypedTime;
 import io.odradek.http.server.Exchange;
 import io.odradek.http.server.HttpError;
-import java.time.OffsetDateTime;
-import java.time.format.DateTimeParseException;
 import java.util.Optional;
 
 /** Reads numbers and times from a query. */
@@ -38,12 +37,9 @@ public final class QueryValues {
 
     private static Optional<Long> parseDate(String text) {
         // In a query, the plus sign of a zone offset that was not escaped arrives as a space.
-        String iso = text.strip().replaceFirst(" (\\d\\d:\\d\\d)$", "+$1").replace(' ', 'T');
-        try {
-            return Optional.of(OffsetDateTime.parse(iso).toInstant().toEpochMilli());
-        } catch (DateTimeParseException | ArithmeticException e) {
-            return Optional.empty();
-        }
+        return TypedTime.parse(text.strip().replaceFirst("(:\\d\\d[.\\d]*) (\\d\\d:\\d\\d)$", "$1+$2"))
+                .filter(time -> time.offset() != null)
+                .flatMap(TypedTime::epochMs);
     }
 
     public static HttpError invalid(String name, String text, String expected) {

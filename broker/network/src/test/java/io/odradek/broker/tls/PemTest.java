@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.odradek.common.text.LegacyPemKeys;
+import io.odradek.common.text.Pem;
 import java.io.IOException;
 import java.io.InputStream;
 import java.math.BigInteger;
@@ -22,11 +22,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests lenient PEM parsing. The keys in the test resources protect nothing. */
-final class PemParserTest {
+final class PemTest {
     private static final String CERTIFICATE = "-----BEGIN CERTIFICATE-----";
 
     static String text(String file) throws IOException {
-        try (InputStream in = Objects.requireNonNull(PemParserTest.class.getResourceAsStream("/tls/" + file), file)) {
+        try (InputStream in = Objects.requireNonNull(PemTest.class.getResourceAsStream("/tls/" + file), file)) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8);
         }
     }
@@ -39,8 +39,8 @@ final class PemParserTest {
     void surroundingTextAndWhitespaceAreIgnored() throws Exception {
         String plain = text("node-1.pem");
         int second = plain.indexOf(CERTIFICATE);
-        var key = PemParser.key(bytes(plain), "");
-        var certificates = PemParser.certificates(bytes(plain));
+        var key = new Pem(bytes(plain)).key("");
+        var certificates = new Pem(bytes(plain)).certificates();
         assertEquals(1, certificates.size());
         for (String other : new String[] {
             plain.substring(second) + plain.substring(0, second),
@@ -49,15 +49,15 @@ final class PemParserTest {
             plain.replace('\n', ' '),
             plain.replace("\n", "\n\n  ")
         }) {
-            assertEquals(key, PemParser.key(bytes(other), ""));
-            assertEquals(certificates, PemParser.certificates(bytes(other)));
+            assertEquals(key, new Pem(bytes(other)).key(""));
+            assertEquals(certificates, new Pem(bytes(other)).certificates());
         }
     }
 
     @ParameterizedTest
     @CsvSource({"node-1.pem, EC", "node-1-encrypted.pem, EC", "other.pem, RSA", "other-encrypted.pem, RSA"})
     void plainAndEncryptedKeysAreRead(String file, String algorithm) throws Exception {
-        assertEquals(algorithm, PemParser.key(bytes(text(file)), "secret").getAlgorithm());
+        assertEquals(algorithm, new Pem(bytes(text(file))).key("secret").getAlgorithm());
     }
 
     /** OpenSSL converted these keys with {@code pkey -traditional}. */
@@ -70,16 +70,16 @@ final class PemParserTest {
     @Test
     void aClientGetsALegacyKeyInlineInPkcs8() throws Exception {
         var settings = new HashMap<>(Map.of("ssl.keystore.location", "node.pem"));
-        LegacyPemKeys.convertKeystore(settings, text("node-1.pem"));
+        Pem.convertKeystore(settings, text("node-1.pem"));
         assertEquals(Map.of("ssl.keystore.location", "node.pem"), settings);
 
-        LegacyPemKeys.convertKeystore(settings, text("node-1-legacy.pem"));
+        Pem.convertKeystore(settings, text("node-1-legacy.pem"));
         assertEquals(Set.of("ssl.keystore.key", "ssl.keystore.certificate.chain"), settings.keySet());
-        assertTrue(settings.values().stream().allMatch(pem -> pem.contains("-----BEGIN PRIVATE KEY-----")));
+        assertTrue(String.valueOf(settings.get("ssl.keystore.key")).startsWith("-----BEGIN PRIVATE KEY-----"));
     }
 
     private static List<BigInteger> secretOf(String file) throws Exception {
-        return switch (PemParser.key(bytes(text(file)), "")) {
+        return switch (new Pem(bytes(text(file))).key("")) {
             case ECPrivateKey key -> List.of(key.getS(), key.getParams().getOrder());
             case RSAPrivateKey key -> List.of(key.getPrivateExponent(), key.getModulus());
             default -> throw new AssertionError(file);
@@ -90,22 +90,25 @@ final class PemParserTest {
     void errorsNameTheProblem() throws Exception {
         String plain = text("node-1.pem");
         fails("BEGIN CERTIFICATE", plain.substring(0, plain.indexOf(CERTIFICATE)), "");
-        fails("openssl pkcs8", plain.replace("PRIVATE KEY", "DSA PRIVATE KEY"), "");
+        fails("malformed", plain.replace("PRIVATE KEY", "DSA PRIVATE KEY"), "");
         String legacy = text("node-1-legacy.pem");
-        fails("openssl pkcs8", legacy.replaceFirst("KEY-----\n", "$0Proc-Type: 4,ENCRYPTED\n"), "secret");
-        fails("EC private key is truncated", legacy.replaceFirst("\n.*\n-----END EC", "\n-----END EC"), "");
+        fails(
+                "openssl pkcs8",
+                legacy.replaceFirst("KEY-----\n", "$0Proc-Type: 4,ENCRYPTED\nDEK-Info: AES-128-CBC,00\n"),
+                "secret");
+        fails("a PEM block is truncated", legacy.replaceFirst("\n.*\n-----END EC", "\n-----END EC"), "");
         fails("a PEM block is truncated", plain.replaceFirst("...\n-----END CERT", "\n-----END CERT"), "");
         fails("password is wrong", text("node-1-encrypted.pem"), "sacred");
         fails("set ssl.key.password", text("node-1-encrypted.pem"), "");
     }
 
     private static void fails(String expected, String text, String password) {
-        var failure = assertThrows(TlsException.class, () -> read(text, password));
+        var failure = assertThrows(IOException.class, () -> read(text, password));
         assertTrue(String.valueOf(failure.getMessage()).contains(expected), failure::toString);
     }
 
     private static void read(String text, String password) throws GeneralSecurityException, IOException {
-        PemParser.key(bytes(text), password);
-        PemParser.certificates(bytes(text));
+        new Pem(bytes(text)).key(password);
+        new Pem(bytes(text)).certificates();
     }
 }
